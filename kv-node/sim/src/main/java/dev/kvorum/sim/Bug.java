@@ -64,7 +64,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
 
     private static List<Scenario> scenariosOf(ShellFlaw flaw) {
         return switch (flaw) {
-            case NEW_VOLUME_UNDER_OLD_ROWS -> List.of(Scenario.ROWS);
+            case AMNESIAC_VOTES -> List.of(Scenario.ROWS);
             case OPENED_WITHOUT_SYNC -> List.of(Scenario.QUIET);
             default -> Scenario.ofData();
         };

@@ -52,6 +52,7 @@ final class MoveChecker {
                         world.nodes().stream()
                                 .filter(other -> other == node
                                         || (other.answers()
+                                                && !other.authority().volume().isOldCopy()
                                                 && row.isComplete(other.id())
                                                 && !move.involves(other.id())))
                                 .map(other -> other.disk().newest(key))

@@ -59,21 +59,21 @@ final class Recovery {
     void run(WildClocks clocks) {
         chaos.stop();
         clocks.end();
-        patience = new Patience(world.schedule(), LIMIT_US, () -> {});
+        patience = new Patience(world.schedule(), LIMIT_US, world::describe);
         clients.forgive();
         killSome();
         pass(dice.between(0L, 1_000_000L));
         clients.stop();
         until("all requests of clients have ended", () -> clients.inFlight() == 0);
+        until("all replicas are rebuilt, and all nodes know it (rows)", this::areComplete);
         until("all live nodes hold the same nodes for alive", MEMBERS_STEP_US, this::membersAgree);
-        chaos.tellRing();
-        until("all replicas are rebuilt (rows)", this::areComplete);
+
         var unread = new Convergence(world, clients.keys(), key -> voters(shardOf(key)), patience);
         unread.awaitEqual(dice);
         readAll();
         until("nothing is in flight or pending in any machine", this::isQuiet);
         until("all replicas vote, and hold the newest entry of their shard (I12)", this::areCurrent);
-        requireSettledRows();
+        requireOneHome();
         world.nodes().forEach(this::requireNoLeftovers);
         if (world.nodes().stream().allMatch(Node::answers)) {
             awaitWholeCluster(clocks, unread);
@@ -81,9 +81,33 @@ final class Recovery {
     }
 
     private void awaitWholeCluster(WildClocks clocks, Convergence unread) {
-        world.nodes().forEach(node -> node.rows().adopt(chaos.newest()));
+        until("the authority comes to rest", MEMBERS_STEP_US, world.authority()::areAtRest);
         until("all nodes go by the true time (I17)", clocks::areFollowed);
         unread.awaitCleanDisks(checker);
+        if (world.authority().latest().voters().size() > 1 && dice.chance(30)) {
+            recoverByForce(dice.pick(world.nodes()));
+        }
+    }
+
+    /**
+     * Stops all nodes but one, which has applied everything, and recovers the authority from it. Each node that returns
+     * must get the new ring while the later ones are still down, and in the end no write may be missing.
+     */
+    private void recoverByForce(Node survivor) {
+        patience = new Patience(world.schedule(), 2 * LIMIT_US, world::describe);
+        until("the authority comes to rest", MEMBERS_STEP_US, world.authority()::areAtRest);
+        until("the survivor begins a generation", () -> {
+            world.nodes().stream().filter(node -> node != survivor).forEach(Node::kill);
+            return survivor.authority().recover();
+        });
+        for (Node node : world.nodes()) {
+            node.start();
+            until(
+                    node + " has the ring of the new generation",
+                    () -> node.decided().state().charter().generation() > 1);
+        }
+        until("the recovered authority comes to rest", MEMBERS_STEP_US, world.authority()::areAtRest);
+        readAll();
     }
 
     private void requireNoLeftovers(Node node) {
@@ -111,16 +135,16 @@ final class Recovery {
         }
     }
 
-    private void requireSettledRows() {
+    private void requireOneHome() {
         if (chaos.decidesRows()) {
-            until("all barriers have passed (rows)", chaos::isSettled);
             until("all nodes hold the same complete replica for the home", this::homesAgree);
         }
     }
 
     private boolean areComplete() {
         return chaos.newest().rows().stream().allMatch(row -> row.incomplete().isEmpty() && row.loss() == Loss.NONE)
-                && !chaos.changesRing();
+                && !chaos.changesRing()
+                && chaos.isDecided();
     }
 
     private int shardOf(Key key) {
@@ -133,20 +157,18 @@ final class Recovery {
      */
     private void killSome() {
         var settings = world.settings();
-        if (chaos.decidesRows()) {
-            return; // kill none: this run may have emptied volumes, so quorums may need every remaining replica
+        if (chaos.decidesRows() || !areComplete()) {
+            return; // quorums may need every replica, and a change needs the authority
         }
-        long spare = settings.factor()
-                - Math.max(settings.read(), settings.write())
-                - world.nodes().stream().filter(Node::isWiped).count();
+        long spare = settings.factor() - Math.max(settings.read(), settings.write());
         boolean torn = world.nodes().stream().anyMatch(Node::isTorn);
         if (torn || dice.chance(500)) {
             return;
         }
         for (int i = 0; i < spare; i++) {
             Node node = dice.pick(world.nodes());
-            if (!node.isWiped() && dead.add(node.index())) {
-                node.retire();
+            if (dead.add(node.index())) {
+                node.killForGood();
             }
         }
     }
@@ -166,7 +188,7 @@ final class Recovery {
     // ---- live nodes and replicas
 
     private boolean isLiveReplica(Node node, int shard) {
-        return chaos.newest().isComplete(shard, node.id()) && !dead.contains(node.index()) && !node.isWiped();
+        return chaos.newest().isComplete(shard, node.id()) && !dead.contains(node.index());
     }
 
     /** Whether at least R replicas of the key's shard are up and complete, so that a quorum read must succeed. */
@@ -331,17 +353,14 @@ final class Recovery {
 
     /**
      * Whether the replicas of the shards that clients use have recovered: each votes again, and knows its shard's
-     * newest entry. A shard's only usable replica need not know that entry. Replicas learn the entry from each other,
-     * and this one has no peer to learn it from.
+     * newest entry.
      */
     private boolean areCurrent() {
         for (Key key : clients.keys()) {
             ShardEntry newest = chaos.newest().ring().entry(shardOf(key));
             List<Node> voters = voters(newest.shard());
-            boolean isAlone = voters.size() == 1;
             if (isReadable(key)
-                    && !voters.stream()
-                            .allMatch(node -> node.standing() == Standing.VOTING && (isAlone || holds(node, newest)))) {
+                    && !voters.stream().allMatch(node -> node.standing() == Standing.VOTING && holds(node, newest))) {
                 return false;
             }
         }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks how nodes act after the replicas of a shard changed, for example because a node lost its volume. Each such
@@ -111,7 +112,7 @@ final class RowChecker {
     void onSent(Node node, int to, ReplicationMessage message) {
         if (message instanceof ReadReplica read) {
             int shard = shardOf(node, read.key());
-            requireComplete(node, shard, node.ring().nodes().get(to).id(), "is asked for a vote");
+            requireComplete(node, shard, node.idAt(to), "is asked for a vote");
             requireRunning(node, shard);
         } else if (message instanceof ReadAnswer answer) {
             Asked question = asked.get(new Question(to, node.index(), answer.id()));
@@ -124,7 +125,7 @@ final class RowChecker {
                 && forward.detour() == Detour.NONE
                 && forward.request().operation() instanceof Operation.Write) {
             int shard = shardOf(node, forward.request().key());
-            requireComplete(node, shard, node.ring().nodes().get(to).id(), "is taken for a home");
+            requireComplete(node, shard, node.idAt(to), "is taken for a home");
         } else {
             onEnded(node, to, message);
         }
@@ -189,8 +190,8 @@ final class RowChecker {
         boolean isHeld = node.decided().loss(write.shard) != Loss.ACCEPTED
                 || node.disk().isDurable(write.first.key(), write.first.object())
                 || write.acknowledged.keySet().stream()
-                        .map(index -> node.ring().nodes().get(index).id())
-                        .anyMatch(holder -> node.decided().isComplete(write.shard, holder));
+                        .anyMatch(index -> node.idAt(index) instanceof NodeId holder
+                                && node.decided().isComplete(write.shard, holder));
         if (!isHeld) {
             throw new Violation(
                     "rows: " + node + " answers a write of shard " + write.shard + " that no complete replica holds");
@@ -205,10 +206,10 @@ final class RowChecker {
         }
     }
 
-    private static void requireComplete(Node node, int shard, NodeId replica, String does) {
-        if (!node.decided().isComplete(shard, replica)) {
-            throw new Violation("rows: for " + node + ", " + replica.shortName() + " is no complete replica of shard "
-                    + shard + ", but " + does);
+    private static void requireComplete(Node node, int shard, @Nullable NodeId replica, String does) {
+        if (replica == null || !node.decided().isComplete(shard, replica)) {
+            throw new Violation("rows: for " + node + ", " + replica + " is no complete replica of shard " + shard
+                    + ", but " + does);
         }
     }
 

@@ -14,12 +14,14 @@ import dev.kvorum.sim.check.DotChecker;
 import dev.kvorum.sim.check.ScanChecker;
 import dev.kvorum.sim.control.ControlLoops;
 import dev.kvorum.sim.course.Course;
+import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.leader.LeaderRun;
 import dev.kvorum.sim.load.Clients;
 import dev.kvorum.sim.load.OnceClients;
+import dev.kvorum.sim.load.LoadSettings;
 import dev.kvorum.sim.swarm.Chaos;
 import dev.kvorum.sim.swarm.Draw;
 import dev.kvorum.sim.swarm.Fault;
@@ -49,6 +51,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final UpkeepChecker upkeep = new UpkeepChecker();
     private final AgreementChecker agreement = new AgreementChecker();
     private final boolean nothingFails;
+    private final boolean awaitsFounding;
     private final Clients clients;
     private final WildClocks clocks;
     private final OnceClients once;
@@ -77,6 +80,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
                 this::excusedUntilUs,
                 luck.settings().split());
         chaos = new Chaos(world, settings, luck.chaos());
+        awaitsFounding = settings.load().again() != LoadSettings.Again.AT_ONCE
+                || luck.settings().chance(900);
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
         control = drawn == Scenario.SCAN || drawn == Scenario.DISCARD
                 ? control(drawn, luck.chaos().split())
@@ -91,7 +96,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     private ControlLoops control(Scenario scenario, Dice dice) {
-        return new ControlLoops(world, chaos.authority(), new ScanChecker(checker, clients.keys()), scenario, dice);
+        return new ControlLoops(world, chaos.volumes(), new ScanChecker(checker, clients.keys()), scenario, dice);
     }
 
     @Override
@@ -112,6 +117,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private void whole() {
         clocks.begin();
         world.nodes().forEach(Node::start);
+        if (awaitsFounding) {
+            awaitFounding();
+        }
         clients.begin();
         once.begin();
         led.begin();
@@ -119,7 +127,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         if (control != null) {
             control.begin();
         }
-        world.schedule().runUntil(settings.unsafeMs() * 1_000L);
+        world.schedule().runUntil(world.schedule().nowUs() + settings.unsafeMs() * 1_000L);
         led.stop();
         if (control != null) {
             chaos.stop();
@@ -128,6 +136,14 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         once.stop();
         recovery.run(clocks);
         led.finish(chaos.newest());
+    }
+
+    /** Under faults from the start, many clusters would not get far enough to repair or move anything. */
+    private void awaitFounding() {
+        world.network().becomeCalm();
+        new Patience(world.schedule(), 30_000_000, world::describe)
+                .until("the cluster is founded", 50_000, chaos::isFounded);
+        world.network().becomeRough();
     }
 
     long refused() {
@@ -207,7 +223,6 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     @Override
     public void onSettled(Node node, long epoch) {
         rows.onSettled(node, epoch);
-        chaos.onSettled(node, epoch);
     }
 
     @Override
@@ -222,7 +237,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
             new MoveChecker(world, checker, clients.keys()).onReported(node, row);
         }
         led.onRebuilt(node, shard, epoch);
-        chaos.onRebuilt(node, shard, epoch);
+        chaos.onRebuilt(node);
     }
 
     @Override

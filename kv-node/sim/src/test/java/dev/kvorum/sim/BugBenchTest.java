@@ -31,7 +31,6 @@ class BugBenchTest {
             "replication.HINT_NOTED_ONCE",
             "ring.LOST_SOURCE_REPLACED_FROM_ONE",
             "shell.TORN_TAIL_VOTES",
-            "shell.NEW_VOLUME_UNDER_OLD_ROWS",
             "shell.ABSENCE_UNNOTICED",
             "consensus.COUNT_OLD_ACKS",
             "group.SNAPSHOT_NOT_ATOMIC");

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Claim {
 
+    /** Each split begins a claim, and a slow write can outlast several. */
+    private static final int MOST_FORMER = 4;
+
     enum State {
         /** The node waits until a majority of the shard's replicas backs it. */
         ASKING,
@@ -62,11 +65,14 @@ public final class Claim {
         this.shard = shard;
         this.sinceMs = sinceMs;
         this.former = former;
-        if (former != null && former.former != null) {
-            // Each claim lists its backers. Withdrawals are recorded only in this claim and the previous one, so clear
-            // the list of the claim before those.
-            former.former.backers.clear();
-            former.former = null;
+        Claim oldest = this;
+        for (int kept = 0; kept < MOST_FORMER && oldest.former != null; kept++) {
+            oldest = oldest.former;
+        }
+        if (oldest.former != null) {
+            // No withdrawal reaches a forgotten claim, so its backers must not count any more.
+            oldest.former.backers.clear();
+            oldest.former = null;
         }
     }
 
@@ -84,7 +90,16 @@ public final class Claim {
     void lose(NodeId backer) {
         backers.remove(backer);
         if (former != null) {
-            former.backers.remove(backer);
+            former.lose(backer);
+        }
+    }
+
+    /** Called when a replica withdraws the backing that it gave to one of the earlier claims. */
+    void loseFormer(long claimId, NodeId backer) {
+        for (Claim earlier = former; earlier != null; earlier = earlier.former) {
+            if (earlier.id == claimId) {
+                earlier.lose(backer);
+            }
         }
     }
 

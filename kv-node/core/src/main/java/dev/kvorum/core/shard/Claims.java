@@ -98,9 +98,8 @@ public final class Claims {
      */
     private void stop(Claim claim) {
         claim.state = Claim.State.ENDED;
-        claim.hasStopped = true;
-        if (claim.former != null) {
-            claim.former.hasStopped = true;
+        for (Claim each = claim; each != null; each = each.former) {
+            each.hasStopped = true;
         }
         open.remove(claim.shard);
         backing.onStopped(here.self, claim.shard);
@@ -234,8 +233,8 @@ public final class Claims {
                 claim.guide = new Claim.Guide(from, message.home());
                 reopen(claim);
                 stopWithoutMajority(claim);
-            } else if (claim != null && claim.former != null && claim.former.id == message.id()) {
-                claim.former.lose(from);
+            } else if (claim != null) {
+                claim.loseFormer(message.id(), from);
             }
         }
     }

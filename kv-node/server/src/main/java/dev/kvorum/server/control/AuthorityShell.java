@@ -10,6 +10,7 @@ import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.Role;
+import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.consensus.log.Damage;
 import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
@@ -123,6 +124,11 @@ final class AuthorityShell implements CommitListener {
     /** Only for the control loop. */
     Authority authority() {
         return group.authority();
+    }
+
+    /** Only for the control loop. */
+    Configuration members() {
+        return group.log().configuration();
     }
 
     AuthorityView view() {

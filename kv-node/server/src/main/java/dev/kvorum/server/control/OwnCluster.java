@@ -4,6 +4,7 @@ import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.Role;
+import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.node.link.ControlMessage;
@@ -21,6 +22,7 @@ import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
+import dev.kvorum.server.volume.VolumeWatch;
 import dev.kvorum.storage.NodeStorage;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Once the node has accepted either, it belongs to that cluster for good. Methods may be called on any thread, unless
  * their comments say otherwise.
  */
-public final class OwnCluster implements AuthorityControl {
+public final class OwnCluster implements AuthorityControl, VolumeWatch.Cluster {
 
     private static final String NOT_OPEN = "this node has not opened its store yet; ask again in a moment";
     private static final String NO_CLUSTER = "this node belongs to no cluster yet: it waits for the bootstrap document";
@@ -210,8 +212,14 @@ public final class OwnCluster implements AuthorityControl {
     }
 
     /** Called on the control loop, and only when the node has a ring or has been sent a message. */
+    @Override
     public void send(NodeId to, ScanMessage message) {
         Objects.requireNonNull(enrolment, NO_CLUSTER).links().send(to, new ControlMessage.Scan(message));
+    }
+
+    @Override
+    public Configuration members() {
+        return Objects.requireNonNull(enrolment, NO_CLUSTER).shell().members();
     }
 
     public List<Reading> readings() {

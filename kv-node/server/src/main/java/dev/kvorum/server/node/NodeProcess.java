@@ -171,7 +171,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         horizons = found.horizons();
         tell(new NodeInput.Opened(found.standing()));
         homeScan = new HomeScan(vertx, opened, this);
-        volumeWatch = new VolumeWatch(contexts.control(), config.repair(), opened, this, ownCluster::send).begin();
+        volumeWatch = new VolumeWatch(contexts.control(), config.repair(), opened, this, ownCluster).begin();
         identity = new Identity(opened.identity().nodeId(), opened.identity().volumeId());
         return ownCluster
                 .load(opened)

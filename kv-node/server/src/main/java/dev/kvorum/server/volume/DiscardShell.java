@@ -19,7 +19,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,21 +32,17 @@ final class DiscardShell {
     private final WorkerExecutor threads;
     private final NodeStorage store;
     private final NodeView node;
-    private final BiConsumer<NodeId, ScanMessage> links;
+    private final VolumeWatch.Cluster cluster;
     private final Discard machine;
     private @Nullable Damage found;
 
     DiscardShell(
-            Context context,
-            WorkerExecutor threads,
-            NodeStorage store,
-            NodeView node,
-            BiConsumer<NodeId, ScanMessage> links) {
+            Context context, WorkerExecutor threads, NodeStorage store, NodeView node, VolumeWatch.Cluster cluster) {
         this.context = context;
         this.threads = threads;
         this.store = store;
         this.node = node;
-        this.links = links;
+        this.cluster = cluster;
         this.machine = new Discard(
                 store.identity().nodeId(),
                 VolumeId.parse(store.identity().volumeId()),
@@ -84,7 +79,8 @@ final class DiscardShell {
     private void step(@Nullable CurrentRing current, DiscardInput input) {
         List<DiscardEffect> effects = new ArrayList<>();
         if (current != null) {
-            var observed = new DiscardInput.Observed(current.ring(), current.state(), node.standing());
+            var observed =
+                    new DiscardInput.Observed(current.ring(), current.state(), node.standing(), cluster.members());
             machine.step(Clock.nowMs(), observed, effects::add);
         }
         machine.step(Clock.nowMs(), input, effects::add);
@@ -93,7 +89,7 @@ final class DiscardShell {
 
     private void perform(DiscardEffect effect) {
         switch (effect) {
-            case DiscardEffect.Send(NodeId to, ScanMessage message) -> links.accept(to, message);
+            case DiscardEffect.Send(NodeId to, ScanMessage message) -> cluster.send(to, message);
             case DiscardEffect.GiveUp() -> giveUp(Objects.requireNonNull(found));
             case DiscardEffect.DeleteFormer() -> deleteFormer();
         }

@@ -1,5 +1,6 @@
 package dev.kvorum.server.volume;
 
+import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.RepairConfig;
@@ -18,7 +19,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,13 +52,16 @@ public final class VolumeWatch {
     private final List<Table> unchecked = new ArrayList<>();
     private long roundBytes;
 
-    /** @param links sends a message to another node; called on the control loop */
-    public VolumeWatch(
-            Context control,
-            RepairConfig config,
-            NodeStorage store,
-            NodeView node,
-            BiConsumer<NodeId, ScanMessage> links) {
+    /** What a roll call needs of the cluster. Called on the control loop, once the node has a ring. */
+    public interface Cluster {
+
+        void send(NodeId to, ScanMessage message);
+
+        /** The members of the authority's Raft group. */
+        Configuration members();
+    }
+
+    public VolumeWatch(Context control, RepairConfig config, NodeStorage store, NodeView node, Cluster cluster) {
         this.vertx = control.owner();
         this.threads = vertx.createSharedWorkerExecutor(
                 "kvorum-upkeep-" + store.identity().nodeId(), TASKS, 1, TimeUnit.DAYS);
@@ -66,7 +69,7 @@ public final class VolumeWatch {
         this.store = store;
         this.upkeep = store.upkeep();
         this.node = node;
-        this.discard = new DiscardShell(control, threads, store, node, links);
+        this.discard = new DiscardShell(control, threads, store, node, cluster);
     }
 
     public VolumeWatch begin() {

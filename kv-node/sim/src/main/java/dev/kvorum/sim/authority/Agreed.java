@@ -5,7 +5,7 @@ import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.state.AuthorityState;
 
 /** A command that the authority has committed, its answer, and the state before and after it. */
-record Agreed(long index, AuthorityState before, Submission entry, Answer answer, AuthorityState after) {
+public record Agreed(long index, AuthorityState before, Submission entry, Answer answer, AuthorityState after) {
 
     boolean isRefused() {
         return answer instanceof Answer.Refused;

@@ -36,7 +36,7 @@ final class AuthorityChaos {
         this.dice = dice;
         blows = new Blows(world.schedule(), dice);
         cuts = new Cuts(world.network(), world.schedule(), world.nodes().size(), dice.split());
-        spares = new Spares(world);
+        spares = new Spares(world.shells());
         strangers = new Strangers(world, dice.split());
         faults = new ArrayList<>(world.settings().faults());
     }
@@ -102,7 +102,7 @@ final class AuthorityChaos {
     // ---- volumes
 
     private void lose(AuthorityNode node, Action loss) {
-        if (!node.isAway() && !isUnjudged(node) && spares.canSpare(node)) {
+        if (!node.isAway() && !isUnjudged(node) && spares.canSpare(node.shell)) {
             node.losePower();
             former.add(node.volume().copy());
             copies.remove(node.address());
@@ -212,7 +212,7 @@ final class AuthorityChaos {
      */
     private void replaceUnseen(AuthorityNode node, Volume copy) {
         unjudged.put(node.address(), copy);
-        world.nodes().forEach(other -> other.volume().seen.remove(copy.id.toString()));
+        world.nodes().forEach(other -> other.volume().forget(copy.id));
         node.replace(copy);
     }
 

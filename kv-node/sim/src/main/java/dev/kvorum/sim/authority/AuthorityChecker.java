@@ -7,9 +7,12 @@ import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.sim.engine.Violation;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,7 @@ final class AuthorityChecker {
     /** An answer that a client got, and the index of its command in the log. */
     private record Told(long index, Answer answer) {}
 
+    final List<Consumer<Agreed>> listeners = new ArrayList<>();
     private final LogLaws log = new LogLaws();
     private final StateLaws states = new StateLaws();
     private final VolumeLaws volumes;
@@ -93,6 +97,7 @@ final class AuthorityChecker {
             remembered += entry.command().isRemembered() ? 1 : 0;
             states.check(next);
             volumes.check(next);
+            listeners.forEach(listener -> listener.accept(next));
         } else {
             law(known.entry().equals(entry), "I11: %s applies another entry at %s: %s", node, index, entry);
             law(known.after().equals(after), "I11: %s has another state at %s", node, index);

@@ -77,8 +77,8 @@ final class AuthorityClients {
         if (node.isUp()) {
             long ticket = ++lastTicket;
             world.checker().onBegin(ticket);
-            boolean isWord = command instanceof Command.DeclareLost || command instanceof Command.Recover;
-            node.submit(ticket, isWord ? 0 : wishes.session(), command);
+            boolean isWord = command instanceof Command.DeclareLost;
+            node.shell.submit(ticket, isWord ? 0 : wishes.session(), command);
         }
     }
 
@@ -184,7 +184,7 @@ final class AuthorityClients {
 
         void askLeader() {
             for (AuthorityNode node : world.nodes()) {
-                if (node.leads()) {
+                if (node.shell.leads()) {
                     world.sendFromOutside(self, node.volume().node, new AuthorityMessage.Forward(submission));
                 }
             }

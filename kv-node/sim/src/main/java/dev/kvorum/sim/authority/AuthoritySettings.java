@@ -1,6 +1,5 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.AuthorityConfig;
 import dev.kvorum.core.consensus.ConsensusConfig;
 import dev.kvorum.core.consensus.ConsensusConfig.Compaction;
 import dev.kvorum.core.consensus.ConsensusConfig.Flow;
@@ -29,8 +28,7 @@ record AuthoritySettings(
         int strikeMostMs,
         int unsafeMs,
         int recoveries,
-        ConsensusConfig log,
-        AuthorityConfig authority) {
+        ConsensusConfig log) {
 
     static AuthoritySettings draw(Dice dice) {
         return new AuthoritySettings(
@@ -42,8 +40,7 @@ record AuthoritySettings(
                 dice.of(300, 1_000, 3_000),
                 dice.between(4_000, 14_000),
                 dice.chance(100) ? 1 : 0,
-                log(dice),
-                AuthorityConfig.standard());
+                log(dice));
     }
 
     private static NetworkSettings poor(Dice dice) {

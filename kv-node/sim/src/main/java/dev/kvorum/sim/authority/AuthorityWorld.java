@@ -3,10 +3,8 @@ package dev.kvorum.sim.authority;
 import dev.kvorum.core.authority.AuthorityCodec;
 import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.authority.command.VolumeId;
-import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.consensus.packet.ConsensusCodec;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
-import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
@@ -42,25 +40,21 @@ final class AuthorityWorld {
     private final Schedule schedule = new Schedule();
     private final Network network;
     private final Trail trail;
-    private final AuthorityChecker checker = new AuthorityChecker(CLUSTER);
+    private final AuthorityShells shells;
     private final AuthorityClients clients;
     private final Bootstrap document;
     private final List<AuthorityNode> nodes = new ArrayList<>();
     private final List<Impostor> impostors = new ArrayList<>();
-    private long minted = 1_000;
 
     AuthorityWorld(AuthoritySettings settings, Luck luck, Trail trail) {
         this.settings = settings;
         this.trail = trail;
         network = new Network(settings.network(), settings.nodes(), luck.network());
         document = document(settings.nodes());
+        shells = new AuthorityShells(document, settings.log(), settings.syncMostUs());
         clients = new AuthorityClients(this, luck.load());
-        Configuration founding = AuthorityGroup.founding(document.voters());
         for (int address = 0; address < settings.nodes(); address++) {
-            boolean isVoter = document.voters().contains(idOf(address));
-            Volume volume = Volume.founder(
-                    idOf(address), new VolumeId(100L + address, 1), isVoter ? founding : Configuration.NONE);
-            nodes.add(new AuthorityNode(this, address, volume, luck.nodes().split()));
+            nodes.add(new AuthorityNode(this, address, luck.nodes().split()));
         }
     }
 
@@ -122,7 +116,11 @@ final class AuthorityWorld {
     }
 
     AuthorityChecker checker() {
-        return checker;
+        return shells.checker;
+    }
+
+    AuthorityShells shells() {
+        return shells;
     }
 
     AuthorityClients clients() {
@@ -139,11 +137,11 @@ final class AuthorityWorld {
     }
 
     VolumeId mintVolume() {
-        return new VolumeId(++minted, 2);
+        return shells.mintVolume();
     }
 
     NodeId mintNode(int address) {
-        return new NodeId(++minted, 3, address);
+        return shells.mintNode(address);
     }
 
     SortedSet<NodeId> alive() {
@@ -161,7 +159,7 @@ final class AuthorityWorld {
         long highest = 0;
         for (AuthorityNode node : nodes) {
             if (node.isUp()) {
-                highest = Math.max(highest, node.volume().seen.getOrDefault(volume.id.toString(), 0L));
+                highest = Math.max(highest, node.volume().witnessed(volume.id));
             }
         }
         return highest;
@@ -174,7 +172,7 @@ final class AuthorityWorld {
         trail.mix(bytes.length * 31L + packet.term());
         int to = packet.to().node().low();
         long synced = from.volume().syncedCommit;
-        String sender = from.volume().id.toString();
+        VolumeId sender = from.volume().id;
         deliver(from.address(), to, () -> nodes.get(to).receive(ConsensusCodec.decode(bytes), sender, synced));
     }
 

@@ -2,6 +2,7 @@ package dev.kvorum.sim.authority;
 
 import dev.kvorum.core.authority.Arrival;
 import dev.kvorum.core.authority.Authority;
+import dev.kvorum.core.authority.AuthorityConfig;
 import dev.kvorum.core.authority.AuthorityEffect;
 import dev.kvorum.core.authority.AuthorityInput;
 import dev.kvorum.core.authority.AuthorityMessage;
@@ -26,7 +27,7 @@ final class Impostor {
         this.world = world;
         this.claimed = arrival.start().node().id();
         this.machine = new Authority(
-                arrival, world.document(), StoredState.EMPTY, world.settings().authority(), dice.splitSource());
+                arrival, world.document(), StoredState.EMPTY, AuthorityConfig.standard(), dice.splitSource());
         this.endsUs = world.schedule().nowUs() + PATIENCE_US;
     }
 

@@ -39,11 +39,12 @@ final class LogLaws {
     private final TreeMap<Integer, TreeMap<Long, Long>> reached = new TreeMap<>();
 
     /**
-     * Called after a recovery by force. Forgets the known leaders, because the new generation may reuse terms of the
-     * old one.
+     * Called after a recovery by force. Forgets leaders and their entries, because the new generation may reuse terms
+     * of the old one.
      */
     void onRecovery() {
         leaders.clear();
+        made.clear();
     }
 
     void onStart(int address, Volume volume) {

@@ -1,5 +1,6 @@
 package dev.kvorum.sim.authority;
 
+import java.util.TreeSet;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
@@ -18,19 +19,19 @@ import java.util.List;
  */
 final class Spares {
 
-    private final AuthorityWorld world;
+    private final AuthorityShells shells;
 
-    Spares(AuthorityWorld world) {
-        this.world = world;
+    Spares(AuthorityShells shells) {
+        this.shells = shells;
     }
 
-    boolean canSpare(AuthorityNode node) {
+    boolean canSpare(AuthorityShell node) {
         ReplicaId own = node.volume().replica();
         for (Configuration known : configurations()) {
             long left = known.voters().stream()
                     .filter(id -> !id.equals(own) && isHere(id))
                     .count();
-            boolean isNext = known.learners().contains(own); // count a learner as a voter: it may be promoted
+            boolean isNext = known.learners().contains(own) && mayBePromoted(own);
             int majority = isNext ? (known.voters().size() + 1) / 2 + 1 : known.majority();
             if ((isNext || known.isVoter(own)) && left < majority) {
                 return false;
@@ -39,14 +40,20 @@ final class Spares {
         return true;
     }
 
-    /** Whether the replica has a vote in any configuration that a node has stored. */
+    /** Only nodes with shards are chosen, and of two such nodes only one. */
+private boolean mayBePromoted(ReplicaId learner) {
+TreeSet<NodeId> holders = new TreeSet<>();
+shells.latest().rows().forEach(row -> holders.addAll(row.replicas()));
+return decided().isVoter(learner) || (holders.size() > 2 && holders.contains(learner.node())); }
+
+/** Whether the replica has a vote in any configuration that a node has stored. */
     boolean isVoter(ReplicaId id) {
         return configurations().stream().anyMatch(known -> known.isVoter(id));
     }
 
     private List<Configuration> configurations() {
         List<Configuration> known = new ArrayList<>(List.of(decided()));
-        for (AuthorityNode node : world.nodes()) {
+        for (AuthorityShell node : shells.all) {
             known.addAll(node.volume().configurations());
             AuthorityGroup group = node.group();
             if (group != null) {
@@ -61,7 +68,7 @@ final class Spares {
      * at a time, so it may still contain voters that this list no longer has.
      */
     private Configuration decided() {
-        AuthorityState latest = world.checker().latest();
+        AuthorityState latest = shells.checker.latest();
         List<ReplicaId> voters = new ArrayList<>();
         for (NodeId id : latest.voters()) {
             NodeEntry entry = latest.node(id);
@@ -74,10 +81,11 @@ final class Spares {
     }
 
     private boolean isHere(ReplicaId id) {
-        return world.nodes().stream()
-                .anyMatch(node -> !node.isAway()
-                        && !world.checker().isGivenUp(node.volume().id)
+        return shells.all.stream()
+                .anyMatch(node -> !node.away
+                        && !shells.checker.isGivenUp(node.volume().id)
                         && !(node.volume().damage instanceof Damage.SyncedLost)
+                        && !node.volume().isOldCopy()
                         && node.volume().replica().equals(id));
     }
 }

@@ -21,15 +21,20 @@ import dev.kvorum.core.node.AuthorityGroupWrite.LogWrite;
 import dev.kvorum.core.node.AuthorityGroupWrite.SnapshotWrite;
 import dev.kvorum.core.node.AuthorityGroupWrite.StateWrite;
 import dev.kvorum.core.node.Enrolment;
+import dev.kvorum.core.node.Greetings;
+import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.wire.WireReader;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** The durable data of one simulated node. */
-final class Volume {
+/** What one simulated node keeps beside its objects: its identity, and its records of the authority. */
+public final class Volume implements Greetings.Commits {
 
     final NodeId node;
     final VolumeId id;
@@ -53,7 +58,15 @@ final class Volume {
      * For each other node's volume, by its id, the highest commit number that this node has seen. A node that starts
      * from an old copy shows a lower one, and is recognised by that.
      */
-    final TreeMap<String, Long> seen = new TreeMap<>();
+    final Map<VolumeId, Long> seen = new HashMap<>();
+
+    /** The last state of each generation that the node has left, until it has compared them with the present one. */
+    final List<AuthorityState> formerStates = new ArrayList<>();
+
+    long generation = 1;
+    private @Nullable Invitation invitation;
+    private boolean blank;
+    private boolean oldCopy;
 
     private Volume(NodeId node, VolumeId id, VolumeId seat, Configuration founding) {
         this.node = node;
@@ -62,10 +75,7 @@ final class Volume {
         this.mark = Mark.start(founding);
     }
 
-    /**
-     * The first volume of one of the nodes that the cluster starts with. Its Raft configuration lists all initial
-     * voters, or is empty if this node is not one of them.
-     */
+    /** The first volume of one of the nodes that the cluster starts with. */
     static Volume founder(NodeId node, VolumeId id, Configuration founding) {
         return new Volume(node, id, Seat.FOUNDING, founding);
     }
@@ -88,17 +98,103 @@ final class Volume {
         same.anew = true;
         same.replaces = replaces;
         same.boot = boot;
+        same.generation = generation;
+        same.invitation = invitation;
         same.syncedCommit = syncedCommit;
         return same;
     }
 
-    /**
-     * Creates the enrolment of a process on this volume.
-     *
-     * @param latest the newest state of the authority, which tells the generation
-     */
-    Enrolment enrolment(AuthorityState latest) {
-        long generation = latest.isFounded() ? latest.charter().generation() : 1;
+    /** An empty volume, which belongs to no cluster until it is invited. */
+    public static Volume blank(NodeId node, VolumeId id) {
+        Volume empty = anew(node, id);
+        empty.blank = true;
+        return empty;
+    }
+
+    /** The volume that replaces this one after damage. The node still knows its id and its cluster. */
+    public Volume successor(VolumeId next) {
+        Volume empty = anew(node, next);
+        empty.generation = generation;
+        empty.invitation = invitation;
+        return empty;
+    }
+
+    /** This volume in a later generation, whose log is empty. */
+    Volume in(long next) {
+        Volume later = copy();
+        later.formerStates.add(state.read().state());
+        later.generation = next;
+        later.hardState = HardState.NEW;
+        later.mark = Mark.start(Configuration.NONE);
+        later.state = StoredState.EMPTY;
+        later.log.clear();
+        return later;
+    }
+
+    /** A copy that will be outdated when it is restored. */
+    public Volume backup() {
+        Volume copy = copy();
+        copy.oldCopy = true;
+        return copy;
+    }
+
+    public boolean isOldCopy() {
+        return oldCopy;
+    }
+
+    public NodeId node() {
+        return node;
+    }
+
+    public VolumeId id() {
+        return id;
+    }
+
+    public boolean isBlank() {
+        return blank;
+    }
+
+    /** Whether this volume replaces another, and this state does not know of that yet. */
+    public boolean isNewTo(AuthorityState known) {
+        return replaces && known.nodes().values().stream().noneMatch(entry -> entry.isOn(id));
+    }
+
+    /** Null if the node has the bootstrap document by itself. */
+    public @Nullable Invitation invitation() {
+        return invitation;
+    }
+
+    public void accept(Invitation given) {
+        blank = false;
+        invitation = given;
+        generation = given.generation();
+    }
+
+    @Override
+    public long synced() {
+        return syncedCommit;
+    }
+
+    /** An old copy stays behind, as a real one would for long: it is thousands of commits old. */
+    public void onSynced() {
+        syncedCommit += oldCopy ? 0 : 1;
+    }
+
+    @Override
+    public long witnessed(VolumeId volume) {
+        return seen.getOrDefault(volume, 0L);
+    }
+
+    public void witness(VolumeId volume, long commit) {
+        seen.merge(volume, commit, Math::max);
+    }
+
+    @Override
+    public void forget(VolumeId volume) {
+        seen.remove(volume);
+    }
+
+    Enrolment enrolment() {
         return new Enrolment(node, id, anew ? Enrolment.Volume.ANEW : Enrolment.Volume.KEPT, generation);
     }
 
@@ -113,6 +209,8 @@ final class Volume {
         copy.anew = anew;
         copy.replaces = replaces;
         copy.boot = boot;
+        copy.generation = generation;
+        copy.invitation = invitation;
         copy.syncedCommit = syncedCommit;
         copy.hardState = hardState;
         copy.mark = mark;
@@ -123,18 +221,19 @@ final class Volume {
     }
 
     /** The description of the node and of this volume with which a starting process registers with the authority. */
-    Arrival arrival(RingNode place, long session) {
+    Arrival arrival(String clusterId, RingNode place, long nonce, int featureLevel) {
         RingNode self = new RingNode(node, place.name(), place.zone(), place.weight(), place.host(), place.ports());
-        Start start = new Start(AuthorityWorld.CLUSTER, 1, self, new VolumeStart(id, boot, session, syncedCommit), 1);
+        Start start =
+                new Start(clusterId, generation, self, new VolumeStart(id, boot, nonce, syncedCommit), featureLevel);
         return anew ? new Arrival.Anew(start) : new Arrival.Kept(start);
     }
 
-    ReplicaId replica() {
+    public ReplicaId replica() {
         return AuthorityGroup.replica(new Seat(node, seat));
     }
 
     void apply(AuthorityGroupWrite write) {
-        syncedCommit++;
+        onSynced();
         switch (write) {
             case LogWrite(HardState hard, List<Entry> entries) -> {
                 hardState = hard;
@@ -168,19 +267,10 @@ final class Volume {
         return new Saved(hardState, mark, new ArrayList<>(log.values()));
     }
 
-    /**
-     * Makes this node the only voter of a new Raft group, with the state on this volume, as a recovery by force does.
-     */
-    void recover() {
-        hardState = new HardState(hardState.term() + 1, null);
-        mark = new Mark(mark.position(), Configuration.ofVoters(List.of(replica())));
-        log.clear();
-    }
-
-    /** All configurations of the Raft group that are stored on this volume. */
+    /** The configurations of the Raft group that this volume may still go by. */
     List<Configuration> configurations() {
         List<Configuration> known = new ArrayList<>(List.of(mark.configuration()));
-        for (Entry entry : log.values()) {
+        for (Entry entry : log.tailMap(mark.index(), false).values()) {
             if (entry.kind() == Entry.Kind.CONFIGURATION) {
                 known.add(Configuration.read(new WireReader(entry.payload())));
             }

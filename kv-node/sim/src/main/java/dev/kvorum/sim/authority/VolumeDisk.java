@@ -16,14 +16,14 @@ final class VolumeDisk {
      */
     private record Pending(long opId, @Nullable AuthorityGroupWrite write, long compactThrough) {}
 
-    private final AuthorityNode node;
+    private final AuthorityShell node;
     private final int syncMostUs;
     private final Dice dice;
     private final ArrayDeque<Pending> unsynced = new ArrayDeque<>();
     private int slowness = 1;
     private boolean committing;
 
-    VolumeDisk(AuthorityNode node, int syncMostUs, Dice dice) {
+    VolumeDisk(AuthorityShell node, int syncMostUs, Dice dice) {
         this.node = node;
         this.syncMostUs = syncMostUs;
         this.dice = dice;
@@ -57,6 +57,9 @@ final class VolumeDisk {
             return;
         }
         node.laterInThisLife(dice.between(20L, syncMostUs) * slowness, () -> {
+            if (unsynced.size() < batch) {
+                return; // the volume was replaced, and the process is about to end
+            }
             long[] done = new long[batch];
             for (int i = 0; i < batch; i++) {
                 done[i] = sync(unsynced.removeFirst());

@@ -46,13 +46,20 @@ final class VolumeLaws {
 
     void check(Agreed agreed) {
         checkStart(agreed);
-        checkBarriers(agreed);
-        checkLoss(agreed);
+        if (hasFirstReplicas(agreed)) {
+            checkBarriers(agreed);
+            checkLoss(agreed);
+        }
         for (NodeEntry node : agreed.after().nodes().values()) {
             VolumeStart start = node.registered();
             boolean isDead = start != null && givenUp.contains(start.volume());
             law(!isDead || !node.isCurrent(), "a volume that was given up is current again: %s", node);
         }
+    }
+
+    /** The records of barriers and losses here do not follow moves and splits, which have checkers of their own. */
+    private static boolean hasFirstReplicas(Agreed agreed) {
+        return agreed.after().history().equals(AuthorityState.EMPTY.history());
     }
 
     boolean isGivenUp(VolumeId volume) {
@@ -110,7 +117,7 @@ final class VolumeLaws {
         law(!agreed.after().voters().contains(known.id()), "a voter that lost its log still votes: %s", agreed.entry());
         for (ShardState shard : agreed.before().shards()) {
             ShardState now = agreed.after().shards().get(shard.shard());
-            if (shard.entry().isReplica(known.id())) {
+            if (shard.entry().isReplica(known.id()) && now.entry().isReplica(known.id())) {
                 law(now.epoch() > shard.epoch(), "I12: a new volume kept the epoch of %s", now);
                 law(now.incomplete().contains(known.id()), "a new volume counts as complete in %s", now);
             }

@@ -47,7 +47,7 @@ final class ControlLoop {
         // Small answers, so that replicas end them at different keys.
         var config = new ScanConfig(2_000, 4_000, dice.of(5, 250), dice.of(1, 3, 100), dice.of(1, 12, 64 << 10));
         this.scan = new ClusterScan(node.id(), config, dice.any());
-        this.discard = new Discard(node.id(), all.authority().volumeOf(node), DiscardConfig.STANDARD, dice.any());
+        this.discard = new Discard(node.id(), node.authority().volume().id(), DiscardConfig.STANDARD, dice.any());
     }
 
     boolean isRunning() {
@@ -71,7 +71,7 @@ final class ControlLoop {
     // ---- the scan
 
     private void step(ScanInput input) {
-        AuthorityState state = all.authority().stateOf(node.decided());
+        AuthorityState state = node.decided().state();
         boolean doubtsTime = node.machines().getFirst().clocks().isInDoubt(node.nowMs());
         scan.step(node.nowMs(), new ScanInput.Observed(node.ring(), state, node.shown(), doubtsTime), this::perform);
         scan.step(node.nowMs(), input, this::perform);
@@ -132,8 +132,10 @@ final class ControlLoop {
     }
 
     private void step(DiscardInput input) {
-        AuthorityState state = all.authority().stateOf(node.decided());
-        discard.step(node.nowMs(), new DiscardInput.Observed(node.ring(), state, node.shown()), this::perform);
+        AuthorityState state = node.decided().state();
+        var observed = new DiscardInput.Observed(
+                node.ring(), state, node.shown(), node.authority().members());
+        discard.step(node.nowMs(), observed, this::perform);
         discard.step(node.nowMs(), input, this::perform);
     }
 

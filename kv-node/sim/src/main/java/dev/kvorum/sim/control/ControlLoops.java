@@ -11,7 +11,7 @@ import dev.kvorum.sim.check.ScanChecker;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Network;
-import dev.kvorum.sim.swarm.RowOracle;
+import dev.kvorum.sim.swarm.LostVolumes;
 import dev.kvorum.sim.swarm.Scenario;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
@@ -32,7 +32,6 @@ public final class ControlLoops {
     private static final long STEP_US = 250_000;
 
     private final World world;
-    private final RowOracle authority;
     private final ScanChecker checker;
     private final Scenario scenario;
     private final Dice dice;
@@ -41,13 +40,12 @@ public final class ControlLoops {
     private final List<Scanner> scanners = new ArrayList<>();
     private boolean over;
 
-    public ControlLoops(World world, RowOracle authority, ScanChecker checker, Scenario scenario, Dice dice) {
+    public ControlLoops(World world, LostVolumes volumes, ScanChecker checker, Scenario scenario, Dice dice) {
         this.world = world;
-        this.authority = authority;
         this.checker = checker;
         this.scenario = scenario;
         this.dice = dice;
-        this.damages = new Damages(world, authority, dice.split());
+        this.damages = new Damages(world, volumes, dice.split());
     }
 
     public void begin() {
@@ -82,23 +80,16 @@ public final class ControlLoops {
     public void finish() {
         long healedUs = nowUs();
         damages.end();
-        Patience patience = new Patience(world.schedule(), LIMIT_US, () -> {});
-        patience.until("damaged volumes are given up, and former stores deleted", STEP_US, () -> {
-            authority.finish();
-            return damages.areHealed();
-        });
-        patience.until("each client has scanned to the end", STEP_US, () -> {
-            authority.finish();
-            return scanners.stream().allMatch(scanner -> scanner.hasScannedSince(healedUs));
-        });
+        Patience patience = new Patience(world.schedule(), LIMIT_US, world::describe);
+        patience.until("damaged volumes are given up, and former stores deleted", STEP_US, damages::areHealed);
+        patience.until(
+                "each client has scanned to the end",
+                STEP_US,
+                () -> scanners.stream().allMatch(scanner -> scanner.hasScannedSince(healedUs)));
         scanners.forEach(Scanner::stop);
         patience.until(
                 "each page is answered", STEP_US, () -> loops.values().stream().noneMatch(ControlLoop::owesPages));
         over = true;
-    }
-
-    RowOracle authority() {
-        return authority;
     }
 
     Damages damages() {
@@ -111,7 +102,7 @@ public final class ControlLoops {
 
     /** Runs the action in the node's process: later if that is paused, and never if there is none. */
     void visit(Node node, Consumer<ControlLoop> action) {
-        if (over || !node.isServing()) {
+        if (over || !node.isServing() || node.authority().volume().isOldCopy()) {
             return;
         }
         ControlLoop loop = loops.get(node.index());

@@ -51,7 +51,7 @@ final class Scanner {
 
     void begin() {
         begunUs = loops.nowUs();
-        int bucket = dice.below(loops.authority().newest().buckets().size());
+        int bucket = dice.below(world.decisions().newest().buckets().size());
         bucket = bucket == world.leaderBucket() ? 0 : bucket;
         byte[] prefix = dice.pick(PREFIXES).getBytes(StandardCharsets.UTF_8);
         askLater(new Wanted(bucket, prefix, ScanPosition.before(0), dice.of(1, 3, 10, 100, 1_000)));
@@ -131,7 +131,7 @@ final class Scanner {
             List<Key> keys =
                     found.keys().stream().filter(key -> !dropped.contains(key)).toList();
             keys.forEach(key -> world.trail().mix(key.hashCode()));
-            int read = loops.authority().lowestReadSince(known, wanted.bucket());
+            int read = world.decisions().lowestReadSince(known, wanted.bucket());
             checker.onPage(new ScanChecker.Page(wanted, read, askedUs, keys, found.reached()), loops.nowUs());
             if (awaited == this && found.reached().isEnd()) {
                 lastWholeBegunUs = begunUs;

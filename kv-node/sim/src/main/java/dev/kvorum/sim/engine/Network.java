@@ -48,6 +48,11 @@ public final class Network {
         calm = true;
     }
 
+    /** Undoes {@link #becomeCalm}. */
+    public void becomeRough() {
+        calm = false;
+    }
+
     public boolean losesDatagram() {
         return !calm && dice.chance(settings.lossPerMille());
     }

@@ -1,5 +1,6 @@
 package dev.kvorum.sim.swarm;
 
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.sim.course.Blows;
@@ -27,11 +28,11 @@ public final class Chaos {
     private final Dice dice;
     private final Blows blows;
     private final Cuts cuts;
-    private final Oracle oracle;
+    private final Administrator administrator;
+    private final LostVolumes volumes;
     private final List<Fault> faults;
     private boolean somebodyIsCold;
     private int strikes;
-    private int wipes;
 
     public Chaos(World world, RunSettings settings, Dice dice) {
         this.world = world;
@@ -39,7 +40,8 @@ public final class Chaos {
         this.dice = dice;
         this.blows = new Blows(world.schedule(), dice);
         this.cuts = new Cuts(world.network(), world.schedule(), world.nodes().size(), dice.split());
-        this.oracle = decidesRows() ? new RowOracle(world, dice.split()) : new RingOracle(world, dice.split());
+        this.administrator = new Administrator(world, dice.split());
+        this.volumes = new LostVolumes(world, administrator, blows, dice.split());
         this.faults = new ArrayList<>(settings.faults());
     }
 
@@ -50,13 +52,10 @@ public final class Chaos {
 
     /** The newest ring and buckets. Some nodes may not have heard of them yet. */
     public Decided newest() {
-        return oracle.newest();
+        return world.decisions().newest();
     }
 
-    /**
-     * Whether this run has faults that need the authority's real rules: nodes come back on new volumes, shards move, or
-     * a bucket's R and W change.
-     */
+    /** Whether shards may lose most of their replicas or move in this run, or a bucket's R and W change. */
     public boolean decidesRows() {
         return Stream.of(Fault.NEW_VOLUME, Fault.NEW_RING, Fault.NEW_LEVELS).anyMatch(settings.faults()::contains);
     }
@@ -66,44 +65,48 @@ public final class Chaos {
      * 0 if nobody did.
      */
     public long excusedUntilUs(int shard) {
-        return oracle.excusedUntilUs(shard);
-    }
-
-    public void onSettled(Node node, long epoch) {
-        oracle.onSettled(node, epoch);
+        return administrator.excusedUntilUs(shard);
     }
 
     /** The virtual time at which a node's volume was last replaced by an empty one; 0 if that never happened. */
     public long volumeLostUs() {
-        return oracle.volumeLostUs();
+        return world.losses().volumeLostUs();
     }
 
-    /** At times the report is slow, and the node restarts meanwhile. It must then stage no write of the shard. */
-    public void onRebuilt(Node node, int shard, long epoch) {
-        boolean mayRestart = world.healing().has(Feature.STREAMS) && faults.contains(Fault.KILL) && !blows.areOver();
-        if (mayRestart && dice.chance(30)) {
+    /** At times the node restarts while its report is under way. It must then stage no write of the shard. */
+    public void onRebuilt(Node node) {
+        if (world.healing().has(Feature.STREAMS) && faults.contains(Fault.KILL) && dice.chance(30)) {
             blows.after(0, () -> {
                 node.kill();
                 node.start();
             });
-            world.schedule().after(dice.between(100_000L, 1_500_000L), () -> oracle.onRebuilt(node, shard, epoch));
-        } else {
-            oracle.onRebuilt(node, shard, epoch);
         }
     }
 
-    /** Whether every replica has reported that it has settled in its shard's newest epoch. */
-    public boolean isSettled() {
-        return oracle.isSettled();
+    public LostVolumes volumes() {
+        return volumes;
     }
 
-    /** Only for runs in which {@link #decidesRows}. */
-    public RowOracle authority() {
-        return (RowOracle) oracle;
+    /** Whether the cluster is founded, and has switched on all features. */
+    public boolean isFounded() {
+        return administrator.isReady();
+    }
+
+    /** Whether no change is under way any more, and the lanes of all nodes know the result. */
+    public boolean isDecided() {
+        AuthorityState state = newest().state();
+        return administrator.isDone()
+                && world.nodes().stream()
+                        .allMatch(node -> !volumes.isUnnoticed(node)
+                                && state.isCurrent(
+                                        node.id(), node.authority().volume().id())
+                                && node.ring().epoch() == state.epoch()
+                                && node.decided().state().featureLevel() == state.featureLevel()
+                                && node.decided().buckets().equals(state.buckets()));
     }
 
     public boolean changesRing() {
-        return oracle instanceof RowOracle rows && rows.changesRing();
+        return administrator.changesRing();
     }
 
     public void begin() {
@@ -112,18 +115,28 @@ public final class Chaos {
             // are connected: a late handshake can break a connection and fail a request.
             blows.after(2_000, world.network()::becomeBusy);
         }
+        // Each stage of a move waits for the slowest replica.
+        world.decisions()
+                .lagBy(
+                        faults.contains(Fault.NEW_RING)
+                                ? dice.of(2_000, 20_000, 20_000, 200_000)
+                                : dice.of(50_000, 3_000_000, 3_000_000));
         if (faults.contains(Fault.NEW_RING)) {
-            Action change = () -> oracle.strike(Fault.NEW_RING, world.nodes().getFirst());
-            change.run();
-            blows.repeat(dice.of(1_000, 3_000, 10_000), change);
-            for (Fault fault : List.of(Fault.NEW_VOLUME, Fault.SPLIT_SHARDS)) {
-                if (faults.contains(fault)) {
-                    blows.repeat(6_000, () -> strike(fault, dice.pick(world.nodes())));
-                }
-            }
+            beginRingChanges();
         }
         if (!faults.isEmpty()) {
             blows.repeat(settings.strikeMostMs(), this::strikeSomebody);
+        }
+    }
+
+    private void beginRingChanges() {
+        Action change = () -> administrator.strike(Fault.NEW_RING);
+        change.run();
+        blows.repeat(dice.of(1_000, 3_000, 10_000), change);
+        for (Fault fault : List.of(Fault.NEW_VOLUME, Fault.SPLIT_SHARDS, Fault.RETIRE)) {
+            if (faults.contains(fault)) {
+                blows.repeat(fault == Fault.RETIRE ? 1_500 : 6_000, () -> strike(fault, dice.pick(world.nodes())));
+            }
         }
     }
 
@@ -155,9 +168,10 @@ public final class Chaos {
             case FULL_DISK -> fill(node);
             case FAILED_SYNC -> node.disk().failNextSync();
             case FAILED_READS -> failReads(node, dice.of(20, 200, 1_000), dice.between(50, 2_000));
-            case WIPE -> wipe(node);
+            case WIPE -> volumes.wipe(node);
+            case NEW_VOLUME -> volumes.strike(node);
             case CLOCK_JUMP -> node.clock().jump(dice.between(-60_000L, 60_000L));
-            default -> oracle.strike(fault, node);
+            default -> administrator.strike(fault);
         }
     }
 
@@ -204,7 +218,7 @@ public final class Chaos {
             world.nodes().forEach(other -> node.breakLinks(other.index()));
         }
         if (faults.contains(Fault.NEW_LEVELS)) {
-            blows.after(dice.between(0, 2_000), () -> oracle.strike(Fault.NEW_LEVELS, node));
+            blows.after(dice.between(0, 2_000), () -> administrator.strike(Fault.NEW_LEVELS));
         }
     }
 
@@ -342,23 +356,6 @@ public final class Chaos {
         blows.after(forMs, () -> node.disk().failReads(0));
     }
 
-    /** Wipes the disk of a node, but at most W−1 disks in a run, so that one replica keeps each acknowledged write. */
-    private void wipe(Node node) {
-        if (wipes + 1 < settings.world().write() && !node.isWiped()) {
-            wipes++;
-            node.wipe();
-            blows.startLater(node);
-        }
-    }
-
-    /**
-     * Sends the newest ring to all nodes except a random one, which has to learn of it from the messages of the others.
-     * In runs in which that node might never get such a message, all nodes are told directly.
-     */
-    public void tellRing() {
-        oracle.tellAllBut(dice.pick(world.nodes()));
-    }
-
     /** Ends all faults. Data that were lost stay lost. */
     public void stop() {
         blows.end();
@@ -366,6 +363,7 @@ public final class Chaos {
         world.network().becomeCalm();
         for (Node node : world.nodes()) {
             node.resume();
+            node.slowDisk(1);
             node.disk().heal();
             node.disk().free();
             node.clock().correct();
@@ -374,6 +372,7 @@ public final class Chaos {
             }
             node.start();
         }
-        oracle.finish();
+        world.decisions().lagBy(0);
+        administrator.finish();
     }
 }

@@ -40,13 +40,13 @@ public enum Fault {
     FAILED_SYNC,
     /** Some reads of a disk fail. */
     FAILED_READS,
-    /** A disk loses all its data. */
+    /** A disk loses all its data, the node's id too. The node is invited again, and rebuilds. */
     WIPE,
     /** The clock of a node jumps. */
     CLOCK_JUMP,
     /** The order of a shard's replicas changes, so that another one comes first and becomes the home. */
     NEW_ENTRY,
-    /** A node loses its volume and comes back on a new one. Sometimes the old volume is declared lost before that. */
+    /** A volume is wiped, damaged or replaced by an old copy. Sometimes it is declared lost before its node is back. */
     NEW_VOLUME,
     /** A new bucket is declared. */
     NEW_BUCKET,
@@ -58,6 +58,8 @@ public enum Fault {
      * Not a fault: a process finishes its requests, stops, and is started again. This happens to one node at a time.
      */
     STOP,
+    /** Not a fault: a node without shards is retired. Its host then joins as a new node. */
+    RETIRE,
     /**
      * Not a fault: shards are moved to other nodes. If shards are still moving from an earlier request, that request is
      * cancelled or replaced by the new one.

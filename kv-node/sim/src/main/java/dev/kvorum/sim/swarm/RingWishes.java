@@ -32,7 +32,12 @@ final class RingWishes {
         }
         Collections.shuffle(usable, dice.splitSource());
         spread(usable);
-        boolean cancels = running != null && usable.size() == state.nodes().size() && dice.chance(250);
+        boolean cancels = running != null
+                && usable.stream()
+                        .map(RingNode::id)
+                        .toList()
+                        .containsAll(running.from().byNode().keySet())
+                && dice.chance(250);
         int most = state.history().changes().isEmpty() ? factor : usable.size();
         Weights nodes = running != null && cancels
                 ? running.from()

@@ -85,13 +85,12 @@ public enum Scenario {
     }
 
     /**
-     * The constants of {@link Fault} in the order of their declaration, up to {@code last}, except orderly stops, disk
-     * wipes and reordering of replicas. The scenarios that use this method take the ring from the authority's real
-     * rules. Wipes and reordering bypass those rules, so the authority's record of the replicas would become wrong.
+     * The constants of {@link Fault} in the order of their declaration, up to {@code last}, except orderly stops and
+     * wipes, which {@link Fault#NEW_VOLUME} includes.
      */
     private static EnumSet<Fault> allUpTo(Fault last) {
         EnumSet<Fault> faults = EnumSet.range(Fault.KILL, last);
-        faults.removeAll(EnumSet.of(Fault.WIPE, Fault.NEW_ENTRY, Fault.STOP));
+        faults.removeAll(EnumSet.of(Fault.WIPE, Fault.STOP));
         return faults;
     }
 

@@ -22,7 +22,8 @@ final class Callers {
     }
 
     void submit(ClientRequest request, Consumer<@Nullable ClientReply> client) {
-        if (!node.isServing()) {
+        // An old copy serves until a peer tells it what it is. Nothing is promised of its answers.
+        if (!node.isServing() || node.authority().volume().isOldCopy()) {
             node.world().schedule().after(100, () -> client.accept(World.REFUSED));
             return;
         }

@@ -1,7 +1,10 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.node.link.FrameReader;
 import java.util.ArrayDeque;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One connection between two nodes, as with TCP. What one end sends arrives at the other end in order and at most once.
@@ -16,9 +19,14 @@ final class Connection {
     static final class End {
         final Node node;
         final int life;
+        final boolean isOldCopy;
 
         /** The event loop of the node that handles this connection. */
         final Loop loop;
+
+        /** The other node's greeting, once it has arrived. */
+        @Nullable
+        Greeting shown;
 
         boolean open;
         long lastArrivalUs;
@@ -29,7 +37,12 @@ final class Connection {
         End(Node node) {
             this.node = node;
             this.life = node.life();
+            this.isOldCopy = node.authority().volume().isOldCopy();
             this.loop = node.anyLoop();
+        }
+
+        Greeting shown() {
+            return Objects.requireNonNull(shown);
         }
 
         boolean isOfThisLife() {

@@ -1,5 +1,6 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
@@ -7,29 +8,28 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * What the lanes get from the authority: the ring, the buckets and the rows.
  *
- * @param number grows with each decision of the authority, also if the ring and its epoch stay the same
+ * @param number the index in the authority's log; 0 for the bootstrap document
  * @param rows by shard number
- * @param unsettled shards whose replica set has changed, and where some replica may still be finishing writes under the
- *     old set. A copy of such a shard could miss those writes
+ * @param state all that the authority had decided by then
  */
-public record Decided(
-        long number, Ring ring, List<BucketSettings> buckets, List<Row> rows, SortedSet<Integer> unsettled) {
+public record Decided(long number, Ring ring, List<Row> rows, AuthorityState state) {
 
-    /** A decision with this ring and these buckets, in which all replicas are complete. */
-    public static Decided whole(long number, Ring ring, List<BucketSettings> buckets) {
-        return new Decided(
-                number, ring, buckets, ring.entries().stream().map(Row::whole).toList(), new TreeSet<>());
+    static Decided of(long number, Ring ring, AuthorityState state) {
+        return new Decided(number, ring, state.rows(), state);
+    }
+
+    public List<BucketSettings> buckets() {
+        return state.buckets();
     }
 
     ReplicationInput told(World world) {
         var features = world.healing().featuresAt(number, world.schedule().nowMs());
-        return new ReplicationInput.RingChanged(ring, buckets, rows, unsettled, features);
+        features.retainAll(state.features());
+        return new ReplicationInput.RingChanged(ring, buckets(), rows, state.unsettled(), features);
     }
 
     /** The complete replicas of the shard. */
@@ -46,23 +46,23 @@ public record Decided(
     }
 
     public boolean knowsBucket(int bucket) {
-        return bucket < buckets.size();
+        return bucket < buckets().size();
     }
 
     /** The bucket's R: how many replicas a read waits for. */
     public int read(int bucket) {
-        return buckets.get(bucket).read().of(ring.factor());
+        return buckets().get(bucket).read().of(ring.factor());
     }
 
     /** The bucket's W: how many replicas a write waits for. */
     public int write(int bucket) {
-        return buckets.get(bucket).write().of(ring.factor());
+        return buckets().get(bucket).write().of(ring.factor());
     }
 
-    /** The smallest W of all buckets. An acknowledged write is on at least so many replicas. */
+    /** The smallest W of all buckets(). An acknowledged write is on at least so many replicas. */
     public int weakestWrite() {
         int weakest = ring.factor();
-        for (int bucket = 0; bucket < buckets.size(); bucket++) {
+        for (int bucket = 0; bucket < buckets().size(); bucket++) {
             weakest = Math.min(weakest, write(bucket));
         }
         return weakest;
@@ -73,7 +73,7 @@ public record Decided(
      * be on fewer replicas.
      */
     boolean hasWeakerWrites(Decided former) {
-        for (int bucket = 0; bucket < former.buckets.size(); bucket++) {
+        for (int bucket = 0; bucket < former.buckets().size(); bucket++) {
             if (write(bucket) < former.write(bucket)) {
                 return true;
             }

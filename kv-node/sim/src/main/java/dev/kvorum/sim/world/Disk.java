@@ -380,6 +380,7 @@ public final class Disk {
     }
 
     void sync() {
+        node.authority().volume().onSynced();
         unsynced.forEach(write -> durable.put(write.key(), write.object()));
         unsynced.clear();
     }

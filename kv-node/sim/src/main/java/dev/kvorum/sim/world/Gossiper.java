@@ -7,10 +7,12 @@ import dev.kvorum.core.membership.MembershipConfig;
 import dev.kvorum.core.membership.MembershipEffect;
 import dev.kvorum.core.membership.MembershipInput;
 import dev.kvorum.core.membership.packet.MembershipCodec;
+import dev.kvorum.core.membership.packet.MembershipPacket;
 import dev.kvorum.core.membership.packet.Profile;
 import dev.kvorum.core.membership.packet.Seed;
 import dev.kvorum.core.membership.packet.Transport;
 import dev.kvorum.core.node.data.MemberWatch;
+import dev.kvorum.core.node.link.ControlMessage;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,7 @@ final class Gossiper {
         this.machine = new Membership(
                 MembershipConfig.standard(),
                 new LocalNode(world.founding().clusterId(), node.id(), profile),
-                world.founding().nodes().stream().map(Seed::of).toList(),
+                node.ring().nodes().stream().map(Seed::of).toList(),
                 luck);
     }
 
@@ -40,7 +42,12 @@ final class Gossiper {
     }
 
     void begin() {
+        adoptNodes();
         tick();
+    }
+
+    void adoptNodes() {
+        step(MemberWatch.nodesOf(node.ring(), node.decided().state()));
     }
 
     private void tick() {
@@ -53,7 +60,9 @@ final class Gossiper {
     }
 
     private void step(MembershipInput input) {
-        machine.step(node.nowMs(), input, this::perform);
+        if (!node.control().isSilent()) {
+            machine.step(node.nowMs(), input, this::perform);
+        }
     }
 
     private void perform(MembershipEffect effect) {
@@ -83,6 +92,9 @@ final class Gossiper {
         }
         if (input != null) {
             node.tell(input);
+        }
+        if (input instanceof ReplicationInput.MembersChanged(var alive)) {
+            node.authority().onMembers(alive);
         }
     }
 
@@ -124,10 +136,16 @@ final class Gossiper {
         }
     }
 
-    private void receive(@Nullable Gossiper receiver, Transport transport, byte[] packet) {
-        if (receiver != null) {
-            world.trail().mix(packet.length);
-            receiver.step(new MembershipInput.Received(transport, profile.contact(), MembershipCodec.decode(packet)));
+    private void receive(@Nullable Gossiper receiver, Transport transport, byte[] bytes) {
+        if (receiver == null) {
+            return;
+        }
+        world.trail().mix(bytes.length);
+        MembershipPacket packet = MembershipCodec.decode(bytes);
+        if (receiver.node.decided().state().isRetired(packet.from())) {
+            receiver.node.control().call(node.place().host(), new ControlMessage.Retired(packet.from()));
+        } else {
+            receiver.step(new MembershipInput.Received(transport, profile.contact(), packet));
         }
     }
 }

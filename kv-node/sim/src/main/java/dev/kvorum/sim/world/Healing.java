@@ -75,7 +75,7 @@ public record Healing(
 
     /** Most runs stream from their start. In others the feature comes on amid the copies, or never. */
     private static int streamsFrom(Dice dice) {
-        return dice.of(0, 0, 0, 0, dice.between(5, 60), Integer.MAX_VALUE);
+        return dice.of(0, 0, 0, 0, dice.between(15, 70), Integer.MAX_VALUE);
     }
 
     private static RepairLimits limits(int hintBytes, Dice dice) {
@@ -105,7 +105,7 @@ public record Healing(
                 limits,
                 sloppy,
                 streamsFrom,
-                isDrawn && dice.chance(250) ? dice.between(500L, 6_000L) : 0,
+                isDrawn && dice.chance(250) ? dice.between(2_500L, 8_000L) : 0,
                 leaderBucket);
     }
 

@@ -1,6 +1,10 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.node.Greetings;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Connection.End;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +46,10 @@ final class Links {
             return;
         }
         Node other = world.nodes().get(peer);
-        if (other.isServing() && world.network().isOpenBothWays(node.index(), peer)) {
+        NodeId expected = node.idAt(peer);
+        if (expected != null && other.isServing() && world.network().isOpenBothWays(node.index(), peer)) {
             Connection connection = new Connection(node, other);
+            connection.accepter.shown = node.control().greetings().greeting(expected, null);
             other.later(2 * world.network().delayUs(), () -> other.links().accept(connection));
         }
         long nextUs = Math.min(MOST_PAUSE_US, 2 * pauseUs);
@@ -55,13 +61,45 @@ final class Links {
         if (!dialler.isOfThisLife() || !world.network().isOpenBothWays(node.index(), dialler.node.index())) {
             return;
         }
-        open(connection.accepter, connection);
+        Greeting shown = connection.accepter.shown();
+        dialler.shown = node.control().greetings().greeting(shown.node(), shown);
+        if (welcomes(shown)) {
+            open(connection.accepter, connection);
+        }
         dialler.node.later(world.network().delayUs(), () -> dialler.node.links().established(connection));
+    }
+
+    private boolean welcomes(Greeting shown) {
+        String refusal =
+                Greetings.refusalOfLink(shown, node.control().greetings().judge(shown), node.ring());
+        if (refusal != null) {
+            world.tell(node, () -> "refuses a link: " + refusal);
+        }
+        return refusal == null && !node.control().isSilent();
+    }
+
+    /** Closes the links with nodes that the present state no longer accepts. */
+    void judgeAgain() {
+        for (int peer = 0; peer < current.length; peer++) {
+            Connection connection = current[peer];
+            if (connection != null) {
+                Greeting shown = connection.end(node).shown();
+                if (Greetings.refusalOfLink(shown, node.control().greetings().judgeAgain(shown), node.ring()) != null) {
+                    breakLinks(peer);
+                }
+            }
+        }
+    }
+
+    /** Whether the link to this host is open, and belongs to this node and not to an earlier or later one. */
+    boolean reaches(int peer, NodeId id) {
+        Connection connection = current[peer];
+        return connection != null && connection.end(node).shown().node().equals(id);
     }
 
     private void established(Connection connection) {
         int peer = connection.accepter.node.index();
-        if (current[peer] == null && connection.accepter.open) {
+        if (welcomes(connection.dialler.shown()) && current[peer] == null && connection.accepter.open) {
             open(connection.dialler, connection);
         } else {
             hangUp(connection.accepter);
@@ -74,6 +112,7 @@ final class Links {
      */
     private void open(End end, Connection connection) {
         int peer = connection.other(end).node.index();
+        Violation.unless(!connection.other(end).isOldCopy, "greeting: %s accepts an old copy of node %s", node, peer);
         Connection former = current[peer];
         if (former != null) {
             former.end(node).open = false;
@@ -81,7 +120,7 @@ final class Links {
         end.open = true;
         end.lastHeardUs = world.schedule().nowUs();
         current[peer] = connection;
-        node.tell(new ReplicationInput.LinkOpened(world.idOf(peer)));
+        node.tell(new ReplicationInput.LinkOpened(end.shown().node()));
     }
 
     private void close(End end, Connection connection) {
@@ -91,7 +130,7 @@ final class Links {
         end.open = false;
         int peer = connection.other(end).node.index();
         current[peer] = null;
-        node.tell(new ReplicationInput.LinkClosed(world.idOf(peer)));
+        node.tell(new ReplicationInput.LinkClosed(end.shown().node()));
         if (end == connection.dialler) {
             node.later(LEAST_PAUSE_US, () -> dial(peer, LEAST_PAUSE_US));
         }
@@ -230,6 +269,7 @@ final class Links {
         checksum.update(frame);
         world.trail().mix(checksum.getValue());
         receiver.reader.feed(frame);
-        receiver.loop.receive(connection.other(receiver).node.index(), receiver.reader);
+        receiver.loop.receive(receiver.shown().node(), receiver.reader);
+        node.authority().volume().witness(receiver.shown().volume().volume(), receiver.reader.syncedCommit());
     }
 }

@@ -10,6 +10,7 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamEffect;
 import dev.kvorum.core.lane.WatchMessage;
+import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.data.LaneLoop;
 import dev.kvorum.core.node.data.Lanes;
@@ -20,6 +21,7 @@ import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
@@ -197,7 +199,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     @Override
     public void perform(ReplicationEffect effect) {
         switch (effect) {
-            case ReplicationEffect.Send(var to, ReplicationMessage message) -> send(world.indexOf(to), message);
+            case ReplicationEffect.Send(var to, ReplicationMessage message) -> send(to, message);
             case ReplicationEffect.Reply(long requestId, var reply) ->
                 world.witness().onReply(node, reply);
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
@@ -213,8 +215,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.ReadHashes read -> readHashes(read);
             case ReplicationEffect.Rehash rehash -> node.later(node.disk().readUs() + 20, () -> rehash(rehash));
             case StreamEffect stream -> node.streams().perform(stream);
-            case ReplicationEffect.RingBehind(var ahead, int shard, long epoch) ->
-                node.rows().onRingBehind(world.indexOf(ahead));
+            case ReplicationEffect.RingBehind behind -> world.tell(node, behind::toString);
             case ReplicationEffect.Settled(int lane, long epoch) -> node.take(new NodeInput.LaneSettled(lane, epoch));
             case ReplicationEffect.Merged() -> node.take(new NodeInput.LaneMerged());
             case ReplicationEffect.Rebuilt(int shard, long epoch) -> onRebuilt(shard, epoch);
@@ -226,6 +227,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         world.tell(node, () -> "has copied or deleted shard " + shard + " at epoch " + epoch);
         node.disk().notes.onReported(shard, epoch);
         world.witness().onRebuilt(node, shard, epoch);
+        node.authority().step(new AuthorityGroupInput.Rebuilt(shard, epoch));
     }
 
     private void onTrace(Event event, int shard) {
@@ -328,20 +330,24 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     // ---- frames
 
-    private void send(int peer, ReplicationMessage message) {
+    private void send(NodeId to, ReplicationMessage message) {
+        int peer = world.indexOf(to);
         world.witness().onSent(node, peer, message);
-        frames[peer].add(message);
+        if (node.links().reaches(peer, to)) {
+            frames[peer].add(message);
+        }
     }
 
     private void flush() {
         for (int peer = 0; peer < frames.length; peer++) {
             if (!frames[peer].isEmpty()) {
-                node.links().send(peer, frames[peer].finish(node.nowMs(), node.wallMs(), 0));
+                long commit = node.authority().volume().synced();
+                node.links().send(peer, frames[peer].finish(node.nowMs(), node.wallMs(), commit));
             }
         }
     }
 
-    void receive(int from, FrameReader reader) {
-        reader.drain(node.nowMs(), message -> step(new ReplicationInput.Received(world.idOf(from), message)));
+    void receive(NodeId from, FrameReader reader) {
+        reader.drain(node.nowMs(), message -> step(new ReplicationInput.Received(from, message)));
     }
 }

@@ -14,6 +14,7 @@ public final class Losses {
 
     private final Schedule schedule;
     private final List<Loss> losses = new ArrayList<>();
+    private long volumeLostUs;
 
     Losses(Schedule schedule) {
         this.schedule = schedule;
@@ -32,5 +33,14 @@ public final class Losses {
             }
         }
         return nodes.size();
+    }
+
+    void onVolumeLost() {
+        volumeLostUs = schedule.nowUs();
+    }
+
+    /** The virtual time at which a volume was last replaced by an empty one; 0 if none was. */
+    public long volumeLostUs() {
+        return volumeLostUs;
     }
 }

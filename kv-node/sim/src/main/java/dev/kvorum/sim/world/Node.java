@@ -14,12 +14,15 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.sim.authority.AuthorityShell;
+import dev.kvorum.sim.authority.Volume;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Life;
 import dev.kvorum.sim.engine.Victim;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +38,7 @@ public final class Node implements Victim {
 
     private final World world;
     private final int index;
-    private final RingNode place;
+    private final Control control;
     private final Dice dice;
     private final Disk disk;
     private final WallClock clock;
@@ -45,18 +48,17 @@ public final class Node implements Victim {
     private final Life<Action> life;
     private final Callers callers = new Callers(this);
     private final List<Loop> loops = new ArrayList<>();
-    private final Rows rows;
     private final Lanes lanes;
+    private RingNode place;
+    private Decided decided;
     private Links links;
     private @Nullable Streams streams;
     private @Nullable Gossiper gossiper;
     private StandingShell shell;
     private boolean serving;
     private long pausedUs;
-    private boolean wiped;
     private boolean torn;
-    private boolean retired;
-    private boolean nameless;
+    private boolean dead;
 
     Node(World world, int index, Dice dice, Dice diskLuck) {
         this.world = world;
@@ -72,7 +74,8 @@ public final class Node implements Victim {
                 world.settings().lanes(), dice.between(1, world.settings().mostLoops()));
         this.shell = new StandingShell(this, lanes.count());
         this.links = new Links(this, world);
-        this.rows = new Rows(this, world);
+        this.decided = world.founded();
+        this.control = new Control(this, life, dice.split());
     }
 
     // ---- identity and parts
@@ -81,6 +84,7 @@ public final class Node implements Victim {
         return index;
     }
 
+    /** The id under which the node last served. It gets a new one when it joins again after its retirement. */
     public NodeId id() {
         return place.id();
     }
@@ -94,16 +98,30 @@ public final class Node implements Victim {
     }
 
     public Ring ring() {
-        return rows.current().ring();
+        return decided.ring();
     }
 
-    public Rows rows() {
-        return rows;
+    /** The id that this node's ring has for the host with this index; null if it has none. */
+    public @Nullable NodeId idAt(int host) {
+        for (RingNode other : ring().nodes()) {
+            if (world.indexOf(other.id()) == host) {
+                return other.id();
+            }
+        }
+        return null;
+    }
+
+    public AuthorityShell authority() {
+        return control.shell;
+    }
+
+    Control control() {
+        return control;
     }
 
     /** The ring and buckets that this node uses now. Other nodes may have newer ones. */
     public Decided decided() {
-        return rows.current();
+        return decided;
     }
 
     public Standing standing() {
@@ -140,10 +158,6 @@ public final class Node implements Victim {
 
     public @Nullable Membership membership() {
         return gossiper == null ? null : gossiper.machine();
-    }
-
-    public boolean isWiped() {
-        return wiped;
     }
 
     /** Whether the node lost power, and has not yet merged the writes that it may have lost from other replicas. */
@@ -255,6 +269,7 @@ public final class Node implements Victim {
     @Override
     public void slowDisk(int factor) {
         disk.slow(factor);
+        authority().slowDisk(factor);
     }
 
     // ---- starts
@@ -262,7 +277,7 @@ public final class Node implements Victim {
     /** Starts the process. It serves only after it has opened the disk, which takes a while. */
     @Override
     public void start() {
-        if (life.isRunning() || retired || nameless) {
+        if (life.isRunning() || dead) {
             return;
         }
         life.begin();
@@ -273,8 +288,14 @@ public final class Node implements Victim {
 
     private void onOpened() {
         disk.onOpened();
+        control.begin();
+    }
+
+    /** Starts lanes, membership and links, with the first state that the process may serve by. */
+    void join(Decided first) {
+        decided = first;
+        place = Objects.requireNonNull(first.ring().node(authority().volume().node()));
         serving = true;
-        rows.onBegin();
 
         for (int number = 0; number < lanes.loops(); number++) {
             loops.add(new Loop(this, world, number, lanes, this::machine));
@@ -285,6 +306,23 @@ public final class Node implements Victim {
         gossiper.begin();
         links.begin();
         later(dice.chance(200) ? dice.between(0L, 500_000L) : 0, shell::join);
+        long untilAgreementMs =
+                world.healing().agreementFromMs() - world.schedule().nowMs();
+        if (untilAgreementMs > 0) {
+            // Nodes hear of a new feature level at different times.
+            later((untilAgreementMs + 100L * index) * 1_000, () -> tell(decided.told(world)));
+        }
+    }
+
+    void adopt(Decided newer) {
+        world.tell(this, () -> "adopts " + newer.number() + ": " + newer.ring() + " " + newer.rows());
+        boolean hasOtherNodes = !newer.state().nodes().equals(decided.state().nodes());
+        decided = newer;
+        tell(newer.told(world));
+        links.judgeAgain();
+        if (hasOtherNodes && gossiper != null) {
+            gossiper.adoptNodes();
+        }
     }
 
     private Replication machine(int lane) {
@@ -321,14 +359,15 @@ public final class Node implements Victim {
         if (life.isRunning()) {
             world.tell(this, () -> "is killed");
             disk.onKilled();
+            authority().onKilled();
             links.onProcessEnded();
             end();
         }
     }
 
     /** The process ends, and the node stays dead until the end of the run. */
-    public void retire() {
-        retired = true;
+    public void killForGood() {
+        dead = true;
         kill();
     }
 
@@ -349,35 +388,28 @@ public final class Node implements Victim {
         world.tell(this, () -> how);
         if (life.isRunning()) {
             links.onMachineEnded();
+            authority().onPowerLost();
             end();
         }
         torn = true;
         world.losses().onPowerLost(index);
     }
 
-    /** The disk of this node loses all its data. */
-    public void wipe() {
+    /** Kills the process, and deletes all objects and notes. The next process finds this volume. */
+    public void replaceVolume(Volume next) {
         kill();
-        wiped = true;
-        world.losses().onPowerLost(index);
-        disk.wipe();
+        loseData();
+        if (!has(ShellFlaw.AMNESIAC_VOTES)) {
+            authority().replace(next);
+        }
     }
 
-    /** Kills the process and replaces the disk by an empty one. The node stays down until {@link #begin}. */
-    public void loseVolume() {
-        kill();
+    void loseData() {
         torn = false;
-        nameless = true;
         world.losses().onPowerLost(index);
+        world.losses().onVolumeLost();
         disk.wipe();
         world.tell(this, () -> "has an empty volume");
-    }
-
-    /** Restarts the node after the loss of its volume, under the decision that registered its new one. */
-    public void begin(Decided registered) {
-        nameless = false;
-        rows.begin(registered);
-        start();
     }
 
     private void end() {
@@ -388,6 +420,7 @@ public final class Node implements Victim {
         loops.clear();
         streams = null;
         gossiper = null;
+        control.end();
         callers.cutOff();
     }
 

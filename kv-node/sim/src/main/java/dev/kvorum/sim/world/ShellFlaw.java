@@ -13,16 +13,14 @@ public enum ShellFlaw {
     OPENED_WITHOUT_SYNC,
     /** Writes reach the disk in another order than that in which they were submitted. */
     STORES_OUT_OF_ORDER,
-    /** A node whose disk was wiped serves clients and votes as if it still had its data. */
+    /** A node that has lost its objects keeps its volume id, and so votes as if it still had them. */
     AMNESIAC_VOTES,
     /** After a power failure, a node votes before it has merged the writes that it may have lost. */
     TORN_TAIL_VOTES,
-    /** A node learns from another node's message that there is a newer ring, but does not fetch it. */
-    RING_BEHIND_IGNORED,
+
     /** A restarted node goes back to the cluster's first ring, and forgets the one that it had before. */
     STALE_RING_AFTER_RESTART,
-    /** A node on a new volume starts with its old rows, which say that it is complete. */
-    NEW_VOLUME_UNDER_OLD_ROWS,
+
     /** A failed read of the disk is treated as if the key did not exist. */
     FAILED_READ_IS_ABSENT,
     /** The lanes of a node are not told that the node was paused, or that other nodes considered it dead. */

@@ -30,9 +30,7 @@ final class StandingShell {
     void join() {
         boolean merges = node.isTorn() && !node.has(ShellFlaw.TORN_TAIL_VOTES);
         take(new NodeInput.Opened(merges ? Standing.MERGING : Standing.VOTING));
-        if (node.isWiped() && !node.has(ShellFlaw.AMNESIAC_VOTES)) {
-            take(new NodeInput.Fenced("the disk is empty"));
-        }
+
         take(new NodeInput.Joined());
     }
 
@@ -48,6 +46,7 @@ final class StandingShell {
             case NodeEffect.Settled(long epoch) -> {
                 node.world().tell(node, () -> "is settled at epoch " + epoch);
                 node.world().witness().onSettled(node, epoch);
+                node.authority().settle(epoch);
             }
         }
     }

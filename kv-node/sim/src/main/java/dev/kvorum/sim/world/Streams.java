@@ -92,7 +92,9 @@ final class Streams {
         Node source = world.nodes().get(world.indexOf(stream.pull.source()));
         if (!node.disk().visible().of(stream.pull.slots()).isEmpty()) {
             fail(stream.pull.id(), StreamInput.Cause.NOT_EMPTY);
-        } else if (!source.isServing() || dice.chance(brokenPerMille)) {
+        } else if (!source.isServing()
+                || !source.links().reaches(node.index(), node.id())
+                || dice.chance(brokenPerMille)) {
             fail(stream.pull.id(), StreamInput.Cause.BROKEN);
         } else if (streams.containsKey(stream.pull.id())) {
             send(source, source.life(), () -> source.streams().onAsked(stream));

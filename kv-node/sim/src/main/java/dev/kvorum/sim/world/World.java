@@ -1,5 +1,9 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.authority.rules.Rules;
+import dev.kvorum.core.authority.rules.VoterChoice;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.consensus.ConsensusConfig;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.node.data.Replication;
@@ -14,6 +18,9 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.sim.authority.Agreed;
+import dev.kvorum.sim.authority.AuthorityShells;
+import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Network;
 import dev.kvorum.sim.engine.Schedule;
@@ -42,6 +49,9 @@ public final class World {
     private final Network network;
     private final Bootstrap document;
     private final Ring founding;
+    private final Decided founded;
+    private final Decisions decisions;
+    private final AuthorityShells authority;
     private final List<Node> nodes = new ArrayList<>();
     private final TreeMap<NodeId, Integer> indexes = new TreeMap<>();
     private final TreeMap<String, Integer> hosts = new TreeMap<>();
@@ -55,7 +65,13 @@ public final class World {
         this.witness = witness;
         this.network = new Network(settings.network(), settings.nodes(), luck.network());
         this.document = document(settings, healing);
-        this.founding = Ring.of(document);
+        AuthorityState first = Rules.found(document);
+        this.founding = first.ring();
+        this.founded = Decided.of(0, founding, first);
+        this.decisions = new Decisions(founded);
+        this.authority =
+                new AuthorityShells(document, log(luck.nodes()), settings.disk().syncMostUs());
+        authority.listen(this::onAgreed);
         for (RingNode node : founding.nodes()) {
             indexes.put(node.id(), indexes.size());
             hosts.put(node.host(), hosts.size());
@@ -63,6 +79,30 @@ public final class World {
         for (int index = 0; index < settings.nodes(); index++) {
             nodes.add(new Node(this, index, luck.nodes().split(), luck.disks().split()));
         }
+    }
+
+    /** Some runs compact the log early, so that nodes get their rings from snapshots. */
+    private static ConsensusConfig log(Dice dice) {
+        ConsensusConfig standard = ConsensusConfig.standard();
+        return dice.chance(700)
+                ? standard
+                : new ConsensusConfig(
+                        standard.timing(), standard.flow(), new ConsensusConfig.Compaction(5, 16, 4, 8_000));
+    }
+
+    private void onAgreed(Agreed agreed) {
+        decisions.onAgreed(agreed);
+        agreed.after()
+                .nodes()
+                .forEach((id, entry) -> indexes.put(id, indexOfHost(entry.node().host())));
+    }
+
+    private static List<NodeId> voters(List<RingNode> nodes) {
+        int most = Math.min(VoterChoice.MOST, nodes.size());
+        return nodes.stream()
+                .limit(most % 2 == 0 ? most - 1 : most)
+                .map(RingNode::id)
+                .toList();
     }
 
     private static Bootstrap document(WorldSettings settings, Healing healing) {
@@ -87,7 +127,7 @@ public final class World {
                 bucket.write(),
                 Durability.FSYNC,
                 nodes,
-                List.of(nodes.getFirst().id()),
+                voters(nodes),
                 healing.leaderBucket() == Healing.LeaderBucket.FOUNDED
                         ? List.of(bucket, BucketSettings.led("led"))
                         : List.of(bucket));
@@ -171,7 +211,15 @@ public final class World {
 
     /** The cluster's first ring and buckets. Every node uses them until a change reaches it. */
     public Decided founded() {
-        return Decided.whole(0, founding, document.buckets());
+        return founded;
+    }
+
+    public Decisions decisions() {
+        return decisions;
+    }
+
+    public AuthorityShells authority() {
+        return authority;
     }
 
     public Healing healing() {
@@ -196,12 +244,13 @@ public final class World {
         return hosts.getOrDefault(host, -1);
     }
 
-    NodeId idOf(int index) {
-        return nodes.get(index).id();
-    }
-
     void record(Event event) {
         counts.merge(event, 1, Integer::sum);
+    }
+
+    /** Logs the state of the authority on each node, to find out why a run is stuck. */
+    public void describe() {
+        authority.describe(line -> tellClient(() -> line));
     }
 
     /** Adds a line about a client to the log of the run, if a log is kept. */

@@ -13,6 +13,7 @@ import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.step.Machine;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Both need {@link OtherReplicas} that hold everything. But what a node knows of them lags: two damaged nodes would
  * each see the other complete and live, and both would go. So the node first holds a roll call, in which every other
  * voter of its shards must confirm that it still has its data. Of two nodes that ask at once, the lower id goes first.
+ * A voter of the authority also asks the other voters before it gives up its volume, because its vote goes with it.
  */
 public final class Discard implements Machine<DiscardInput, DiscardEffect> {
 
@@ -71,7 +73,7 @@ public final class Discard implements Machine<DiscardInput, DiscardEffect> {
             return;
         }
         call = null;
-        if (damaged && others().canStandIn(tick.liveReplicas())) {
+        if (damaged && others().canStandIn(tick.liveReplicas()) && others().keepAuthority(node.members())) {
             callRoll(nowMs, Aim.GIVE_UP, out);
         } else if (tick.diskIsFull() && mayHaveFormer && others().holdEverything()) {
             callRoll(nowMs, Aim.DELETE_FORMER, out);
@@ -130,7 +132,11 @@ public final class Discard implements Machine<DiscardInput, DiscardEffect> {
         Observed now = Objects.requireNonNull(node);
         RollCall begun = new RollCall(++lastId, aim, now.state().epoch(), nowMs + config.answerMs(), new TreeSet<>());
         call = begun;
-        others().voters().forEach((voter, row) -> {
+        SortedMap<NodeId, Row> asked = others().voters();
+        if (aim == Aim.GIVE_UP) {
+            others().fellowVoters().forEach(asked::putIfAbsent);
+        }
+        asked.forEach((voter, row) -> {
             if (ScanMessage.isKnownTo(now.state().node(voter))) {
                 begun.awaited().add(voter);
                 Ask ask = Ask.rollCall(begun.id(), row.epoch(), now.ring().firstSlot(row.shard()));

@@ -1,6 +1,7 @@
 package dev.kvorum.core.node.discard;
 
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.NodeId;
@@ -10,8 +11,13 @@ import java.util.List;
 /** What happens to a {@link Discard}. */
 public sealed interface DiscardInput {
 
-    /** What the node goes by at this moment. The shell gives it before each other input, once the node has a ring. */
-    record Observed(Ring ring, AuthorityState state, NodeStanding standing) implements DiscardInput {}
+    /**
+     * What the node goes by at this moment. The shell gives it before each other input, once the node has a ring.
+     *
+     * @param members of the authority's Raft group, which follow the state's choice one change at a time
+     */
+    record Observed(Ring ring, AuthorityState state, NodeStanding standing, Configuration members)
+            implements DiscardInput {}
 
     /** The file check has found damage in the volume. */
     record DamageFound() implements DiscardInput {}

@@ -3,11 +3,15 @@ package dev.kvorum.core.node.discard;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.ReplicaId;
+import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** What a node's copy of the authority's state says about the other replicas of its shards. */
@@ -40,6 +44,29 @@ public record OtherReplicas(AuthorityState state, NodeId self, VolumeId volume) 
         ownRows().forEach(row -> row.voters().forEach(voter -> voters.putIfAbsent(voter, row)));
         voters.remove(self);
         return voters;
+    }
+
+    /**
+     * Whether the authority keeps its majority without this volume, provided that the {@link #fellowVoters} keep
+     * theirs. Otherwise nobody could register the next volume.
+     */
+    boolean keepAuthority(Configuration members) {
+        List<ReplicaId> chosen = state.seats(state.voters()).stream()
+                .map(AuthorityGroup::replica)
+                .toList();
+        return members.voters().equals(new TreeSet<>(chosen))
+                && (!state.voters().contains(self) || fellowVoters().size() >= members.majority());
+    }
+
+    /** If this node votes in the authority, the others that do, each with a shard in which it can confirm its data. */
+    SortedMap<NodeId, Row> fellowVoters() {
+        TreeMap<NodeId, Row> fellows = new TreeMap<>();
+        if (state.voters().contains(self)) {
+            state.rows().forEach(row -> row.voters().forEach(voter -> fellows.putIfAbsent(voter, row)));
+            fellows.keySet().retainAll(state.voters());
+            fellows.remove(self);
+        }
+        return fellows;
     }
 
     /** A state from before this volume began may not show that the other replicas have lost theirs. */

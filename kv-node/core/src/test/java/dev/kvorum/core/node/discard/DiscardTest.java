@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.ThreeNodes;
 import dev.kvorum.core.node.discard.DiscardEffect.DeleteFormer;
@@ -24,6 +26,7 @@ class DiscardTest {
             .toList();
     private final List<Act> sent = new ArrayList<>();
     private final List<Act> deeds = new ArrayList<>();
+    private Configuration members = AuthorityGroup.founding(NODES);
     private long nowMs;
 
     private record Act(int node, DiscardEffect effect) {}
@@ -32,7 +35,8 @@ class DiscardTest {
         var ready = NodeStanding.of(NodeStanding.State.READY);
         Consumer<DiscardEffect> out =
                 effect -> (effect instanceof DiscardEffect.Send ? sent : deeds).add(new Act(node, effect));
-        machines.get(node).step(nowMs, new DiscardInput.Observed(cluster.state().ring(), cluster.state(), ready), out);
+        machines.get(node)
+                .step(nowMs, new DiscardInput.Observed(cluster.state().ring(), cluster.state(), ready, members), out);
         for (DiscardInput input : inputs) {
             machines.get(node).step(nowMs, input, out);
         }
@@ -86,5 +90,19 @@ class DiscardTest {
         take(0, new DiscardInput.FormerKept(), FULL);
         deliverAll();
         assertThat(deeds).hasSize(2);
+    }
+
+    @Test
+    void aDamagedNodeKeepsAVoteThatTheAuthorityNeeds() {
+        members = AuthorityGroup.founding(NODES.subList(0, 2));
+        take(0, new DiscardInput.DamageFound(), ALL_LIVE);
+        assertThat(sent).as("while the third voter is not promoted").isEmpty();
+
+        cluster.apply(new Command.ChooseVoters(NODES, NODES.subList(0, 1)));
+        members = AuthorityGroup.founding(NODES.subList(0, 1));
+        take(0, ALL_LIVE);
+        take(1, new DiscardInput.DamageFound(), ALL_LIVE);
+        deliverAll();
+        assertThat(deeds).as("a learner goes, the only voter stays").containsExactly(new Act(1, new GiveUp()));
     }
 }
