@@ -179,6 +179,8 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
 
     private void stand(long nowMs, Consumer<? super ConsensusEffect> out) {
         if (!own.mayStand()) {
+            // A learner that went on naming a silent leader would refuse a recovery by force.
+            becomeFollower(nowMs, null, out);
             election.postpone(nowMs);
         } else if (election.standForPreVote(nowMs, out)) {
             election.stand(nowMs, Cause.SILENCE, out);

@@ -1,6 +1,5 @@
 package dev.kvorum.sim.authority;
 
-import java.util.TreeSet;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
@@ -12,6 +11,7 @@ import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * Decides whether the simulation may destroy a node's volume. It may not if the Raft group would lose its majority of
@@ -41,12 +41,13 @@ final class Spares {
     }
 
     /** Only nodes with shards are chosen, and of two such nodes only one. */
-private boolean mayBePromoted(ReplicaId learner) {
-TreeSet<NodeId> holders = new TreeSet<>();
-shells.latest().rows().forEach(row -> holders.addAll(row.replicas()));
-return decided().isVoter(learner) || (holders.size() > 2 && holders.contains(learner.node())); }
+    private boolean mayBePromoted(ReplicaId learner) {
+        TreeSet<NodeId> holders = new TreeSet<>();
+        shells.latest().rows().forEach(row -> holders.addAll(row.replicas()));
+        return decided().isVoter(learner) || (holders.size() > 2 && holders.contains(learner.node()));
+    }
 
-/** Whether the replica has a vote in any configuration that a node has stored. */
+    /** Whether the replica has a vote in any configuration that a node has stored. */
     boolean isVoter(ReplicaId id) {
         return configurations().stream().anyMatch(known -> known.isVoter(id));
     }

@@ -89,7 +89,7 @@ public final class Chaos {
 
     /** Whether the cluster is founded, and has switched on all features. */
     public boolean isFounded() {
-        return administrator.isReady();
+        return administrator.isReady() && world.nodes().stream().allMatch(Node::answers);
     }
 
     /** Whether no change is under way any more, and the lanes of all nodes know the result. */
