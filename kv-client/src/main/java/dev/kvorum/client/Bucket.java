@@ -1,19 +1,28 @@
 package dev.kvorum.client;
 
+import dev.kvorum.client.Parameters.Option;
 import dev.kvorum.client.error.KvorumException;
 import dev.kvorum.client.route.ClientLoop;
+import dev.kvorum.client.route.Command;
+import dev.kvorum.client.route.Once;
+import dev.kvorum.client.route.Subscription;
 import dev.kvorum.client.wire.Reply;
 import dev.kvorum.client.wire.Request;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * Reads and writes the keys of one bucket over HTTP/2. Each request can choose its consistency level. Concurrent writes
- * may leave several values (siblings); a read returns them with a causal context, and a write with that context
- * replaces them. A write without a context replaces the values that the key's home has. Any thread may use a bucket.
+ * Reads and writes the keys of one bucket, with their versions. Any thread may use it.
+ *
+ * <p>In a quorum bucket, each request can choose its consistency level. Concurrent writes may leave several values
+ * (siblings); a read returns them with a causal context, and a write with that context replaces them. A write without a
+ * context replaces the values that the key's home has. A leader bucket is linearizable, and has no siblings.
  */
 public final class Bucket {
 
@@ -34,6 +43,11 @@ public final class Bucket {
         return new Bucket(loop, name, Checks.millis("timeout", timeout));
     }
 
+    /** The same bucket without versions, but with counters, appends and changes of expiry. */
+    public PlainBucket plain() {
+        return new PlainBucket(loop, name, timeoutMs, null);
+    }
+
     public Future<Optional<Entry>> get(String key) {
         return get(key, ReadOptions.defaults());
     }
@@ -52,7 +66,7 @@ public final class Bucket {
      * create the key with that context, both values are kept as siblings, and neither overwrites the other.
      */
     public Future<Entry> lookUp(Key key, ReadOptions options) {
-        return call(HttpMethod.GET, key, options.parameters, NO_BODY, Entry::of);
+        return call(HttpMethod.GET, key, options.parameters, NO_BODY, Once.NONE, Entry::of);
     }
 
     public Future<Written> put(String key, Value value) {
@@ -64,8 +78,8 @@ public final class Bucket {
     }
 
     public Future<Written> put(Key key, Value value, WriteOptions options) {
-        Parameters typed = options.parameters.withHeader("content-type", value.contentType());
-        return call(HttpMethod.PUT, key, typed, value.bytes(), Written::of);
+        Parameters typed = options.parameters.with(Option.TYPE, value.contentType());
+        return call(HttpMethod.PUT, key, typed, value.bytes(), options.once(key), Written::ofPut);
     }
 
     public Future<Written> delete(String key) {
@@ -78,16 +92,46 @@ public final class Bucket {
 
     /** Deletes the key. Succeeds also if the key has no value. */
     public Future<Written> delete(Key key, WriteOptions options) {
-        return call(HttpMethod.DELETE, key, options.parameters, NO_BODY, Written::of);
+        return call(HttpMethod.DELETE, key, options.parameters, NO_BODY, options.once(key), Written::ofDelete);
+    }
+
+    /**
+     * Applies all steps at one instant, or none. Only for leader buckets. If a condition does not hold, it fails with
+     * {@code PRECONDITION_FAILED}.
+     *
+     * @return for each step, in their order, what it has read or written
+     */
+    public Future<List<KeyState>> commit(Transaction transaction) {
+        KvorumException refusal = transaction.refusal();
+        return refusal == null
+                ? loop.call(transaction.command(path("batch")), timeoutMs, transaction::results)
+                : Future.failedFuture(refusal);
+    }
+
+    /**
+     * Reports the keys' present values, and then their changes. Only for leader buckets.
+     *
+     * @param listener runs on the caller's Vert.x context, or else on the client's event loop, where it must not block
+     */
+    public Watch watch(WatchOptions options, Consumer<WatchEvent> listener) {
+        var source = new Subscription.Source(path("watch?values=base64&" + options.query), options.cursor, timeoutMs);
+        return new Watch(loop.subscribe(source, event -> Watch.decode(event).ifPresent(listener)));
     }
 
     private <T> Future<T> call(
-            HttpMethod method, Key key, Parameters parameters, byte[] body, Function<Reply.Http, T> decoder) {
+            HttpMethod method, Key key, Parameters parameters, byte[] body, Once once, Function<Reply, T> decoder) {
         KvorumException refusal = Checks.refusal(key, body.length);
         if (refusal != null) {
             return Future.failedFuture(refusal);
         }
-        Request request = parameters.request(method, "/v1/buckets/" + name + "/keys/" + key.segment(), body);
-        return loop.call(key.home(), request, timeoutMs, reply -> decoder.apply((Reply.Http) reply));
+        Supplier<Request> overHttp = () -> parameters.overHttp(method, path("keys/" + key.segment()), body);
+        Request request = parameters.fitsResp(method)
+                ? parameters.overResp(method, key, body).inBucket(name)
+                : overHttp.get();
+        return loop.call(new Command(key.home(), request, overHttp, once), timeoutMs, decoder);
+    }
+
+    private String path(String rest) {
+        return "/v1/buckets/" + name + '/' + rest;
     }
 }

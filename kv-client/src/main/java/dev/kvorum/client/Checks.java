@@ -2,6 +2,7 @@ package dev.kvorum.client;
 
 import dev.kvorum.client.error.ErrorCode;
 import dev.kvorum.client.error.KvorumException;
+import dev.kvorum.client.route.Once;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,14 @@ final class Checks {
             }
         }
         return text;
+    }
+
+    static Once ownId(String text) {
+        String id = header("an idempotency key", text, 128);
+        if (!id.equals(text) || id.startsWith("kv1:")) {
+            throw new IllegalArgumentException("an idempotency key must not begin with kv1: or have a blank at an end");
+        }
+        return new Once.Own(id);
     }
 
     static String context(String context) {

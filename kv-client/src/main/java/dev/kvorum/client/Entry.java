@@ -2,12 +2,14 @@ package dev.kvorum.client;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kvorum.client.wire.Fields;
 import dev.kvorum.client.wire.Reply;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The result of reading a key.
@@ -17,14 +19,19 @@ import java.util.regex.Pattern;
  * @param context opaque; a write that passes it back replaces exactly these values
  * @param etag the version, for {@link WriteOptions#ifMatch}; empty if there is no value
  * @param replicas how many replicas answered
+ * @param revision in a leader bucket, rises with each write of the slot, and so serves as a fencing token; else 0
  */
-public record Entry(List<Value> siblings, String context, String etag, int replicas) {
+public record Entry(List<Value> siblings, String context, String etag, int replicas, long revision) {
 
     private static final Pattern PART =
             Pattern.compile("--\\S+\r\nContent-Type: ([^\r]*)\r\nContent-Length: (\\d+)\r\n\r\n");
 
     public Entry {
         siblings = List.copyOf(siblings);
+    }
+
+    public Entry(List<Value> siblings, String context, String etag, int replicas) {
+        this(siblings, context, etag, replicas, 0);
     }
 
     /**
@@ -36,7 +43,36 @@ public record Entry(List<Value> siblings, String context, String etag, int repli
         return siblings.getFirst();
     }
 
-    static Entry of(Reply.Http answer) {
+    static Entry of(Reply reply) {
+        if (reply instanceof Reply.Http answer) {
+            return ofHttp(answer);
+        }
+        Fields fields = Fields.of(reply);
+        return new Entry(
+                values(fields),
+                fields.text("context"),
+                fields.text("etag"),
+                (int) fields.number("replicas"),
+                fields.number("revision"));
+    }
+
+    private static List<Value> values(Fields fields) {
+        List<Reply> several = fields.list("siblings");
+        if (several.isEmpty()) {
+            Reply only = fields.get("value");
+            return only instanceof Reply.Nothing ? List.of() : List.of(typed(fields.get("type"), only));
+        }
+        List<Reply> types = fields.list("types");
+        return IntStream.range(0, several.size())
+                .mapToObj(at -> typed(types.get(at), several.get(at)))
+                .toList();
+    }
+
+    private static Value typed(Reply type, Reply value) {
+        return new Value(new String(((Reply.Bytes) type).bytes(), ISO_8859_1), ((Reply.Bytes) value).bytes());
+    }
+
+    private static Entry ofHttp(Reply.Http answer) {
         List<Value> siblings = switch (answer.status()) {
             case 404 -> List.of();
             case 300 -> parts(answer.body());
@@ -46,7 +82,8 @@ public record Entry(List<Value> siblings, String context, String etag, int repli
                 siblings,
                 answer.header("kvorum-context"),
                 siblings.isEmpty() ? "" : answer.header("etag"),
-                Integer.parseInt(answer.header("kvorum-replicas")));
+                Integer.parseInt(answer.header("kvorum-replicas")),
+                answer.revision());
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.kvorum.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.client.route.Once;
 import dev.kvorum.client.route.Slots;
 import dev.kvorum.client.route.Target;
 import java.util.Arrays;
@@ -41,6 +42,10 @@ public final class Key {
 
     Target home() {
         return new Target.HomeOf(Slots.of(bytes));
+    }
+
+    Once numbered() {
+        return new Once.Numbered(hashCode());
     }
 
     /** The key as a percent-encoded segment of a path. */

@@ -85,8 +85,8 @@ public final class KvorumClient implements AutoCloseable {
     }
 
     /**
-     * Gives access to the bucket of this name over HTTP, with versions, siblings and a consistency level for each
-     * request. If the cluster has no such bucket, the requests fail.
+     * Gives access to the bucket of this name, with versions, siblings and a consistency level for each request.
+     * If the cluster has no such bucket, the requests fail.
      */
     public Bucket bucket(String name) {
         if (!BUCKET_NAME.matcher(name).matches()) {
@@ -100,7 +100,7 @@ public final class KvorumClient implements AutoCloseable {
      * credentials, that is the bucket {@code default}.
      */
     public PlainBucket plain() {
-        return new PlainBucket(loop, timeoutMs);
+        return new PlainBucket(loop, null, timeoutMs, null);
     }
 
     /** Succeeds when a node has answered. An application can check its settings with this when it starts. */

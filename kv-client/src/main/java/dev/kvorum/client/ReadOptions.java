@@ -1,5 +1,7 @@
 package dev.kvorum.client;
 
+import dev.kvorum.client.Parameters.Option;
+
 /** How many replicas a read waits for, and which writes it must see. Immutable. */
 public final class ReadOptions {
 
@@ -19,15 +21,15 @@ public final class ReadOptions {
     }
 
     public static ReadOptions quorum() {
-        return new ReadOptions(Parameters.NONE.withQuery("r", "quorum"));
+        return new ReadOptions(Parameters.NONE.with(Option.R, "quorum"));
     }
 
     public static ReadOptions all() {
-        return new ReadOptions(Parameters.NONE.withQuery("r", "all"));
+        return new ReadOptions(Parameters.NONE.with(Option.R, "all"));
     }
 
     public static ReadOptions replicas(int count) {
-        return new ReadOptions(Parameters.NONE.withCount("r", count));
+        return new ReadOptions(Parameters.NONE.withCount(Option.R, count));
     }
 
     /**
@@ -36,6 +38,6 @@ public final class ReadOptions {
      * @param context the one that the earlier request returned
      */
     public ReadOptions withContext(String context) {
-        return new ReadOptions(parameters.withHeader("kvorum-context", Checks.context(context)));
+        return new ReadOptions(parameters.with(Option.CONTEXT, Checks.context(context)));
     }
 }

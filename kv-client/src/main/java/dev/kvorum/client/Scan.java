@@ -24,6 +24,7 @@ final class Scan {
     private static final String START = "0";
 
     private final ClientLoop loop;
+    private final Function<Request.Resp, Request> inBucket;
     private final long timeoutMs;
     private final String pattern;
     private final Function<List<Key>, Future<Void>> reader;
@@ -43,8 +44,14 @@ final class Scan {
         }
     }
 
-    Scan(ClientLoop loop, long timeoutMs, String pattern, Function<List<Key>, Future<Void>> reader) {
+    Scan(
+            ClientLoop loop,
+            Function<Request.Resp, Request> inBucket,
+            long timeoutMs,
+            String pattern,
+            Function<List<Key>, Future<Void>> reader) {
         this.loop = loop;
+        this.inBucket = inBucket;
         this.timeoutMs = timeoutMs;
         this.pattern = pattern;
         this.reader = reader;
@@ -63,8 +70,8 @@ final class Scan {
 
     private void fetch(Homes homes, String cursor) {
         Target node = new Target.Only(remaining.element());
-        Request request = Request.Resp.of(Request.Purpose.SCAN, "SCAN", cursor, "MATCH", pattern, "COUNT", "500");
-        loop.call(node, request, timeoutMs, Page::of)
+        Request.Resp request = Request.Resp.of(Request.Purpose.SCAN, "SCAN", cursor, "MATCH", pattern, "COUNT", "500");
+        loop.call(node, inBucket.apply(request), timeoutMs, Page::of)
                 .compose(page -> homesAt(node).compose(now -> deliver(page, homes, now)))
                 .onComplete(next -> goOn(homes, next), done::fail);
     }

@@ -1,5 +1,6 @@
 package dev.kvorum.client;
 
+import dev.kvorum.client.wire.Fields;
 import dev.kvorum.client.wire.Reply;
 import java.util.Locale;
 import java.util.Objects;
@@ -13,11 +14,50 @@ import java.util.Objects;
  * @param replicas how many replicas held the write when it was acknowledged
  * @param zones in how many zones those replicas are
  * @param sloppy whether fallbacks took the write in place of unreachable replicas
+ * @param revision in a leader bucket, rises with each write of the slot, and so serves as a fencing token; else 0
  */
 public record Written(
-        String context, String etag, boolean created, int replicas, int zones, Durability durability, boolean sloppy) {
+        String context,
+        String etag,
+        boolean created,
+        int replicas,
+        int zones,
+        Durability durability,
+        boolean sloppy,
+        long revision) {
 
-    static Written of(Reply.Http answer) {
+    public Written(
+            String context,
+            String etag,
+            boolean created,
+            int replicas,
+            int zones,
+            Durability durability,
+            boolean sloppy) {
+        this(context, etag, created, replicas, zones, durability, sloppy, 0);
+    }
+
+    static Written ofPut(Reply reply) {
+        return reply instanceof Reply.Http answer ? ofHttp(answer) : ofResp(Fields.of(reply), true);
+    }
+
+    static Written ofDelete(Reply reply) {
+        return reply instanceof Reply.Http answer ? ofHttp(answer) : ofResp(Fields.of(reply), false);
+    }
+
+    private static Written ofResp(Fields fields, boolean isPut) {
+        return new Written(
+                fields.text("context"),
+                fields.text("etag"),
+                isPut && fields.number("existed") == 0,
+                (int) fields.number("replicas"),
+                (int) fields.number("zones"),
+                Durability.valueOf(fields.text("durability").toUpperCase(Locale.ROOT)),
+                fields.number("sloppy") == 1,
+                fields.number("revision"));
+    }
+
+    private static Written ofHttp(Reply.Http answer) {
         return new Written(
                 answer.header("kvorum-context"),
                 Objects.requireNonNullElse(answer.headers().get("etag"), ""),
@@ -25,6 +65,7 @@ public record Written(
                 Integer.parseInt(answer.header("kvorum-replicas")),
                 Integer.parseInt(answer.header("kvorum-zones")),
                 Durability.valueOf(answer.header("kvorum-durability").toUpperCase(Locale.ROOT)),
-                Boolean.parseBoolean(answer.header("kvorum-sloppy")));
+                Boolean.parseBoolean(answer.header("kvorum-sloppy")),
+                answer.revision());
     }
 }

@@ -30,6 +30,10 @@ class ArgumentsTest {
                 .hasMessageContaining("timeout");
         assertThatThrownBy(() -> ClientOptions.defaults().withConnections(0)).hasMessageContaining("connections");
         assertThatThrownBy(() -> WriteOptions.all().withContext("a\r\nb")).hasMessageContaining("context");
+        assertThatThrownBy(() -> WriteOptions.all().withIdempotencyKey("kv1:0:1:1"))
+                .hasMessageContaining("kv1:");
+        assertThatThrownBy(() -> Transaction.empty().delete(Key.of("k"), WriteOptions.one()))
+                .hasMessageEndingWith("no w");
     }
 
     @Test

@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.NetSocket;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +32,8 @@ class ScriptedNodeIT {
     private final Vertx vertx = Vertx.vertx();
     private final Promise<NetSocket> asked = Promise.promise();
     private final AtomicInteger lastSlot = new AtomicInteger(16_383);
+    private final BlockingQueue<HttpServerRequest> requests = new LinkedBlockingQueue<>();
+    private volatile String state = "cluster_state:ok";
     private final int port = nodeVertx
             .createNetServer()
             .connectHandler(socket -> socket.handler(bytes -> onBytes(socket, bytes.toString())))
@@ -61,16 +68,7 @@ class ScriptedNodeIT {
 
     @Test
     void aSilentNodeIsGivenUpAtBothDoors() {
-        int httpPort = nodeVertx
-                .createHttpServer()
-                .requestHandler(request -> {
-                    if (request.uri().equals("/v1/ring")) {
-                        request.response().end("{\"nodes\":[{\"id\":\"1\"}]}");
-                    }
-                })
-                .listen(0, HOST)
-                .await()
-                .actualPort();
+        int httpPort = listen();
         KvorumClient client =
                 connect(ThreeNodes.PATIENT.withSilence(Duration.ofMillis(300)).withHttpPort(httpPort));
         assertThatThrownBy(client.plain().delete(KEY)::await).hasMessageStartingWith("connection_lost (unknown)");
@@ -111,6 +109,83 @@ class ScriptedNodeIT {
         assertThatThrownBy(scan::await).hasMessageStartingWith("homes_changed");
     }
 
+    @Test
+    void anOlderNodeBehindTheSameAddressIsAskedOverHttp() throws InterruptedException {
+        state += " kvorum_commands:1";
+        Bucket bucket = connect(ThreeNodes.PATIENT.withHttpPort(listen())).bucket("b");
+        Future<Entry> read = bucket.lookUp(KEY, ReadOptions.all().withContext("seen"));
+        HttpServerRequest request = requests.take();
+        assertThat(request.uri()).isEqualTo("/v1/buckets/b/keys/k?r=all");
+        assertThat(request.getHeader("kvorum-context")).isEqualTo("seen");
+        String part = "--x\r\nContent-Type: application/json\r\nContent-Length: 1\r\n\r\n";
+        request.response().headers().add("kvorum-context", "c").add("etag", "e").add("kvorum-replicas", "3");
+        request.response().setStatusCode(300).end(part + "1\r\n" + part + "2\r\n--x--\r\n");
+        assertThat(read.await()).isEqualTo(new Entry(List.of(Value.json("1"), Value.json("2")), "c", "e", 3));
+        assertThatThrownBy(bucket.plain().get(KEY)::await).hasMessageStartingWith("nodes_too_old (not_applied)");
+    }
+
+    @Test
+    void aWatchResumesFromItsLastCursorUntilItIsForbidden() throws InterruptedException {
+        BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
+        Watch watch = connect(ThreeNodes.PATIENT.withHttpPort(listen()))
+                .bucket("b")
+                .watch(WatchOptions.key(KEY).withCursor("c0"), events::add);
+        HttpServerRequest first = watchFrom("c0");
+        first.response().write("event: progress\nid: c1\ndata: {}\n\nevent: progress\nid: cut\n");
+        assertThat(events.take()).isEqualTo(new WatchEvent.Progress("c1"));
+        first.connection().close();
+        watchFrom("c1").response().setStatusCode(503).end("{\"code\":\"overloaded\",\"retryAfterMs\":1}");
+        watchFrom("c1").response().end("event: novel\ndata: 1\n\nevent: reset\nid:\ndata: {}\n\n");
+        watchFrom(null).response().end("event: error\ndata: {\"code\":\"forbidden\"}\n\n");
+        assertThatThrownBy(watch.ended()::await).hasMessageStartingWith("forbidden");
+        assertThat(events).containsExactly(new WatchEvent.Reset());
+    }
+
+    @Test
+    void aWatchEndsWithItsListenerOrItsClient() throws InterruptedException {
+        KvorumClient client = connect(ThreeNodes.PATIENT.withHttpPort(listen()));
+        Watch failing = client.bucket("b").watch(WatchOptions.key(KEY), event -> {
+            throw new IllegalStateException("of the listener");
+        });
+        HttpServerRequest request = watchFrom(null);
+        Promise<Void> disconnected = Promise.promise();
+        request.connection().closeHandler(gone -> disconnected.complete());
+        request.response().write("event: reset\ndata: {}\n\n");
+        assertThatThrownBy(failing.ended()::await).hasMessage("of the listener");
+        disconnected.future().await();
+
+        Watch open = client.bucket("b").watch(WatchOptions.key(KEY), event -> {});
+        client.close();
+        assertThat(open.ended().succeeded()).isTrue();
+        assertThat(client.bucket("b")
+                        .watch(WatchOptions.key(KEY), event -> {})
+                        .ended()
+                        .cause())
+                .hasMessageStartingWith("closed");
+    }
+
+    private HttpServerRequest watchFrom(@Nullable String cursor) throws InterruptedException {
+        HttpServerRequest request = requests.take();
+        assertThat(request.getHeader("last-event-id")).isEqualTo(cursor);
+        return request;
+    }
+
+    /** Opens the HTTP door, and returns its port. */
+    private int listen() {
+        return nodeVertx
+                .createHttpServer()
+                .requestHandler(request -> {
+                    if (request.uri().equals("/v1/ring")) {
+                        request.response().end("{\"nodes\":[{\"id\":\"1\"}]}");
+                    } else {
+                        requests.add(request);
+                    }
+                })
+                .listen(0, HOST)
+                .await()
+                .actualPort();
+    }
+
     private KvorumClient connect(ClientOptions options) {
         return KvorumClient.connect(vertx, "kvorum://" + HOST + ":" + port, options);
     }
@@ -118,10 +193,11 @@ class ScriptedNodeIT {
     private void onBytes(NetSocket socket, String commands) {
         for (String word : commands.lines().toList()) {
             switch (word) {
-                case "INFO" -> socket.write("+cluster_state:ok\r\n");
+                case "INFO" -> socket.write("+" + state + "\r\n");
                 case "NODES" ->
                     socket.write("+1 %s:%s@1 master - 0 0 1 connected 0-%s\r\n".formatted(HOST, port, lastSlot));
                 case "INCRBY", "SCAN" -> asked.tryComplete(socket);
+                case "KV.BUCKET" -> socket.write("-ERR unknown command 'KV.BUCKET'\r\n");
                 default -> {}
             }
         }

@@ -37,7 +37,11 @@ public enum ErrorCode {
     RATE_LIMITED,
     TLS_REQUIRED,
     /** The client does not accept the node's certificate, or the node not the client's, or the port speaks no TLS. */
-    TLS_FAILED;
+    TLS_FAILED,
+    IDEMPOTENCY_MISMATCH,
+    CROSS_SLOT,
+    /** The node's release, or the cluster's feature level, lacks what the request needs. */
+    NODES_TOO_OLD;
 
     /** Whether the client cannot use the node for any request until credentials, certificates or settings change. */
     public boolean shutsOut() {

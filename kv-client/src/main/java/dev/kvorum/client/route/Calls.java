@@ -8,23 +8,31 @@ import dev.kvorum.client.wire.Exchange;
 import dev.kvorum.client.wire.Network;
 import dev.kvorum.client.wire.Reply;
 import dev.kvorum.client.wire.Request;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks a client's unfinished requests: sends each to a node, retries it, and fails it at its deadline. A request has
- * at most one attempt in flight. Used by one thread.
+ * Tracks a client's unfinished requests: sends each to a node, retries it, and fails it at its deadline. A request awaits
+ * the answer of at most one attempt. Used by one thread.
  */
 final class Calls {
+
+    /** For how long after it was first sent a write may be repeated: half the life of the shortest receipt. */
+    static final int REPEAT_MOST_MS = 30_000;
+
+    /** After so long without an answer, the client looks whether another node has become the home. */
+    static final int OVERDUE_MS = 500;
 
     private final Network network;
     private final Router router;
     private final LongSupplier clockMs;
     private final Retries retries = new Retries();
+    private final Numbering numbering = new Numbering(new SecureRandom().nextLong());
 
     /** The unfinished requests, in no order. Each tick scans them for deadlines and retries, so none needs a timer. */
     private final List<Call> open = new ArrayList<>();
@@ -38,8 +46,8 @@ final class Calls {
     }
 
     /** Starts a request. The receiver gets exactly one reply, at the latest in the first tick after the deadline. */
-    void begin(Target target, Request request, long deadlineMs, Consumer<Reply> receiver) {
-        Call call = new Call(target, request, deadlineMs, receiver);
+    void begin(Command command, long deadlineMs, Consumer<Reply> receiver) {
+        Call call = new Call(command, deadlineMs, receiver);
         call.index = open.size();
         open.add(call);
         retries.onRequest();
@@ -54,11 +62,7 @@ final class Calls {
         long nowMs = clockMs.getAsLong();
         router.tick(nowMs);
         for (Call call : List.copyOf(open)) {
-            if (nowMs >= call.deadlineMs) {
-                call.expire();
-            } else if (nowMs >= call.dueMs) {
-                call.attempt();
-            }
+            call.tick(nowMs);
         }
     }
 
@@ -72,25 +76,20 @@ final class Calls {
         List.copyOf(open).forEach(Call::abort);
     }
 
-    private final class Call implements Exchange {
+    /** One try of a call at one node. Its answer is ignored once the call has gone on without it. */
+    private static final class Attempt implements Exchange {
 
-        private static final int OVER = -1;
-
-        private final Target target;
+        private final Call call;
+        private final Address node;
         private final Request request;
-        private final long deadlineMs;
-        private final Consumer<Reply> receiver;
-        private int index;
-        private long dueMs = Long.MIN_VALUE;
+        private final long begunMs;
         private boolean sent;
-        private @Nullable Address node;
-        private @Nullable KvorumException lastFailure;
 
-        Call(Target target, Request request, long deadlineMs, Consumer<Reply> receiver) {
-            this.target = target;
+        Attempt(Call call, Address node, Request request, long begunMs) {
+            this.call = call;
+            this.node = node;
             this.request = request;
-            this.deadlineMs = deadlineMs;
-            this.receiver = receiver;
+            this.begunMs = begunMs;
         }
 
         @Override
@@ -100,7 +99,7 @@ final class Calls {
 
         @Override
         public boolean isOver() {
-            return index == OVER;
+            return !equals(call.awaited);
         }
 
         @Override
@@ -110,35 +109,67 @@ final class Calls {
 
         @Override
         public void onReply(Reply reply) {
-            sent = false;
-            if (reply instanceof Reply.Failed(var failure)) {
-                router.onFailure(Objects.requireNonNull(node), failure);
-                retryOrFail(withOutcome(failure));
-            } else {
-                end(reply);
+            call.onReply(this, reply);
+        }
+    }
+
+    private final class Call {
+
+        private static final int OVER = -1;
+
+        private final Command command;
+        private final Consumer<Reply> receiver;
+        private long deadlineMs;
+        private int index;
+        private long dueMs = Long.MIN_VALUE;
+        private Once once;
+        private Numbering.@Nullable Ticket ticket;
+        private @Nullable Attempt awaited;
+        private @Nullable KvorumException lastFailure;
+
+        /** Whether an earlier attempt may have been applied. All later ones must then carry the same id. */
+        private boolean inDoubt;
+
+        /** Behind a Service, the probes may reach a newer node than this call does. */
+        private boolean metOlderNode;
+
+        Call(Command command, long deadlineMs, Consumer<Reply> receiver) {
+            this.command = command;
+            this.once = command.once();
+            this.deadlineMs = deadlineMs;
+            this.receiver = receiver;
+        }
+
+        void tick(long nowMs) {
+            if (index == OVER) {
+                return;
+            }
+            if (nowMs >= deadlineMs) {
+                expire();
+            } else if (nowMs >= dueMs) {
+                attempt();
+            } else if (awaited != null && nowMs >= awaited.begunMs + OVERDUE_MS) {
+                onOverdue(awaited, nowMs);
             }
         }
 
         void attempt() {
-            node = switch (target) {
-                case Target.HomeOf(int slot) -> router.choose(slot);
-                case Target.Only(Address only) -> only;
-            };
+            Address node = choose();
             if (node != null) {
-                dueMs = Retries.NEVER;
-                network.send(node, this);
+                sendTo(node);
             } else if (router.isShutOut()) {
-                end(new Reply.Failed(router.whyNoNode()));
+                fail(router.whyNoNode());
             }
         }
 
-        void expire() {
-            if (!sent && lastFailure != null) {
-                end(new Reply.Failed(lastFailure));
-            } else if (node == null) {
-                end(new Reply.Failed(router.whyNoNode()));
-            } else {
-                giveUp(ErrorCode.TIMEOUT, node + " has not answered before the deadline");
+        void onReply(Attempt attempt, Reply reply) {
+            if (reply instanceof Reply.Failed(var failure)) {
+                router.onFailure(attempt.node, failure);
+                if (!attempt.isOver()) {
+                    retryOrFail(attempt, failure);
+                }
+            } else if (!attempt.isOver()) {
+                end(reply);
             }
         }
 
@@ -146,32 +177,142 @@ final class Calls {
             giveUp(ErrorCode.CLOSED, "the client was closed together with its verticle or its Vert.x");
         }
 
-        private void retryOrFail(KvorumException failure) {
+        private @Nullable Address choose() {
+            return switch (command.target()) {
+                case Target.HomeOf(int slot) ->
+                    olderForm() == null ? router.chooseWithCommands(slot) : router.choose(slot);
+                case Target.Only(Address only) -> only;
+            };
+        }
+
+        private void sendTo(Address node) {
+            dueMs = Retries.NEVER;
+            if (ticket == null && once instanceof Once.Numbered(int series) && router.takesIds()) {
+                ticket = numbering.draw(series, this::onAdmitted);
+            }
+            if (ticket == null || ticket.isAdmitted()) {
+                awaited = new Attempt(this, node, requestFor(node), clockMs.getAsLong());
+                network.send(node, awaited);
+            }
+        }
+
+        /** Leaves any failure to the next tick, because each failure here would admit and fail the next call. */
+        private void onAdmitted() {
+            dueMs = Long.MIN_VALUE;
+            Address node = choose();
+            if (node != null && !closed) {
+                sendTo(node);
+            }
+        }
+
+        private Request requestFor(Address node) {
+            if (once instanceof Once.Own(String id)) {
+                return command.request().withId(id);
+            }
+            if (ticket != null) {
+                return command.request().withId(ticket.id());
+            }
+            Supplier<Request> older = olderForm();
+            return older != null && (metOlderNode || !router.hasCommands(node)) ? older.get() : command.request();
+        }
+
+        private @Nullable Supplier<Request> olderForm() {
+            return hasId() ? null : command.forOlderNodes();
+        }
+
+        private boolean hasId() {
+            return ticket != null || once instanceof Once.Own;
+        }
+
+        /** A paused node keeps its connections open, and the cluster replaces it long before they fall silent. */
+        private void onOverdue(Attempt attempt, long nowMs) {
+            if (command.target() instanceof Target.HomeOf(int slot)) {
+                router.onOverdue(attempt.node);
+                boolean isHarmless = !attempt.sent || !command.writes();
+                boolean mayRepeat = isHarmless || (hasId() && nowMs < attempt.begunMs + REPEAT_MOST_MS);
+                if (mayRepeat && router.hasReplaced(attempt.node, slot)) {
+                    if (!isHarmless) {
+                        becomeDoubtful(attempt);
+                    }
+                    awaited = null;
+                    attempt();
+                }
+            }
+        }
+
+        private void retryOrFail(Attempt attempt, KvorumException failure) {
+            awaited = null;
             lastFailure = failure;
-            boolean hasNowhereToGo = target instanceof Target.Only && failure.retryAfterMs() == 0;
-            dueMs = isOver() || hasNowhereToGo
-                    ? Retries.NEVER
-                    : retries.dueMs(failure, clockMs.getAsLong(), deadlineMs);
+            if (command.writes() && failure.outcome() == Outcome.UNKNOWN) {
+                becomeDoubtful(attempt);
+            }
+            dueMs = fallsBack(failure) ? Long.MIN_VALUE : retryMs(failure);
             if (dueMs == Retries.NEVER) {
-                end(new Reply.Failed(failure));
+                fail(failure);
+            }
+        }
+
+        /** Gives up the client's own id, or else the {@code KV.*} form, if the node has refused only that. */
+        private boolean fallsBack(KvorumException failure) {
+            boolean isTooOld = failure.code() == ErrorCode.NODES_TOO_OLD;
+            boolean lacksRoom =
+                    failure.code() == ErrorCode.OVERLOADED && failure.detail().contains("receipts");
+            if (ticket != null && !inDoubt && (isTooOld || lacksRoom)) {
+                once = Once.NONE;
+                releaseTicket();
+                return true;
+            }
+            if (isTooOld && !inDoubt && !metOlderNode) {
+                metOlderNode = true;
+                return true;
+            }
+            return false;
+        }
+
+        private long retryMs(KvorumException failure) {
+            boolean hasNowhereToGo = command.target() instanceof Target.Only && failure.retryAfterMs() == 0;
+            if (hasNowhereToGo || (inDoubt && !hasId())) {
+                return Retries.NEVER;
+            }
+            long nowMs = clockMs.getAsLong();
+            return hasId()
+                    ? retries.dueWithIdMs(failure, nowMs, deadlineMs)
+                    : retries.dueMs(failure, nowMs, deadlineMs);
+        }
+
+        private void becomeDoubtful(Attempt attempt) {
+            inDoubt = true;
+            deadlineMs = Math.min(deadlineMs, attempt.begunMs + REPEAT_MOST_MS);
+        }
+
+        private void expire() {
+            if (awaited != null && (awaited.sent || lastFailure == null)) {
+                giveUp(ErrorCode.TIMEOUT, awaited.node + " has not answered before the deadline");
+            } else if (ticket != null && !ticket.isAdmitted()) {
+                giveUp(ErrorCode.TIMEOUT, "earlier writes of this key were still unanswered at the deadline");
+            } else {
+                fail(lastFailure == null ? router.whyNoNode() : lastFailure);
             }
         }
 
         private void giveUp(ErrorCode code, String detail) {
-            Outcome outcome = sent ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
-            end(new Reply.Failed(withOutcome(new KvorumException(code, outcome, detail, 0))));
+            inDoubt |= command.writes() && awaited != null && awaited.sent;
+            fail(KvorumException.notApplied(code, detail));
         }
 
-        /** Reports the failure of anything but a write as "not applied", because only a write can have changed data. */
-        private KvorumException withOutcome(KvorumException failure) {
-            return request.purpose() == Request.Purpose.WRITE
-                    ? failure
-                    : new KvorumException(
-                            failure.code(), Outcome.NOT_APPLIED, failure.detail(), failure.retryAfterMs());
+        /**
+         * The refusal of a retry says nothing about the earlier attempt. A failed condition does, since the home has
+         * looked for the receipt first.
+         */
+        private void fail(KvorumException failure) {
+            boolean isUnknown = inDoubt && failure.code() != ErrorCode.PRECONDITION_FAILED;
+            Outcome outcome = isUnknown ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
+            end(new Reply.Failed(
+                    new KvorumException(failure.code(), outcome, failure.detail(), failure.retryAfterMs())));
         }
 
         private void end(Reply reply) {
-            if (isOver()) {
+            if (index == OVER) {
                 return;
             }
             Call last = open.getLast();
@@ -179,7 +320,16 @@ final class Calls {
             open.set(index, last);
             open.removeLast();
             index = OVER;
+            awaited = null;
+            releaseTicket();
             receiver.accept(reply);
+        }
+
+        private void releaseTicket() {
+            if (ticket != null) {
+                ticket.release();
+                ticket = null;
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.kvorum.client.error.KvorumException;
 import dev.kvorum.client.error.Outcome;
 import dev.kvorum.client.wire.Access;
 import dev.kvorum.client.wire.Address;
+import dev.kvorum.client.wire.Event;
 import dev.kvorum.client.wire.Links;
 import dev.kvorum.client.wire.Reply;
 import dev.kvorum.client.wire.Request;
@@ -16,6 +17,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +42,7 @@ public final class ClientLoop {
     private final int openMost;
     private final Supplier<Access> access;
     private final AtomicInteger open = new AtomicInteger();
+    private final Queue<Subscription> subscriptions = new ConcurrentLinkedQueue<>();
     private final Promise<Void> ended = Promise.promise();
     private final Closeable closeHook = this::onOwnerClosed;
     private volatile boolean closing;
@@ -69,25 +73,42 @@ public final class ClientLoop {
 
     /** Sends a request. If it succeeds, {@code decoder} makes the result from the reply. */
     public <T> Future<T> call(Target target, Request request, long timeoutMs, Function<Reply, T> decoder) {
+        return call(Command.of(target, request), timeoutMs, decoder);
+    }
+
+    public <T> Future<T> call(Command command, long timeoutMs, Function<Reply, T> decoder) {
         // Count this request first. Otherwise a concurrent shutdown could see none open, and stop before it runs.
         if (open.incrementAndGet() > openMost || closing) {
             return refuse();
         }
         ContextInternal caller = ContextInternal.current();
         Promise<T> result = (caller == null ? context : caller).promise();
-        Consumer<Reply> receiver = reply -> complete(result, request, reply, decoder);
+        Consumer<Reply> receiver = reply -> complete(result, command, reply, decoder);
         long deadlineMs = nowMs() + timeoutMs;
         try {
             if (context.inThread()) {
-                begin(target, request, deadlineMs, receiver);
+                begin(command, deadlineMs, receiver);
             } else {
-                context.runOnContext(onLoop -> begin(target, request, deadlineMs, receiver));
+                context.runOnContext(onLoop -> begin(command, deadlineMs, receiver));
             }
         } catch (RejectedExecutionException vertxIsClosed) {
             closing = true;
             return refuse();
         }
         return result.future();
+    }
+
+    /** Passes events to the listener, on the caller's context, until the subscription or the client is closed. */
+    public Subscription subscribe(Subscription.Source source, Consumer<Event> listener) {
+        ContextInternal caller = ContextInternal.current();
+        Subscription subscription = new Subscription(context, caller == null ? context : caller, source, listener);
+        // Add it first. Otherwise a concurrent shutdown could miss it, and it would never end.
+        subscriptions.add(subscription);
+        if (closing) {
+            subscriptions.remove(subscription);
+            subscription.fail(KvorumException.notApplied(ErrorCode.CLOSED, "the client was closed"));
+        }
+        return subscription;
     }
 
     /** Runs a task that may block on a worker thread, again and again with this pause, until the client closes. */
@@ -119,9 +140,9 @@ public final class ClientLoop {
         }
     }
 
-    private void begin(Target target, Request request, long deadlineMs, Consumer<Reply> receiver) {
+    private void begin(Command command, long deadlineMs, Consumer<Reply> receiver) {
         followAccess();
-        calls.begin(target, request, deadlineMs, receiver);
+        calls.begin(command, deadlineMs, receiver);
     }
 
     private void followAccess() {
@@ -139,7 +160,7 @@ public final class ClientLoop {
                         : KvorumException.notApplied(ErrorCode.QUEUE_FULL, full));
     }
 
-    private <T> void complete(Promise<T> result, Request request, Reply reply, Function<Reply, T> decoder) {
+    private <T> void complete(Promise<T> result, Command command, Reply reply, Function<Reply, T> decoder) {
         open.decrementAndGet();
         if (reply instanceof Reply.Failed(var failure)) {
             result.fail(failure);
@@ -148,7 +169,7 @@ public final class ClientLoop {
         try {
             result.complete(decoder.apply(reply));
         } catch (RuntimeException malformed) {
-            Outcome outcome = request.purpose() == Request.Purpose.WRITE ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
+            Outcome outcome = command.writes() ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
             result.tryFail(new KvorumException(ErrorCode.UNEXPECTED, outcome, "unreadable answer: " + malformed, 0));
         }
     }
@@ -161,6 +182,7 @@ public final class ClientLoop {
             followAccess();
             links.tick(TICK_MS);
             calls.tick();
+            subscriptions.removeIf(subscription -> subscription.tick(TICK_MS, nowMs(), calls));
         }
     }
 
@@ -177,6 +199,7 @@ public final class ClientLoop {
     private void stop() {
         if (!stopped) {
             stopped = true;
+            subscriptions.forEach(Subscription::close);
             calls.close();
             // Limit the wait: a socket closes only after its last bytes have left, which a frozen node prevents.
             links.close().timeout(1, TimeUnit.SECONDS).onComplete(closed -> ended.complete());

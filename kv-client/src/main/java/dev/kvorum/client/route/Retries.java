@@ -2,7 +2,7 @@ package dev.kvorum.client.route;
 
 import dev.kvorum.client.error.ErrorCode;
 import dev.kvorum.client.error.KvorumException;
-import dev.kvorum.client.error.Outcome;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
@@ -15,6 +15,9 @@ final class Retries {
     static final int RESERVE = 100;
 
     private static final int REQUESTS_PER_RETRY = 10;
+    private static final int FAILOVER_WAIT_MS = 100;
+    private static final Set<ErrorCode> OF_FAILOVER =
+            Set.of(ErrorCode.QUORUM_UNAVAILABLE, ErrorCode.TIMEOUT, ErrorCode.STARTING, ErrorCode.FENCED);
 
     private final SplittableRandom random = new SplittableRandom();
     private int credit = RESERVE * REQUESTS_PER_RETRY;
@@ -23,24 +26,37 @@ final class Retries {
         credit = Math.min(credit + 1, RESERVE * REQUESTS_PER_RETRY);
     }
 
-    /** The time of the next attempt, or {@link #NEVER}. */
-    long dueMs(KvorumException failure, long nowMs, long deadlineMs) {
-        if (failure.outcome() == Outcome.UNKNOWN) {
-            return NEVER;
+    /**
+     * Like {@link #dueMs}, for a write with an idempotency key. A failover fails all open writes of a node at once, more
+     * than the budget holds, so these wait for its end free of charge.
+     */
+    long dueWithIdMs(KvorumException failure, long nowMs, long deadlineMs) {
+        if (!OF_FAILOVER.contains(failure.code())) {
+            return dueMs(failure, nowMs, deadlineMs);
         }
+        long dueMs = later(nowMs, Math.max(failure.retryAfterMs(), FAILOVER_WAIT_MS));
+        return dueMs < deadlineMs ? dueMs : NEVER;
+    }
+
+    /** The time of the next attempt of a request that is safe to repeat, or {@link #NEVER}. */
+    long dueMs(KvorumException failure, long nowMs, long deadlineMs) {
         ErrorCode code = failure.code();
         if (code == ErrorCode.UNREACHABLE || code == ErrorCode.CONNECTION_LOST || code.shutsOut()) {
             // Not charged to the retry budget: one broken connection fails many requests, and they retry elsewhere.
             return nowMs;
         }
         int waitMs = Math.max(0, failure.retryAfterMs());
-        // The random part keeps requests that were refused together from returning together.
-        long dueMs = nowMs + waitMs + random.nextInt(waitMs / 2 + 1);
+        long dueMs = later(nowMs, waitMs);
         boolean temporary = waitMs > 0 || code == ErrorCode.TIMEOUT;
         if (!temporary || dueMs >= deadlineMs || credit < REQUESTS_PER_RETRY) {
             return NEVER;
         }
         credit -= REQUESTS_PER_RETRY;
         return dueMs;
+    }
+
+    /** The random part keeps requests that were refused together from returning together. */
+    private long later(long nowMs, int waitMs) {
+        return nowMs + waitMs + random.nextInt(waitMs / 2 + 1);
     }
 }

@@ -8,10 +8,12 @@ import dev.kvorum.client.wire.Network;
 import dev.kvorum.client.wire.Reply;
 import dev.kvorum.client.wire.Request;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,8 @@ final class Router {
     private String lastTrouble = "none has answered yet";
     private long nextProbeMs = Long.MIN_VALUE;
     private int turn;
+    private boolean takesIds;
+    private final Set<Address> overdue = new HashSet<>();
 
     private enum Health {
         SERVING,
@@ -50,6 +54,7 @@ final class Router {
         final Address address;
         Health health = Health.UNREACHABLE;
         boolean probing;
+        boolean hasCommands;
 
         /** Why the node's last probe was shut out, if it was. */
         @Nullable
@@ -88,6 +93,42 @@ final class Router {
         return best.isEmpty() ? null : best.get(slot % best.size()).address;
     }
 
+    /** Like {@link #choose}, but prefers a node with the {@code KV.*} commands to a home without them. */
+    @Nullable
+    Address chooseWithCommands(int slot) {
+        Address chosen = choose(slot);
+        if (chosen == null || hasCommands(chosen)) {
+            return chosen;
+        }
+        List<Node> able = nodesThatAre(Health.SERVING).stream()
+                .filter(node -> node.hasCommands)
+                .toList();
+        return able.isEmpty() ? chosen : able.get(slot % able.size()).address;
+    }
+
+    boolean hasCommands(Address address) {
+        Node node = nodes.get(address);
+        return node != null && node.hasCommands;
+    }
+
+    /** Whether a node has said that the cluster's feature level allows idempotency keys. That level never falls. */
+    boolean takesIds() {
+        return takesIds;
+    }
+
+    /** Whether the slot has another home that serves, while this node owes the answer to a probe or is gone. */
+    boolean hasReplaced(Address address, int slot) {
+        Node node = nodes.get(address);
+        Node home = homeOfSlot[slot];
+        boolean isSilent = node == null || node.probing || node.health == Health.UNREACHABLE;
+        return isSilent && home != null && home.health == Health.SERVING && !home.address.equals(address);
+    }
+
+    /** A request has waited long for this node. The next probes come early, and include it. */
+    void onOverdue(Address address) {
+        overdue.add(address);
+    }
+
     /** The failure of a request for which no node can be chosen. A seed's refusal says most. */
     KvorumException whyNoNode() {
         return seeds.stream()
@@ -122,6 +163,8 @@ final class Router {
             becomeUnreachable(node, failure.detail());
         } else if (code == ErrorCode.STARTING || code == ErrorCode.FENCED || code == ErrorCode.QUORUM_UNAVAILABLE) {
             node.health = Health.IMPAIRED;
+        } else if (code == ErrorCode.NODES_TOO_OLD && !takesIds) {
+            node.hasCommands = false;
         }
     }
 
@@ -130,12 +173,18 @@ final class Router {
      * asks one healthy node, in rotation, and all unhealthy ones.
      */
     void tick(long nowMs) {
-        long earlyMs = isInTrouble() ? PROBE_MS - PROBE_IN_TROUBLE_MS : 0;
+        long earlyMs = isInTrouble() || !overdue.isEmpty() ? PROBE_MS - PROBE_IN_TROUBLE_MS : 0;
         if (nowMs + earlyMs < nextProbeMs) {
             return;
         }
         nextProbeMs = nowMs + PROBE_MS;
-        List<Node> serving = nodesThatAre(Health.SERVING);
+        overdue.stream()
+                .flatMap(address -> Stream.ofNullable(nodes.get(address)))
+                .forEach(this::probe);
+        overdue.clear();
+        List<Node> serving = nodesThatAre(Health.SERVING).stream()
+                .filter(node -> !node.probing)
+                .toList();
         if (!serving.isEmpty()) {
             probe(serving.get(Math.floorMod(turn++, serving.size())));
         }
@@ -179,6 +228,8 @@ final class Router {
     private void onProbed(Node node, String state, String lines) {
         node.probing = false;
         node.health = state.contains("cluster_state:ok") ? Health.SERVING : Health.IMPAIRED;
+        node.hasCommands = state.contains("kvorum_commands:1");
+        takesIds |= state.contains("kvorum_idempotency:1");
         // A partitioned node thinks the others are dead, so use its topology only if no healthy node is known.
         if (node.health == Health.SERVING || nodesThatAre(Health.SERVING).isEmpty()) {
             try {

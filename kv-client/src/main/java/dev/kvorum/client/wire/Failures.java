@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -22,6 +23,10 @@ final class Failures {
             ErrorCode.VALUE_TOO_LARGE,
             ErrorCode.BUCKET_UNKNOWN,
             ErrorCode.SIBLING_LIMIT,
+            ErrorCode.PRECONDITION_FAILED,
+            ErrorCode.IDEMPOTENCY_MISMATCH,
+            ErrorCode.CROSS_SLOT,
+            ErrorCode.NODES_TOO_OLD,
             ErrorCode.TLS_REQUIRED);
 
     /** The refusals that Redis has a prefix of its own for. */
@@ -47,6 +52,11 @@ final class Failures {
             ErrorCode.FENCED, 1_000,
             ErrorCode.POSSIBLE_LOSS, 1_000);
 
+    /** How the errors of the {@code KV.*} commands end. */
+    private static final Pattern OUTCOME = Pattern.compile(" \\[(not_applied|unknown)]$");
+
+    private static final Pattern TOO_OLD = Pattern.compile("(?i)ERR unknown command 'KV\\.");
+
     private Failures() {}
 
     /** Reads an error line of RESP: a prefix, the code and the detail. */
@@ -59,12 +69,18 @@ final class Failures {
         if (BAD_REQUEST.matcher(line).lookingAt()) {
             return KvorumException.notApplied(ErrorCode.BAD_REQUEST, line);
         }
+        if (TOO_OLD.matcher(line).lookingAt()) {
+            return KvorumException.notApplied(ErrorCode.NODES_TOO_OLD, "the node has no KV commands; update it");
+        }
         ErrorCode code = words.length < 3 ? ErrorCode.UNEXPECTED : ErrorCode.of(words[1]);
-        boolean refused = REFUSING_PREFIXES.contains(words[0]) || REFUSING_CODES.contains(code);
+        Matcher told = OUTCOME.matcher(code == ErrorCode.UNEXPECTED ? line : words[2]);
+        boolean refused = told.find()
+                ? told.group(1).equals("not_applied")
+                : REFUSING_PREFIXES.contains(words[0]) || REFUSING_CODES.contains(code);
         return new KvorumException(
                 code,
                 refused ? Outcome.NOT_APPLIED : Outcome.UNKNOWN,
-                code == ErrorCode.UNEXPECTED ? line : words[2],
+                told.replaceFirst(""),
                 RETRY_AFTER_MS.getOrDefault(code, 0));
     }
 
@@ -72,8 +88,9 @@ final class Failures {
     static KvorumException ofProblem(int status, Buffer body) {
         try {
             JsonObject problem = new JsonObject(body);
+            String code = problem.getString("code", "");
             return new KvorumException(
-                    ErrorCode.of(problem.getString("code", "")),
+                    code.equals("path_unknown") ? ErrorCode.NODES_TOO_OLD : ErrorCode.of(code),
                     "not_applied".equals(problem.getString("outcome")) ? Outcome.NOT_APPLIED : Outcome.UNKNOWN,
                     problem.getString("detail", "HTTP status " + status),
                     problem.getInteger("retryAfterMs", 0));

@@ -90,7 +90,7 @@ final class Greeting {
             case Reply.Bytes text when question.equals(NODES) -> onNodes(text.text());
             case Reply.Bytes text -> onState(text.text());
             case Reply.Failed(var failure) -> throw refusalFor(failure);
-            case Reply.Nothing _, Reply.Count _, Reply.Many _ -> throw unreachable("this is no node");
+            case Reply.Nothing _, Reply.Count _, Reply.Many _, Reply.Events _ -> throw unreachable("this is no node");
         }
     }
 

@@ -25,6 +25,7 @@ final class HttpLink extends Link {
     private final @Nullable String authorization;
     private @Nullable HttpClientConnection connection;
     private boolean leaving;
+    private @Nullable EventStream events;
 
     HttpLink(Context context, Address address, long silenceMostMs, Dialer dialer, Greeting greeting) {
         super(context, address, silenceMostMs, greeting);
@@ -77,7 +78,15 @@ final class HttpLink extends Link {
                 .request(options)
                 .compose(stream ->
                         request.body().length == 0 ? stream.send() : stream.send(Buffer.buffer(request.body())))
-                .compose(response -> response.body().map(body -> replyOf(response, body)));
+                .compose(response -> read(request, response));
+    }
+
+    private Future<Reply> read(Request request, HttpClientResponse response) {
+        if (request.purpose() == Request.Purpose.WATCH && response.statusCode() == 200) {
+            events = new EventStream(this, response);
+            return Future.succeededFuture(new Reply.Events(events));
+        }
+        return response.body().map(body -> replyOf(response, body));
     }
 
     private static Reply replyOf(HttpClientResponse response, Buffer body) {
@@ -95,12 +104,23 @@ final class HttpLink extends Link {
     private void onReply(Exchange exchange, Reply reply) {
         if (!isClosed() && sent.remove(exchange)) {
             onHeard();
+            if (exchange.request().purpose() == Request.Purpose.WATCH && (events == null || exchange.isOver())) {
+                close("the watch has not begun");
+            }
             exchange.onReply(reply);
         }
     }
 
     @Override
+    boolean expectsBytes() {
+        return events == null ? super.expectsBytes() : events.isAwaited();
+    }
+
+    @Override
     void disconnect() {
+        if (events != null) {
+            events.onDisconnected();
+        }
         if (connection != null) {
             connection.close();
         }

@@ -127,7 +127,7 @@ abstract sealed class Link permits RespLink, HttpLink {
     final void tick(int tickMs) {
         waiting.removeIf(Exchange::isOver);
         silentMs += tickMs;
-        if (silentMs > (isIdle() ? IDLE_MOST_MS : silenceMostMs)) {
+        if (silentMs > (expectsBytes() ? silenceMostMs : IDLE_MOST_MS)) {
             close("no answer for " + silenceMostMs + " ms");
         }
     }
@@ -156,6 +156,10 @@ abstract sealed class Link permits RespLink, HttpLink {
         List<Exchange> failed = List.copyOf(queue);
         queue.clear();
         failed.forEach(exchange -> exchange.onReply(new Reply.Failed(failure)));
+    }
+
+    boolean expectsBytes() {
+        return !isIdle();
     }
 
     final boolean isIdle() {

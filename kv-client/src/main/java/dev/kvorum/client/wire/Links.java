@@ -17,6 +17,9 @@ public final class Links implements Network {
      */
     private static final int SCAN_SILENCE_MS = 600_000;
 
+    /** A watch without events hears from its node only once a second. */
+    private static final int WATCH_SILENCE_LEAST_MS = 3_000;
+
     private final Map<Use, Link> links = new HashMap<>();
     private final List<Former> formers = new ArrayList<>();
     private final ClusterPin pin = new ClusterPin();
@@ -26,6 +29,7 @@ public final class Links implements Network {
     private final long silenceMs;
     private final SplittableRandom random = new SplittableRandom();
     private Dialer dialer;
+    private int watches;
 
     private record Use(Address node, boolean overHttp, Request.Purpose purpose, int number) {}
 
@@ -64,6 +68,7 @@ public final class Links implements Network {
         int number = switch (request.purpose()) {
             case READ, WRITE -> random.nextInt(connections);
             case PROBE, SCAN -> 0;
+            case WATCH -> watches++;
         };
         Use use = new Use(node, request instanceof Request.Http, request.purpose(), number);
         Link link = links.get(use);
@@ -71,7 +76,11 @@ public final class Links implements Network {
     }
 
     private Link open(Use use) {
-        long mostMs = use.purpose() == Request.Purpose.SCAN ? SCAN_SILENCE_MS : silenceMs;
+        long mostMs = switch (use.purpose()) {
+            case READ, WRITE, PROBE -> silenceMs;
+            case SCAN -> SCAN_SILENCE_MS;
+            case WATCH -> Math.max(silenceMs, WATCH_SILENCE_LEAST_MS);
+        };
         Greeting greeting = use.overHttp()
                 ? Greeting.overHttp(pin, use.purpose())
                 : Greeting.overResp(pin, use.purpose(), dialer.access());

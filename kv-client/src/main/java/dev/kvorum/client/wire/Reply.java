@@ -35,7 +35,15 @@ public sealed interface Reply {
         public String header(String name) {
             return Objects.requireNonNull(headers.get(name), () -> "header " + name + " is missing");
         }
+
+        /** 0 unless the answer is from a leader bucket. */
+        public long revision() {
+            return Long.parseLong(Objects.requireNonNullElse(headers.get("kvorum-revision"), "0"));
+        }
     }
+
+    /** An HTTP answer of server-sent events. The receiver must close it. */
+    record Events(EventStream stream) implements Reply {}
 
     /** An error from the node, or the failure of the connection. */
     record Failed(KvorumException failure) implements Reply {}

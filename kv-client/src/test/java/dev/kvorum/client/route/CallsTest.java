@@ -16,9 +16,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests routing, retries and deadlines, with two fake nodes and a clock that the test moves. */
 class CallsTest {
@@ -27,12 +30,14 @@ class CallsTest {
     private static final Address B = new Address("b", 1);
     private static final int SLOT_OF_B = 9_000;
     private static final int TIMEOUT_MS = 5_000;
+    private static final String WITH_IDS = "ok kvorum_commands:1 kvorum_idempotency:1";
     private static final Request READ = Request.Resp.of(Request.Purpose.READ, "GET", "k");
     private static final Request WRITE = Request.Resp.of(Request.Purpose.WRITE, "INCR", "k");
 
     private final KvorumException lost = KvorumException.unknown(ErrorCode.CONNECTION_LOST, "reset");
     private final KvorumException busy = new KvorumException(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED, "", 200);
     private final KvorumException refused = KvorumException.notApplied(ErrorCode.UNAUTHENTICATED, "");
+    private final KvorumException tooOld = KvorumException.notApplied(ErrorCode.NODES_TOO_OLD, "");
 
     private final Queue<Attempt> probes = new ArrayDeque<>();
     private final Queue<Attempt> attempts = new ArrayDeque<>();
@@ -43,6 +48,16 @@ class CallsTest {
     private final Calls calls = new Calls(this::send, List.of(A), () -> nowMs);
 
     private record Attempt(Address node, Exchange exchange) {
+        String text() {
+            return Stream.of(((Request.Resp) exchange.request()).words())
+                    .map(word -> new String(word, UTF_8))
+                    .collect(Collectors.joining(" "));
+        }
+
+        void answer(long number) {
+            exchange.onReply(new Reply.Count(number));
+        }
+
         void fail(KvorumException failure) {
             exchange.onReply(new Reply.Failed(failure));
         }
@@ -160,7 +175,7 @@ class CallsTest {
     void withoutAnyNodeARequestFailsAtItsDeadline() {
         states.clear();
         pass(2 * Router.PROBE_MS);
-        calls.begin(Target.ANY, WRITE, nowMs + TIMEOUT_MS, results::add);
+        calls.begin(Command.of(Target.ANY, WRITE), nowMs + TIMEOUT_MS, results::add);
         pass(TIMEOUT_MS - 20);
         assertThat(results).isEmpty();
         pass(20);
@@ -179,12 +194,12 @@ class CallsTest {
     void aClientThatAllNodesRefuseFailsAtOnceUntilItHasNewCredentials() {
         states.replaceAll((node, old) -> "refusing");
         pass(2 * Router.PROBE_MS);
-        calls.begin(Target.ANY, WRITE, nowMs + TIMEOUT_MS, results::add);
+        calls.begin(Command.of(Target.ANY, WRITE), nowMs + TIMEOUT_MS, results::add);
         assertFailed(ErrorCode.UNAUTHENTICATED, Outcome.NOT_APPLIED);
 
         states.replaceAll((node, old) -> "ok");
         calls.onAccessChanged();
-        calls.begin(Target.ANY, WRITE, nowMs + TIMEOUT_MS, results::add);
+        calls.begin(Command.of(Target.ANY, WRITE), nowMs + TIMEOUT_MS, results::add);
         pass(40);
         assertThat(attempts).hasSize(1);
     }
@@ -194,7 +209,7 @@ class CallsTest {
         states.put(A, "refusing");
         states.remove(B);
         pass(2 * Router.PROBE_MS);
-        calls.begin(Target.ANY, WRITE, nowMs + TIMEOUT_MS, results::add);
+        calls.begin(Command.of(Target.ANY, WRITE), nowMs + TIMEOUT_MS, results::add);
         pass(TIMEOUT_MS - 20);
         assertThat(results).isEmpty();
         pass(20);
@@ -209,6 +224,140 @@ class CallsTest {
         assertFailed(ErrorCode.FORBIDDEN, Outcome.NOT_APPLIED);
     }
 
+    @Test
+    void anUnknownWriteIsRepeatedElsewhereUnderItsId() {
+        allSay(WITH_IDS);
+        Attempt first = begin(increment(1));
+        first.fail(lost);
+        pass(20);
+        Attempt second = attempts.remove();
+        assertThat(second.node()).isEqualTo(A);
+        assertThat(second.text()).matches("KV.ONCE kv1:[0-9a-f]{16}:1:1 INCR k").isEqualTo(first.text());
+        second.answer(1);
+        assertThat(results).containsExactly(new Reply.Count(1));
+    }
+
+    @Test
+    void aClusterWithoutIdsGetsNoneAndNoRepetition() {
+        Attempt only = begin(increment(1));
+        allSay(WITH_IDS);
+        only.fail(lost);
+        assertThat(only.text()).isEqualTo("INCR k");
+        assertFailed(ErrorCode.CONNECTION_LOST, Outcome.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FORBIDDEN,UNKNOWN", "NODES_TOO_OLD,UNKNOWN", "OVERLOADED,UNKNOWN", "PRECONDITION_FAILED,NOT_APPLIED"})
+    void theRefusalOfARetryLeavesTheWriteUnknown(ErrorCode code, Outcome outcome) {
+        allSay(WITH_IDS);
+        begin(increment(1)).fail(lost);
+        pass(20);
+        attempts.remove().fail(KvorumException.notApplied(code, "no room for receipts"));
+        assertFailed(code, outcome);
+    }
+
+    @Test
+    void noWriteIsRepeatedWhenItsReceiptMayBeGone() {
+        allSay(WITH_IDS);
+        calls.begin(increment(1), nowMs + 600_000, results::add);
+        attempts.element().exchange().onSent();
+        pass(Calls.REPEAT_MOST_MS);
+        attempts.remove().fail(lost);
+        pass(20);
+        assertThat(attempts).isEmpty();
+        assertFailed(ErrorCode.CONNECTION_LOST, Outcome.UNKNOWN);
+    }
+
+    @Test
+    void aFailoverDoesNotExhaustTheBudget() {
+        allSay(WITH_IDS);
+        for (int key = 0; key < 1_000; key++) {
+            begin(increment(key)).fail(new KvorumException(ErrorCode.QUORUM_UNAVAILABLE, Outcome.UNKNOWN, "", 200));
+        }
+        pass(300);
+        assertThat(attempts).hasSize(1_000);
+    }
+
+    @Test
+    void theOldestOpenWriteHoldsBackOnlyItsOwnKey() {
+        allSay(WITH_IDS);
+        Attempt oldest = begin(increment(1));
+        for (int number = 2; number <= Numbering.WINDOW; number++) {
+            Attempt later = begin(increment(1));
+            assertThat(later.text()).contains(":" + number + ":1 ");
+            later.answer(number);
+        }
+        calls.begin(increment(1), nowMs + TIMEOUT_MS, results::add);
+        assertThat(attempts).isEmpty();
+        String client = oldest.text().split(":", -1)[1];
+        assertThat(begin(increment(2)).text()).contains(":66:66 ").doesNotContain(client);
+        oldest.answer(1);
+        assertThat(attempts.remove().text()).contains(client + ":65:65 ");
+    }
+
+    @Test
+    void aKeyWithoutRoomForReceiptsIsWrittenWithoutAnId() {
+        allSay(WITH_IDS);
+        begin(increment(1)).fail(new KvorumException(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED, "its receipts", 200));
+        pass(20);
+        assertThat(attempts.element().text()).isEqualTo("INCR k");
+        attempts.remove().fail(lost);
+        assertFailed(ErrorCode.CONNECTION_LOST, Outcome.UNKNOWN);
+    }
+
+    @Test
+    void theApplicationsOwnIdIsNeverLeftOut() {
+        begin(new Command(Target.ANY, WRITE, () -> WRITE, new Once.Own("mine"))).fail(tooOld);
+        pass(20);
+        assertThat(attempts.element().text()).isEqualTo("KV.ONCE mine INCR k");
+        attempts.remove().fail(tooOld);
+        assertFailed(ErrorCode.NODES_TOO_OLD, Outcome.NOT_APPLIED);
+    }
+
+    @Test
+    void eachNodeOfAMixedClusterGetsWhatItUnderstands() {
+        states.put(A, "ok kvorum_commands:1");
+        pass(2 * Router.PROBE_MS);
+        Request newer = Request.Resp.of(Request.Purpose.READ, "KV.GET", "k");
+        Target atB = new Target.HomeOf(SLOT_OF_B);
+        assertThat(begin(new Command(atB, newer, () -> READ, Once.NONE)).text()).isEqualTo("GET k");
+        assertThat(begin(new Command(atB, newer, null, Once.NONE)).node()).isEqualTo(A);
+
+        Attempt rolledBack = begin(new Command(Target.ANY, newer, () -> READ, Once.NONE));
+        assertThat(rolledBack.text()).isEqualTo("KV.GET k");
+        rolledBack.fail(tooOld);
+        pass(20);
+        assertThat(attempts.remove().text()).isEqualTo("GET k");
+    }
+
+    @Test
+    void whatIsSafeToRepeatLeavesAPausedHomeOnceItIsReplaced() {
+        allSay(WITH_IDS);
+        List<Attempt> stuck = List.of(begin(READ), begin(increment(1)), begin(WRITE));
+        stuck.forEach(attempt -> attempt.exchange().onSent());
+        states.put(B, "paused");
+        pass(2 * Calls.OVERDUE_MS);
+        assertThat(attempts).isEmpty();
+
+        views.put(A, view(" 0-16383", ""));
+        pass(Router.PROBE_IN_TROUBLE_MS + 20);
+        assertThat(attempts)
+                .extracting(Attempt::text)
+                .containsExactly("GET k", stuck.get(1).text());
+        assertThat(attempts).extracting(Attempt::node).containsOnly(A);
+        stuck.get(1).fail(lost);
+        assertThat(results).isEmpty();
+    }
+
+    private static Command increment(int key) {
+        return new Command(new Target.HomeOf(SLOT_OF_B), WRITE, () -> WRITE, new Once.Numbered(key));
+    }
+
+    private void allSay(String state) {
+        states.replaceAll((node, old) -> state);
+        pass(2 * Router.PROBE_MS);
+    }
+
     private void assertFailed(ErrorCode code, Outcome outcome) {
         assertThat(results).hasSize(1);
         KvorumException failure = ((Reply.Failed) results.getFirst()).failure();
@@ -217,12 +366,16 @@ class CallsTest {
     }
 
     private Attempt begin(Request request) {
-        calls.begin(new Target.HomeOf(SLOT_OF_B), request, nowMs + TIMEOUT_MS, results::add);
+        return begin(Command.of(new Target.HomeOf(SLOT_OF_B), request));
+    }
+
+    private Attempt begin(Command command) {
+        calls.begin(command, nowMs + TIMEOUT_MS, results::add);
         return attempts.remove();
     }
 
     private Address nodeFor(int slot) {
-        calls.begin(new Target.HomeOf(slot), READ, nowMs + TIMEOUT_MS, results::add);
+        calls.begin(Command.of(new Target.HomeOf(slot), READ), nowMs + TIMEOUT_MS, results::add);
         return attempts.remove().node();
     }
 
@@ -242,6 +395,9 @@ class CallsTest {
 
     private void answer(Attempt probe) {
         String state = states.get(probe.node());
+        if ("paused".equals(state)) {
+            return;
+        }
         if (state == null || state.equals("refusing")) {
             probe.fail(state == null ? lost : refused);
             return;

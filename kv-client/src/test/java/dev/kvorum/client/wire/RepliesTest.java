@@ -1,5 +1,6 @@
 package dev.kvorum.client.wire;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -8,6 +9,7 @@ import dev.kvorum.client.error.KvorumException;
 import dev.kvorum.client.error.Outcome;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,5 +78,24 @@ class RepliesTest {
     @ValueSource(strings = {"", "<html>", "[]", "{}", "null", "{\"code\":null,\"retryAfterMs\":null}"})
     void anErrorPageOfAProxyLeavesTheOutcomeUnknown(String body) {
         assertThat(Failures.ofProblem(502, Buffer.buffer(body)).outcome()).isEqualTo(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void eventsMayArriveInPiecesOfAnySize() {
+        byte[] bytes = ":\n\nevent: reset\nid:\ndata: {}\n\n:\nevent: put\r\ndata: ä:1\r\n\r\nevent: cut\ndata: 1\n"
+                .getBytes(UTF_8);
+        for (int cut = 0; cut < bytes.length; cut++) {
+            EventReader reader = new EventReader();
+            List<Event> events = new ArrayList<>(reader.read(Arrays.copyOf(bytes, cut)));
+            events.addAll(reader.read(Arrays.copyOfRange(bytes, cut, bytes.length)));
+            assertThat(events).containsExactly(new Event("reset", "", "{}"), new Event("put", null, "ä:1"));
+        }
+        assertThatIllegalArgumentException().isThrownBy(() -> new EventReader().read(new byte[2 << 20]));
+    }
+
+    @Test
+    void anErrorMayEndWithItsOutcome() {
+        assertThat(Failures.ofLine("TIMEOUT timeout late [not_applied]")).hasMessage("timeout (not_applied): late");
+        assertThat(Failures.ofLine("TIMEOUT timeout late [unknown]")).hasMessage("timeout (unknown): late");
     }
 }

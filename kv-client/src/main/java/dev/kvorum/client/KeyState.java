@@ -1,0 +1,28 @@
+package dev.kvorum.client;
+
+import io.vertx.core.json.JsonObject;
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * A key of a leader bucket at one moment.
+ *
+ * @param value empty if the key is absent
+ * @param etag for {@link WriteOptions#ifMatch}; empty if the key is absent
+ * @param revision of the key's last change; may be 0 if the key is absent
+ */
+public record KeyState(Key key, Optional<Value> value, String etag, long revision) {
+
+    /** Reads an event of a watch, or a result of a batch. */
+    static KeyState of(JsonObject json) {
+        Base64.Decoder base64 = Base64.getDecoder();
+        return new KeyState(
+                json.containsKey("key")
+                        ? Key.of(json.getString("key"))
+                        : Key.of(base64.decode(json.getString("keyBase64"))),
+                Optional.ofNullable(json.getString("valueBase64"))
+                        .map(text -> new Value(json.getString("contentType"), base64.decode(text))),
+                json.getString("etag", ""),
+                Long.parseLong(json.getString("revision", "0")));
+    }
+}
