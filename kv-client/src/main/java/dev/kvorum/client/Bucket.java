@@ -96,7 +96,7 @@ public final class Bucket {
     }
 
     /**
-     * Applies all steps at one instant, or none. Only for leader buckets. If a condition does not hold, it fails with
+     * Applies all steps at one instant, or none. Several keys need a leader bucket. An unmet condition fails it with
      * {@code PRECONDITION_FAILED}.
      *
      * @return for each step, in their order, what it has read or written

@@ -48,16 +48,18 @@ record Parameters(Map<Option, String> options) {
         return with(option, Integer.toString(Checks.range(lowerCase(option), count, REPLICAS_MOST)));
     }
 
-    boolean isConditional() {
-        return has(Option.IFMATCH) || has(Option.NX);
+    /** Nodes take no idempotency key beside a list of ETags. */
+    boolean hasOneCondition() {
+        String tags = options.get(Option.IFMATCH);
+        return tags == null ? has(Option.NX) : !has(Option.NX) && !tags.contains(",");
     }
 
     /** Only HTTP knows lists of ETags, weak ones, and what to make of options that do not go together. */
     boolean fitsResp(HttpMethod method) {
         String tags = options.get(Option.IFMATCH);
-        boolean hasOneCondition =
+        boolean isSimple =
                 tags == null || (!has(Option.NX) && ONE_TAG.matcher(tags).matches());
-        return hasOneCondition && (method.equals(HttpMethod.PUT) || !(has(Option.TTL) || has(Option.NX)));
+        return isSimple && (method.equals(HttpMethod.PUT) || !(has(Option.TTL) || has(Option.NX)));
     }
 
     Request.Resp overResp(HttpMethod method, Key key, byte[] value) {

@@ -103,7 +103,7 @@ public final class WriteOptions {
         if (once != null) {
             return once.apply(key);
         }
-        return parameters.isConditional() ? key.numbered() : Once.NONE;
+        return parameters.hasOneCondition() ? key.numbered() : Once.NONE;
     }
 
     private WriteOptions with(Parameters changed) {

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the client against three real nodes that require TLS and a user. Each user has only the bucket orders. */
+/** Tests the client against three real nodes that require TLS and a user. Each user has only one bucket. */
 @Timeout(240)
 class ClosedClusterIT {
 
@@ -134,12 +135,15 @@ class ClosedClusterIT {
     }
 
     @Test
-    void aRateLimitSaysHowLongToWait() {
-        putUser("slow", JsonObject.of("password", "slow-" + PASSWORD, "requestsPerSecondPerNode", 50));
-        Bucket orders =
-                connect("kvorums://", TRUSTING.withPassword("slow-" + PASSWORD)).bucket("orders");
+    void aRateLimitOverHttpSaysHowLongToWait() {
+        putUser(
+                "slow",
+                JsonObject.of(
+                        "password", "slow-" + PASSWORD, "requestsPerSecondPerNode", 50, "defaultBucket", "locks"));
+        Bucket locks =
+                connect("kvorums://", TRUSTING.withPassword("slow-" + PASSWORD)).bucket("locks");
         var reads = IntStream.range(0, 2_000)
-                .mapToObj(number -> orders.get("limited"))
+                .mapToObj(number -> locks.commit(Transaction.empty().get(Key.of("limited"))))
                 .toList();
         assertThatThrownBy(Future.all(reads)::await)
                 .hasMessageStartingWith("rate_limited (not_applied)")
@@ -169,6 +173,26 @@ class ClosedClusterIT {
     }
 
     @Test
+    void aWatchNeedsTheRightAndOutlastsItsPassword() {
+        WatchOptions door = WatchOptions.key("door");
+        Bucket foreign = connect("kvorums://", TRUSTING.withPassword(PASSWORD)).bucket("locks");
+        assertThatThrownBy(foreign.watch(door, event -> {}).ended()::await).hasMessageStartingWith("forbidden");
+
+        JsonObject guard = JsonObject.of("defaultBucket", "locks");
+        putUser("guard", guard.put("password", "day-" + PASSWORD));
+        KvorumClient client = connect("kvorums://", TRUSTING.withPassword("day-" + PASSWORD));
+        List<WatchEvent> events = new CopyOnWriteArrayList<>();
+        client.bucket("locks").watch(door, events::add);
+        eventually(() -> assertThat(events).hasAtLeastOneElementOfType(WatchEvent.Progress.class));
+        putUser("guard", guard.put("password", "night-" + PASSWORD).put("overlapMs", 3_600_000));
+        client.update(ClientSecurity.none().withPassword("night-" + PASSWORD));
+        putUser("guard", guard.put("overlapMs", 0));
+
+        client.plain().increment(Key.of("door"), 1).await();
+        eventually(() -> assertThat(events).hasAtLeastOneElementOfType(WatchEvent.Changed.class));
+    }
+
+    @Test
     void aBoundClientFollowsItsFiles(@TempDir Path directory) throws IOException {
         ClientSecurityTest.mount(directory, SEED, "outdated", newCa("former"));
         try (KvorumClient client = KvorumClient.bind(VERTX, directory, ThreeNodes.PATIENT, ClientSecurity.none())) {
@@ -181,13 +205,12 @@ class ClosedClusterIT {
 
     private static void assertUsesOrders(KvorumClient client, String key) {
         client.plain().increment(Key.of(key), 1).await();
-        assertThat(client.bucket("orders")
-                        .get(key)
-                        .await()
-                        .orElseThrow()
-                        .value()
-                        .asText())
-                .isEqualTo("1");
+        Entry entry = client.bucket("orders").get(key).await().orElseThrow();
+        assertThat(entry.value().asText()).isEqualTo("1");
+        // A weak ETag takes the HTTP door.
+        client.bucket("orders")
+                .put(key, entry.value(), WriteOptions.defaults().ifMatch("W/" + entry.etag()))
+                .await();
     }
 
     private static void assertRefused(KvorumClient client, String code) {
@@ -206,7 +229,7 @@ class ClosedClusterIT {
 
     /** Returns when all nodes know the user as given. */
     private static void putUser(String name, JsonObject user) {
-        String body = user.put("defaultBucket", "orders").encode();
+        String body = JsonObject.of("defaultBucket", "orders").mergeIn(user).encode();
         eventually(() -> {
             JsonObject stored = admin(HttpMethod.PUT, SEED, "users/" + name, body);
             for (String host : HOSTS) {

@@ -20,4 +20,17 @@ final class Example {
             return entry.value().asText() + " " + visits; // {"total":42} 1
         }
     }
+
+    static void finishJob(Bucket locks) {
+        Key todo = Key.of("{job-7}:todo");
+        Key done = Key.of("{job-7}:done");
+        Written job = locks.put(
+                        todo, Value.text("paint"), WriteOptions.defaults().ifAbsent())
+                .await();
+
+        Transaction finishing = Transaction.empty()
+                .delete(todo, WriteOptions.defaults().ifMatch(job.etag()))
+                .put(done, Value.text("painted"));
+        locks.commit(finishing).await(); // PRECONDITION_FAILED if the job has changed meanwhile
+    }
 }

@@ -4,20 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.client.error.KvorumException;
-import dev.kvorum.client.error.Outcome;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -30,6 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the client against three real nodes. It gets only the first node's address, and the last test stops that node.
@@ -46,6 +55,7 @@ class KvorumClientIT {
     private final KvorumClient client = KvorumClient.connect(VERTX, URI, ThreeNodes.PATIENT);
     private final PlainBucket plain = client.plain();
     private final Bucket orders = client.bucket("orders");
+    private final Bucket locks = client.bucket("locks");
 
     @BeforeAll
     static void start(@TempDir Path directory) {
@@ -68,13 +78,15 @@ class KvorumClientIT {
     }
 
     @Test
-    void theExampleOfThePageRuns() throws IOException {
+    void theExamplesOfThePageRun() throws IOException {
         String page = Files.readString(Path.of("../docs/reference/java-client.md"));
-        String shown = page.split("```(java)?\n", -1)[1];
+        String[] parts = page.split("```(java)?\n", -1);
         assertThat(Path.of("src/test/java/dev/kvorum/client/Example.java"))
                 .content()
-                .containsIgnoringWhitespaces(shown);
+                .containsIgnoringWhitespaces(parts[1], parts[3]);
         assertThat(Example.run(VERTX, URI, ThreeNodes.PATIENT)).isEqualTo("{\"total\":42} 1");
+        Example.finishJob(locks);
+        assertThat(locks.get("{job-7}:done").await()).isPresent();
     }
 
     @Test
@@ -125,7 +137,7 @@ class KvorumClientIT {
     }
 
     @Test
-    void theLargestKeyAndValueOfAnyBytesPassBothDoors() {
+    void theLargestKeyAndValueOfAnyBytesPassBothViews() {
         byte[] value = new byte[9_216];
         new SplittableRandom(1).nextBytes(value);
         Key key = Key.of(Arrays.copyOf(value, 1_024));
@@ -176,43 +188,169 @@ class KvorumClientIT {
         List<Key> some = keys.subList(0, 150);
         List<Entry> entries = all(some, key -> client.bucket("default").lookUp(key, ReadOptions.quorum()));
         assertThat(entries.stream().map(entry -> Key.of(entry.value().bytes()))).isEqualTo(some);
-        assertScanFinds("{many}*", keys);
+        assertScanFinds(plain, "{many}*", keys);
     }
 
     @Test
     void aScanCoversAllHomes() {
         List<Key> keys = keys("scanned", 40);
         all(keys, key -> plain.put(key, key.bytes()));
-        assertScanFinds("scanned*", keys);
+        assertScanFinds(plain, "scanned*", keys);
+    }
+
+    @Test
+    void namedBucketsNeedNoHttpAndStayApart() {
+        try (KvorumClient onlyResp = KvorumClient.connect(VERTX, URI, ThreeNodes.PATIENT.withHttpPort(6379))) {
+            Bucket bucket = onlyResp.bucket("orders");
+            bucket.put("apart", Value.text("5"), WriteOptions.all().withTtl(HOUR))
+                    .await();
+            assertThat(bucket.plain().increment(Key.of("apart"), 1).await()).isEqualTo(6);
+            assertThat(bucket.plain().ttl(Key.of("apart")).await()).isPresent();
+            assertThat(onlyResp.plain().exists(Key.of("apart")).await()).isFalse();
+            assertScanFinds(bucket.plain(), "apart*", List.of(Key.of("apart")));
+        }
+    }
+
+    @Test
+    void conditionsThatOnlyHttpKnowsStillWork() {
+        String first = orders.put("tags", Value.text("a")).await().etag();
+        WriteOptions either = WriteOptions.all().withTtl(HOUR).ifMatch("\"0000000000000000\", " + first);
+        Written second = orders.put("tags", Value.json("2"), either).await();
+        assertThat(orders.get("tags", ReadOptions.all()).await())
+                .contains(new Entry(List.of(Value.json("2")), second.context(), second.etag(), 3));
+        assertRefused(orders.put("tags", Value.text("c"), either), "precondition_failed");
+        orders.delete("tags", WriteOptions.defaults().ifMatch("W/" + second.etag()))
+                .await();
+    }
+
+    @Test
+    void oneOfManyCompareAndSetsWinsWithAHigherRevision() {
+        Written first = locks.put(
+                        "cas", Value.text("0"), WriteOptions.defaults().ifAbsent())
+                .await();
+        WriteOptions unchanged = WriteOptions.defaults().ifMatch(first.etag());
+        List<Long> revisions = all(
+                keys("rival", 8),
+                rival -> locks.put("cas", Value.of(rival.bytes()), unchanged)
+                        .map(Written::revision)
+                        .otherwise(0L));
+        long last = locks.get("cas").await().orElseThrow().revision();
+        assertThat(revisions).filteredOn(revision -> revision > 0).containsExactly(last);
+        assertThat(first.revision()).isStrictlyBetween(0L, last);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "locks"})
+    void aWriteUnderTheApplicationsKeyIsAppliedOnce(String name) {
+        Bucket bucket = client.bucket(name);
+        PlainBucket paying = bucket.plain().withIdempotencyKey("payment 1");
+        assertThat(paying.increment(Key.of("paid"), 5).await()).isEqualTo(5);
+        assertThat(paying.increment(Key.of("paid"), 5).await()).isEqualTo(5);
+        assertRefused(paying.increment(Key.of("paid"), 6), "idempotency_mismatch");
+
+        WriteOptions resetting = WriteOptions.defaults().withIdempotencyKey("reset 1");
+        bucket.put("paid", Value.text("0"), resetting).await();
+        bucket.plain().increment(Key.of("paid"), 1).await();
+        bucket.put("paid", Value.text("0"), resetting).await();
+        assertThat(bucket.get("paid").await().orElseThrow().value().asText()).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "locks"})
+    void aCounterTakesMoreIncrementsAtOnceThanItHasRoomForReceipts(String name) {
+        PlainBucket bucket = client.bucket(name).plain();
+        assertThat(all(Collections.nCopies(300, Key.of("hot")), key -> bucket.increment(key, 1)))
+                .doesNotHaveDuplicates()
+                .allMatch(number -> number <= 300);
+    }
+
+    @Test
+    void aTransactionChangesAllKeysOrNone() {
+        Key from = Key.of("{ann}from");
+        Key to = Key.of(new byte[] {'{', 'a', 'n', 'n', '}', -1});
+        Transaction reading = Transaction.empty().get(from).get(to);
+        Transaction opening = Transaction.empty()
+                .put(from, Value.json("[ 1.0 ]"))
+                .put(to, Value.text(""), WriteOptions.defaults().ifAbsent().withTtl(HOUR));
+        List<KeyState> opened = locks.commit(opening.withIdempotencyKey("open")).await();
+        assertThat(locks.commit(opening.withIdempotencyKey("open")).await()).isEqualTo(opened);
+        assertRefused(locks.commit(opening), "precondition_failed");
+        assertRefused(locks.commit(Transaction.empty().delete(from).delete(Key.of("{bob}"))), "cross_slot");
+        assertRefused(orders.commit(opening), "cross_slot");
+        assertRefused(locks.commit(Transaction.empty()), "bad_request");
+        assertThat(locks.commit(reading).await()).isEqualTo(opened);
+
+        WriteOptions unchanged =
+                WriteOptions.defaults().ifMatch(opened.getFirst().etag());
+        locks.commit(Transaction.empty()
+                        .delete(from, unchanged)
+                        .delete(to, WriteOptions.defaults().ifPresent()))
+                .await();
+        assertThat(locks.commit(reading).await())
+                .hasSize(2)
+                .allMatch(state -> state.value().isEmpty());
+    }
+
+    @Test
+    void aWatchListsThenFollowsAndGoesOnFromItsCursor() throws InterruptedException {
+        Key key = Key.of(new byte[] {'w', ' ', '+', -1});
+        Value value = Value.json("{\n}");
+        Written put = locks.put(key, value, WriteOptions.defaults()).await();
+        BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
+        WatchOptions watched = WatchOptions.prefix("w +");
+        Watch first = locks.watch(watched, events::add);
+        assertThat(events.take()).isEqualTo(new WatchEvent.Reset());
+        assertThat(events.take())
+                .isEqualTo(new WatchEvent.Changed(new KeyState(key, Optional.of(value), put.etag(), put.revision())));
+        WatchEvent next = events.take();
+        while (!(next instanceof WatchEvent.Progress(String cursor))) {
+            next = events.take();
+        }
+        first.close();
+
+        long deleted = locks.delete(key, WriteOptions.defaults()).await().revision();
+        List<WatchEvent> later = new CopyOnWriteArrayList<>();
+        locks.watch(watched.withCursor(cursor), later::add);
+        eventually(() ->
+                assertThat(later).contains(new WatchEvent.Changed(new KeyState(key, Optional.empty(), "", deleted))));
+        assertThat(later).doesNotContain(new WatchEvent.Reset());
+        assertRefused(orders.watch(watched, later::add).ended(), "bad_request");
     }
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void whileTheSeedStopsNoReadFailsAndNoWriteCountsTwice() {
+    void whileTheSeedStopsNothingFailsAndNothingCountsTwice() {
         List<Key> keys = keys("counter", 16);
+        Map<Key, String> watched = new ConcurrentHashMap<>();
+        locks.watch(WatchOptions.prefix("counter"), event -> {
+            if (event instanceof WatchEvent.Changed(KeyState state)) {
+                watched.put(state.key(), state.value().orElseThrow().asText());
+            }
+        });
         assertRoutedToHomes();
-        AtomicInteger acknowledged = new AtomicInteger();
-        AtomicInteger unknown = new AtomicInteger();
         CompletableFuture<Void> stopped = NODES.stop(0);
+        long round = 0;
         do {
-            all(keys, key -> Future.all(plain.get(key), orders.get(key.toString()), count(key, acknowledged, unknown)));
+            countTo(++round, keys);
         } while (!stopped.isDone());
-
         assertRoutedToHomes();
-        int sum = all(keys, key -> plain.increment(key, 0)).stream()
-                .mapToInt(Long::intValue)
-                .sum();
-        assertThat(sum).isBetween(acknowledged.get(), acknowledged.get() + unknown.get());
+        countTo(++round, keys);
+        String last = Long.toString(round);
+        eventually(() -> assertThat(watched.values()).hasSameSizeAs(keys).containsOnly(last));
     }
 
-    private Future<Integer> count(Key key, AtomicInteger acknowledged, AtomicInteger unknown) {
-        return plain.increment(key, 1)
-                .map(sum -> acknowledged.incrementAndGet())
-                .otherwise(
-                        failure -> unknown.addAndGet(((KvorumException) failure).outcome() == Outcome.UNKNOWN ? 1 : 0));
+    private void countTo(long round, List<Key> keys) {
+        List<CompositeFuture> answers = all(
+                keys,
+                key -> Future.all(
+                        plain.increment(key, 1),
+                        locks.plain().increment(key, 1),
+                        plain.get(key),
+                        orders.get(key.toString())));
+        assertThat(answers).allSatisfy(answer -> assertThat(answer.list()).startsWith(round, round));
     }
 
-    private void assertScanFinds(String pattern, List<Key> keys) {
+    private static void assertScanFinds(PlainBucket plain, String pattern, List<Key> keys) {
         eventually(() -> {
             List<Key> found = new ArrayList<>();
             plain.scan(

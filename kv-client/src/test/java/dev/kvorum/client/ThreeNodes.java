@@ -52,7 +52,8 @@ final class ThreeNodes {
             nodes.add(new RingNode(ids.getLast(), "node-" + node, "zone-" + node, 1, host(node), ports));
         }
         var quorum = dev.kvorum.core.ring.Level.QUORUM;
-        var buckets = List.of(BucketSettings.named("default"), BucketSettings.named("orders"));
+        var buckets =
+                List.of(BucketSettings.named("default"), BucketSettings.named("orders"), BucketSettings.led("locks"));
         var document = new Bootstrap(
                 "it", 1, SHARDS, 3, quorum, quorum, dev.kvorum.core.ring.Durability.FSYNC, nodes, ids, buckets);
         servers.forEach(server -> server.process().found(document).await());

@@ -302,7 +302,7 @@ final class Calls {
 
         /**
          * The refusal of a retry says nothing about the earlier attempt. A failed condition does, since the home has
-         * looked for the receipt first.
+         * looked for the receipt first. Only a leader bucket also keeps that attempt from succeeding later.
          */
         private void fail(KvorumException failure) {
             boolean isUnknown = inDoubt && failure.code() != ErrorCode.PRECONDITION_FAILED;
