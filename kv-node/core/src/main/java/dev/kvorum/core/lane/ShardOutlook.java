@@ -18,4 +18,7 @@ public interface ShardOutlook {
 
     /** Whether this node is steady. Until it is, other replicas are preferred as homes. */
     boolean isSteady();
+
+    /** How many requests this process has coordinated as the shard's home. */
+    long homeRequests(int shard);
 }

@@ -71,6 +71,7 @@ final class Writes {
         operations.put(write.id, write);
         here.timers.at(write.deadlineMs, write.id, Timers.Cause.DEADLINE);
         write.tenure = here.homes.tenure(write.shard);
+        here.homes.countRequest(write.shard);
         if (here.isDiskFull()) {
             end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, "the disk of node " + here.self + " is full"));
         } else if (!quorums.canReach(write)) {

@@ -40,4 +40,9 @@ public record ClientRequest(
     public ClientRequest withTimeoutMs(int leftMs) {
         return new ClientRequest(key, operation, levels, context, contextHlc, leftMs, id, explain);
     }
+
+    /** Whether this is a read whose reply depends only on its key and levels, and so can serve other such reads. */
+    public boolean isPlainRead() {
+        return operation instanceof Operation.Read && context == null && id == null && !explain;
+    }
 }

@@ -14,6 +14,7 @@ public final class Homes {
     private @Nullable NodeId[] homes = new @Nullable NodeId[0];
     private long[] takeOvers = new long[0];
     private @Nullable Claim[] claims = new @Nullable Claim[0];
+    private long[] requests = new long[0];
     private boolean moved;
 
     Homes(NodeId self, Lane lane) {
@@ -27,6 +28,7 @@ public final class Homes {
         if (former < shards) {
             homes = Arrays.copyOf(homes, shards);
             takeOvers = Arrays.copyOf(takeOvers, shards);
+            requests = Arrays.copyOf(requests, shards);
             claims = Arrays.copyOf(claims, shards);
             for (int shard = former; former > 0 && shard < shards; shard++) {
                 // A shard made by a split inherits its parent's count of take-overs. A key that this node read from
@@ -129,5 +131,15 @@ public final class Homes {
         for (int shard = lane.number(); shard < claims.length; shard += lane.lanes()) {
             endTenure(shard);
         }
+    }
+
+    /** Counts a request that this node coordinates because it is the shard's home. */
+    public void countRequest(int shard) {
+        requests[shard]++;
+    }
+
+    long requests(int shard) {
+        long[] counts = requests;
+        return shard < counts.length ? counts[shard] : 0;
     }
 }

@@ -330,6 +330,11 @@ public final class LaneState implements ShardOutlook {
     }
 
     @Override
+    public long homeRequests(int shard) {
+        return homes.requests(shard);
+    }
+
+    @Override
     public int liveReplicas(int shard) {
         return table == null || !table.hasShard(shard)
                 ? 0

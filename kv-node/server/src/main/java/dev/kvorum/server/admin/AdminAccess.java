@@ -11,6 +11,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the holder of the token, and users with a role, use the admin API. A node without a token lets in everybody
@@ -23,14 +24,22 @@ record AdminAccess(AdminToken token) {
     /** No user can have this name. */
     private static final String TOKEN_HOLDER = "(admin token)";
 
-    /** Throws {@link Refused} unless the request's principal is among the callers. */
-    void check(HttpServerRequest request, Visitor visitor, Route.Caller callers, String action) {
+    /** Throws {@link Refused} unless the request's principal is among the callers. Returns its user, if any. */
+    @Nullable
+    User check(HttpServerRequest request, Visitor visitor, Route.Caller callers, String action) {
         Entrance entrance = new Entrance(request, visitor, action, CHALLENGE);
-        switch (callers) {
-            case ANYONE -> closeUnlessAdmitted(request, visitor);
-            case VIEW -> admit(entrance, AdminRole.VIEW);
-            case FULL -> auditOutcome(request.response(), admit(entrance, AdminRole.FULL));
-        }
+        return switch (callers) {
+            case ANYONE -> {
+                closeUnlessAdmitted(request, visitor);
+                yield null;
+            }
+            case VIEW -> admit(entrance, AdminRole.VIEW).user();
+            case FULL -> {
+                Principal principal = admit(entrance, AdminRole.FULL);
+                auditOutcome(request.response(), principal);
+                yield principal.user();
+            }
+        };
     }
 
     /** A connection without a login is dropped after some seconds, which could hit a later probe or scrape on it. */

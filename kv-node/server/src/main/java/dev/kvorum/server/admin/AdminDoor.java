@@ -64,7 +64,8 @@ public final class AdminDoor {
                 new RepairRequests(view, node.control(), node.authority()),
                 new RingRequests(vertx, node.authority()),
                 new AuthorityRequests(vertx, node.authority()),
-                new UserRequests(vertx, view, node.authority()));
+                new UserRequests(vertx, view, node.authority()),
+                null);
         Router router = new Router(
                 handlers, new AdminAccess(new AdminToken(config.admin().adminTokenFile())));
         var door = new WebServer.Door(view.access().adminVisitors(), router::handle);

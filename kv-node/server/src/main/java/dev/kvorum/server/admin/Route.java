@@ -1,5 +1,6 @@
 package dev.kvorum.server.admin;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpMethod;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One row of {@link Routes}.
@@ -38,7 +40,14 @@ record Route(
             RepairRequests repair,
             RingRequests ring,
             AuthorityRequests authority,
-            UserRequests users) {}
+            UserRequests users,
+            @Nullable User caller) {
+
+        /** The handlers for one request of this user, who is null for the token's holder and for anonymous callers. */
+        Handlers calledBy(@Nullable User user) {
+            return new Handlers(health, status, node, repair, ring, authority, users, user);
+        }
+    }
 
     static Route route(
             HttpMethod method, String path, Caller caller, Function<Handlers, Consumer<HttpServerRequest>> handler) {

@@ -1,5 +1,6 @@
 package dev.kvorum.server.admin;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.server.access.Visitor;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.web.Entrance;
@@ -35,7 +36,7 @@ record Router(Route.Handlers handlers, AdminAccess access) {
         // Without a role, a caller does not learn which paths and methods exist below /admin/.
         Route.Caller otherwise = path.startsWith("/admin/") ? Route.Caller.VIEW : Route.Caller.ANYONE;
         String audited = found.isPresent() ? request.method() + " " + path : Entrance.NO_ROUTE;
-        access.check(request, visitor, found.map(Route::caller).orElse(otherwise), audited);
+        User user = access.check(request, visitor, found.map(Route::caller).orElse(otherwise), audited);
         Query.of(question < 0 ? null : uri.substring(question + 1)).end();
         if (atPath.isEmpty()) {
             throw pathUnknown();
@@ -44,7 +45,7 @@ record Router(Route.Handlers handlers, AdminAccess access) {
         if (found.isEmpty()) {
             throw methodNotAllowed(request, atPath);
         }
-        action.accept(handlers, request);
+        action.accept(handlers.calledBy(user), request);
     }
 
     private static Refused methodNotAllowed(HttpServerRequest request, List<Route> atPath) {

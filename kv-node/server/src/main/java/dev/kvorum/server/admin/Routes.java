@@ -23,7 +23,7 @@ final class Routes {
             route(GET, "/admin/v1/node", VIEW, to -> to.status()::node),
             route(GET, "/admin/v1/members", VIEW, to -> to.status()::members),
             route(GET, "/admin/v1/ring", VIEW, to -> to.status()::ring),
-            route(GET, "/admin/v1/stats", VIEW, to -> to.status()::stats),
+            route(GET, "/admin/v1/stats", VIEW, to -> request -> to.status().stats(request, to.caller())),
             route(GET, "/admin/v1/settings", VIEW, to -> to.status()::settings),
             route(PATCH, "/admin/v1/settings", FULL, to -> to.node()::changeSettings),
             route(POST, "/admin/v1/cluster", FULL, to -> to.node()::found),

@@ -1,5 +1,10 @@
 package dev.kvorum.server.admin;
 
+import dev.kvorum.core.access.Access;
+import dev.kvorum.core.access.AdminRole;
+import dev.kvorum.core.access.User;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
@@ -7,6 +12,7 @@ import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.Recent;
 import dev.kvorum.server.metrics.RequestMeter.Verb;
+import dev.kvorum.server.value.ValueText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the JSON of {@code GET /admin/v1/stats}. A summary of request rates, latencies, queues and disk use comes
@@ -49,7 +56,8 @@ final class StatsDocument {
         recent.look(System.nanoTime(), founded == null ? null : founded.ring().layout());
     }
 
-    byte[] toBytes() {
+    /** The document for this user, who is null for the holder of the admin token. */
+    byte[] toBytes(@Nullable User reader) {
         long nowNs = System.nanoTime();
         List<Reading> readings = new ArrayList<>(metrics.requestReadings());
         readings.addAll(figures.get());
@@ -67,6 +75,8 @@ final class StatsDocument {
         figures(byName.getOrDefault("queue_bytes", List.of()), json);
         disk(byName, json);
         topShards(nowNs, json);
+        topKeys(reader, json);
+        homeRequests(json);
         json.name("readings").beginObject();
         byName.forEach((name, same) -> reading(name, same, json));
         return json.endObject().endObject().toBytes();
@@ -117,6 +127,47 @@ final class StatsDocument {
             json.endObject();
         }
         json.endArray();
+    }
+
+    private void topKeys(@Nullable User reader, JsonText json) {
+        CurrentRing founded = node.founded();
+        json.name("topKeys").beginArray();
+        for (Recent.KeyRate rate : recent.topKeys()) {
+            Key key = rate.key();
+            if (founded != null && key.bucket() < founded.buckets().size()) {
+                String bucket = founded.buckets().get(key.bucket()).name();
+                json.beginObject().field("bucket", bucket);
+                if (maySee(reader, bucket, key)) {
+                    ValueText.key(key.bytes(), json);
+                }
+                json.field("shard", founded.ring().shardOf(key.slot()));
+                json.field("perSecond", rate.perSecond()).endObject();
+            }
+        }
+        json.endArray();
+    }
+
+    /** A key can be a secret, such as the id of a session. Who may change users could read it anyway. */
+    private static boolean maySee(@Nullable User reader, String bucket, Key key) {
+        return reader == null
+                || reader.rights().admin().includes(AdminRole.FULL)
+                || reader.rights().allows(Access.READ, bucket, key.bytes());
+    }
+
+    /** Left out while homes cannot move, so that the operator does not try. */
+    private void homeRequests(JsonText json) {
+        CurrentRing founded = node.founded();
+        if (founded == null || !founded.has(Feature.LEADERS)) {
+            return;
+        }
+        json.name("homeRequests").beginObject();
+        for (int shard = 0; shard < founded.ring().shards(); shard++) {
+            long requests = node.homeRequests(shard);
+            if (requests > 0) {
+                json.field(Integer.toString(shard), requests);
+            }
+        }
+        json.endObject();
     }
 
     private static long figure(Map<String, List<Reading>> byName, String name) {

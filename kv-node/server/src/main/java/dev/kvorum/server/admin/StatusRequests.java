@@ -1,5 +1,6 @@
 package dev.kvorum.server.admin;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.server.door.CurrentRing;
@@ -10,6 +11,7 @@ import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the admin requests that show this node, and the cluster as it sees it.
@@ -37,8 +39,8 @@ record StatusRequests(NodeView view, NodeDocuments documents, StatsDocument stat
         Answers.json(request, documents.ring(founded(view).ring()));
     }
 
-    void stats(HttpServerRequest request) {
-        Answers.json(request, statsDocument.toBytes());
+    void stats(HttpServerRequest request, @Nullable User reader) {
+        Answers.json(request, statsDocument.toBytes(reader));
     }
 
     void settings(HttpServerRequest request) {

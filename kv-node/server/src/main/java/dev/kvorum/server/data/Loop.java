@@ -246,6 +246,11 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         return sum(Replication::operationsInFlight);
     }
 
+    public long sharedReads() {
+        LaneLoop begun = data;
+        return begun == null ? 0 : begun.sharedReads();
+    }
+
     public long cacheBytes() {
         return store == null ? 0 : store.cache().sizeBytes();
     }

@@ -33,6 +33,11 @@ public record Outlooks(List<Loop> loops, Lanes lanes) {
         return outlook == null || loops.stream().anyMatch(Loop::isCatchingUp) ? 0 : outlook.liveReplicas(shard);
     }
 
+    public long homeRequests(int shard) {
+        ShardOutlook outlook = of(shard);
+        return outlook == null ? 0 : outlook.homeRequests(shard);
+    }
+
     /** Whether all event loops that serve data are steady. */
     public boolean areSteady() {
         return loops.stream().allMatch(Loop::isSteady);

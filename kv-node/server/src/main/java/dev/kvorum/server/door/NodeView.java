@@ -43,6 +43,9 @@ public interface NodeView {
      */
     NodeId home(int shard);
 
+    /** How many requests this process has coordinated as the shard's home. */
+    long homeRequests(int shard);
+
     /** Whether the node is steady. Until it is, the cluster prefers other replicas as the homes of its shards. */
     boolean isSteady();
 

@@ -1,5 +1,6 @@
 package dev.kvorum.server.metrics;
 
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.server.door.Reading;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
@@ -11,7 +12,9 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -74,6 +77,13 @@ public final class Metrics implements AutoCloseable {
         long[] requests = new long[layout.shards()];
         slotMeters.forEach(meter -> meter.addTo(requests, layout));
         return requests;
+    }
+
+    /** The samples of keys that all loops have taken since the last call. */
+    Map<Key, Long> takeKeySamples() {
+        Map<Key, Long> samples = new HashMap<>();
+        slotMeters.forEach(meter -> meter.keys.moveTo(samples));
+        return samples;
     }
 
     /** The text of {@code GET /metrics}: requests and the node's readings, then the JVM and libraries. */

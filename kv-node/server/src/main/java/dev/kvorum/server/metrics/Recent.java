@@ -1,12 +1,15 @@
 package dev.kvorum.server.metrics;
 
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.server.metrics.RequestMeter.Verb;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +25,18 @@ public final class Recent {
     private static final int SHARD_LOOK_EVERY = 10;
     private static final int SHARD_LOOKS = 7;
     private static final int TOP_SHARDS = 10;
+    private static final int KEY_LOOKS = 10;
+    private static final int TOP_KEYS = 32;
+
+    /** A key with fewer samples may have been drawn by chance. */
+    private static final int LEAST_SAMPLES = 4;
+
     private static final long SECOND_NS = 1_000_000_000;
+
+    /** A key and the estimate of its rate of requests. */
+    public record KeyRate(Key key, long perSecond) {}
+
+    private record KeySamples(long sinceNs, Map<Key, Long> counts) {}
 
     /** A shard and its rate of requests. */
     public record ShardRate(int shard, long tenthsPerSecond) {}
@@ -33,6 +47,7 @@ public final class Recent {
     private final Metrics metrics;
     private final Deque<Totals> looks = new ArrayDeque<>();
     private final Deque<ShardTotals> shardLooks = new ArrayDeque<>();
+    private final Deque<KeySamples> keyLooks = new ArrayDeque<>();
     private long looked;
 
     Recent(Metrics metrics, long nowNs) {
@@ -52,6 +67,10 @@ public final class Recent {
         } else if (shards != null && shardLooks.isEmpty()) {
             // The node has just joined a cluster. Compute the first per-shard request rates from counts of zero.
             shardLooks.add(new ShardTotals(looks.getLast().atNs(), shards, new long[shards.shards()]));
+        }
+        keyLooks.add(new KeySamples(looks.getLast().atNs(), metrics.takeKeySamples()));
+        if (keyLooks.size() > KEY_LOOKS) {
+            keyLooks.remove();
         }
         looks.add(metrics.totals(nowNs));
         if (looks.size() > LOOKS) {
@@ -108,6 +127,21 @@ public final class Recent {
         }
         rates.sort(Comparator.comparingLong(ShardRate::tenthsPerSecond).reversed());
         return List.copyOf(rates.subList(0, Math.min(TOP_SHARDS, rates.size())));
+    }
+
+    /** The keys with the most requests in about the last ten seconds, the busiest first. */
+    public List<KeyRate> topKeys() {
+        Map<Key, Long> sum = new HashMap<>();
+        keyLooks.forEach(look -> look.counts().forEach((key, count) -> sum.merge(key, count, Long::sum)));
+        long ns = keyLooks.isEmpty()
+                ? 0
+                : looks.getLast().atNs() - keyLooks.getFirst().sinceNs();
+        return sum.entrySet().stream()
+                .filter(counted -> counted.getValue() >= LEAST_SAMPLES)
+                .map(counted -> new KeyRate(counted.getKey(), tenths(counted.getValue() * KeySketch.ONE_IN, ns) / 10))
+                .sorted(Comparator.comparingLong(KeyRate::perSecond).reversed())
+                .limit(TOP_KEYS)
+                .toList();
     }
 
     /** The latest snapshot of the request counters that is at least {@code seconds} old, or else the oldest one. */

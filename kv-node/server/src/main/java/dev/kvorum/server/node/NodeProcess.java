@@ -421,6 +421,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     @Override
+    public long homeRequests(int shard) {
+        return outlooks.homeRequests(shard);
+    }
+
+    @Override
     public int liveReplicas(int shard) {
         return outlooks.liveReplicas(shard);
     }

@@ -159,6 +159,10 @@ final class NodeReadings {
     }
 
     private void addCaches(List<Loop> loops) {
+        add(
+                "reads_shared_total",
+                "Reads that shared another's work in their event loop.",
+                sum(loops, Loop::sharedReads));
         add("storage_object_cache_bytes", "Memory taken by the object caches.", sum(loops, Loop::cacheBytes));
         add("storage_object_cache_hits_total", "Look-ups that an object cache answered.", sum(loops, Loop::cacheHits));
         add(

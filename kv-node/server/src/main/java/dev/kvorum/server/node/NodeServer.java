@@ -154,7 +154,7 @@ public final class NodeServer {
         long loadedBytes = budget.loadedBytes() / process.loops().size();
         var paced = new PacedRequests(loadedBytes, budget.objects(), Clock::nowMs, loop);
         var requests = new GatedRequests(config.doors().now().gate(), (request, sink) -> {
-            slots.asked(request.key().slot());
+            slots.asked(request.key());
             paced.submit(request, sink);
         });
         HttpDoor http = new HttpDoor(vertx, config.doors(), requests, process, metrics.meter("http"));

@@ -209,6 +209,11 @@ public final class FakeNode implements NodeView {
     }
 
     @Override
+    public long homeRequests(int shard) {
+        return 0;
+    }
+
+    @Override
     public int liveReplicas(int shard) {
         List<NodeId> silent = gone;
         return (int) ring.entry(shard).replicas().stream()

@@ -154,7 +154,10 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         node.later(lastHandedUs - nowUs, () -> {
             switch (input) {
                 case LoopInput.ForLane handed -> step(handed.aged(node.nowMs()));
-                case LoopInput.Answer ignored -> data.take(node.nowMs(), input);
+                case LoopInput.Answer ignored -> {
+                    data.take(node.nowMs(), input);
+                    flush();
+                }
             }
         });
     }

@@ -71,6 +71,7 @@ public final class LaneLoop {
     private final @Nullable Replication[] byLane;
     private final List<Replication> own = new ArrayList<>();
     private final LoopRequests elsewhere = new LoopRequests();
+    private final SharedReads reads;
     private final Backlog backlog = new Backlog();
     private final ArrayDeque<ReplicationInput> next = new ArrayDeque<>();
     private final Consumer<ReplicationEffect> effects = this::onEffect;
@@ -88,6 +89,7 @@ public final class LaneLoop {
         this.number = number;
         this.lanes = lanes;
         this.shell = shell;
+        this.reads = new SharedReads(this::submit, shell);
         this.byLane = new @Nullable Replication[lanes.count()];
         for (int lane = 0; lane < lanes.count(); lane++) {
             if (lanes.loopOf(lane) == number) {
@@ -121,7 +123,17 @@ public final class LaneLoop {
         long waitedMs = backlog.mayHaveWaitedMs(now);
         ClientRequest left =
                 waitedMs == 0 ? request : request.withTimeoutMs((int) Math.max(0, request.timeoutMs() - waitedMs));
-        take(now, new Submit(requestId * MOST_LOOPS + number, left));
+        nowMs = now;
+        reads.ask(now, requestId, left);
+    }
+
+    private void submit(long requestId, ClientRequest request) {
+        take(nowMs, new Submit(requestId * MOST_LOOPS + number, request));
+    }
+
+    /** How many reads have shared the work of another. Can be called from any thread. */
+    public long sharedReads() {
+        return reads.saved();
     }
 
     /**
@@ -139,7 +151,8 @@ public final class LaneLoop {
             case LoopInput.ForLane handed -> take(now, handed.aged(now));
             case LoopInput.Answer(long requestId, ClientReply reply) -> {
                 if (elsewhere.end(requestId)) {
-                    shell.answer(requestId, reply);
+                    nowMs = now;
+                    reads.onReply(now, requestId, reply);
                 }
             }
         }
@@ -169,7 +182,8 @@ public final class LaneLoop {
     private void take(ReplicationInput input) {
         if (input instanceof Tick) {
             backlog.tick(nowMs);
-            elsewhere.tick(nowMs, shell::answer);
+            elsewhere.tick(nowMs, (requestId, late) -> reads.onReply(nowMs, requestId, late));
+            reads.onTick(nowMs);
         } else if (input instanceof RingChanged change) {
             ring = change.ring();
         }
@@ -243,7 +257,7 @@ public final class LaneLoop {
         int loop = (int) (tag % MOST_LOOPS);
         long requestId = tag / MOST_LOOPS;
         if (loop == number) {
-            shell.answer(requestId, reply);
+            reads.onReply(nowMs, requestId, reply);
         } else {
             shell.hand(loop, new LoopInput.Answer(requestId, reply));
         }
