@@ -3,6 +3,8 @@ package dev.kvorum.crds.spec;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -24,6 +26,13 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".sloppy",
         messageExpression = "'spec.buckets has sloppy: true for bucket ' + self.name + ', which has conflict: lww;"
                 + " set sloppy to false, or use a bucket with conflict: siblings'")
+@ValidationRule(
+        value = "!has(self.mode) || self.mode != 'leader' || ((!has(self.sloppy) || !self.sloppy)"
+                + " && (!has(self.conflict) || self.conflict != 'lww')"
+                + " && (!has(self.read) || self.read == 'quorum') && (!has(self.write) || self.write == 'quorum'))",
+        fieldPath = ".mode",
+        messageExpression = "'spec.buckets has mode: leader for bucket ' + self.name + ', which excludes conflict: lww,"
+                + " sloppy: true and levels other than quorum; remove them'")
 public record Bucket(
         @JsonPropertyDescription("The bucket's name in requests.")
         @Required
@@ -34,7 +43,8 @@ public record Bucket(
                         + " digits and \"-\"'")
         String name,
 
-        @JsonPropertyDescription("quorum, also if absent: leaderless replication.")
+        @JsonPropertyDescription("quorum, also if absent: leaderless replication. leader: linearizable, with levels"
+                + " of quorum whatever the cluster's are. A bucket keeps its mode.")
         Mode mode,
 
         @JsonPropertyDescription(
@@ -53,7 +63,13 @@ public record Bucket(
 
         @JsonPropertyDescription("While a replica is away, a hint on a node outside the replica set counts towards W."
                 + " Reads may miss such a write until it is handed over. Not with conflict: lww. Absent: false.")
-        Boolean sloppy) {
+        Boolean sloppy,
+
+        @JsonPropertyDescription("The number for SELECT. Number 0 is the bucket default, unless another has it.")
+        @Min(0)
+        @Max(15)
+        @Nullable
+        Integer database) {
 
     static final Bucket DEFAULT = new Bucket("default", Mode.QUORUM, Conflict.SIBLINGS, null, null, false);
 
@@ -63,10 +79,23 @@ public record Bucket(
         sloppy = Objects.requireNonNullElse(sloppy, false);
     }
 
+    /** A bucket without a database number. */
+    public Bucket(
+            String name,
+            Mode mode,
+            Conflict conflict,
+            @Nullable IntOrString read,
+            @Nullable IntOrString write,
+            Boolean sloppy) {
+        this(name, mode, conflict, read, write, sloppy, null);
+    }
+
     /** How the replicas of a key agree. */
     public enum Mode {
         @JsonProperty("quorum")
-        QUORUM
+        QUORUM,
+        @JsonProperty("leader")
+        LEADER
     }
 
     /** Whether concurrent writes are all kept, as siblings, or the last one wins. */

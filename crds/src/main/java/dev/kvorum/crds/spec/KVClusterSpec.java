@@ -47,6 +47,11 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".buckets",
         message = "spec.buckets names a bucket twice; give every bucket a name of its own")
 @ValidationRule(
+        value = "self.buckets.all(b, !has(b.database)"
+                + " || self.buckets.exists_one(o, has(o.database) && o.database == b.database))",
+        fieldPath = ".buckets",
+        message = "spec.buckets has a database number twice; give every bucket a number of its own, or none")
+@ValidationRule(
         value = "self.buckets.exists(b, b.name == 'default')",
         fieldPath = ".buckets",
         message = "spec.buckets has no bucket named default, which RESP and the plain API use; add {name: default}")

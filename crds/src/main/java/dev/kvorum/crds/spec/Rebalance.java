@@ -17,7 +17,8 @@ import java.util.Objects;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Rebalance(
-        @JsonPropertyDescription("Manual: a plan waits until a person approves it.") @Default("Auto")
+        @JsonPropertyDescription("Manual: a plan waits until a person approves it, and homes do not move by load.")
+        @Default("Auto")
         Approval approval,
 
         @JsonPropertyDescription("Shards that one node sends or receives at a time.") @Default("2") @Min(1) @Max(64)

@@ -88,7 +88,25 @@ public final class SpecRules {
         unless(
                 names.stream().allMatch(name -> name.matches("[a-z0-9-]+")),
                 "spec.buckets has a bad name; use only lower-case letters, digits and \"-\"");
+        unless(
+                isDistinct(spec.buckets().stream()
+                        .map(Bucket::database)
+                        .filter(Objects::nonNull)
+                        .toList()),
+                "spec.buckets has a database number twice; give every bucket a number of its own, or none");
         spec.buckets().forEach(this::judgeBucket);
+        spec.buckets().stream()
+                .filter(bucket -> bucket.mode() == Bucket.Mode.LEADER)
+                .forEach(this::judgeLeaderBucket);
+    }
+
+    private void judgeLeaderBucket(Bucket bucket) {
+        boolean hasQuorums = Stream.of(bucket.read(), bucket.write())
+                .allMatch(level -> level == null || text(level).equals("quorum"));
+        unless(
+                hasQuorums && !bucket.sloppy() && bucket.conflict() != Bucket.Conflict.LWW,
+                "bucket " + bucket.name() + " has mode: leader, which excludes conflict: lww, sloppy: true and levels"
+                        + " other than quorum; remove them");
     }
 
     private void judgeBucket(Bucket bucket) {
@@ -305,7 +323,7 @@ public final class SpecRules {
         return Quantity.getAmountInBytes(new Quantity(text(amount)));
     }
 
-    private static boolean isDistinct(List<String> names) {
+    private static boolean isDistinct(List<?> names) {
         return names.stream().distinct().count() == names.size();
     }
 

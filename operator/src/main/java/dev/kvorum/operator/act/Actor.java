@@ -311,6 +311,7 @@ public class Actor {
             case RingOrder.Retire _ -> Reason.NODE_RETIRED;
             case RingOrder.Lose _ -> Reason.NODE_GIVEN_UP;
             case RingOrder.Split _ -> Reason.SHARDS_SPLIT;
+            case RingOrder.MoveHome _ -> Reason.HOME_MOVED;
             case RingOrder.Throttle _ -> Reason.SETTINGS_CHANGED;
         };
     }

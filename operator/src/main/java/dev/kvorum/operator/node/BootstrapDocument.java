@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The document with which the operator tells empty nodes to form a new cluster. It names the cluster's id, its first
@@ -80,5 +81,18 @@ public record BootstrapDocument(
      * {@code one}, {@code quorum}, {@code all} or a number.
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Bucket(String name, String mode, String conflict, Object read, Object write, boolean sloppy) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Bucket(
+            String name,
+            String mode,
+            String conflict,
+            Object read,
+            Object write,
+            boolean sloppy,
+            @Nullable Integer database) {
+
+        public Bucket withoutDatabase() {
+            return new Bucket(name, mode, conflict, read, write, sloppy, null);
+        }
+    }
 }

@@ -151,6 +151,8 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin {
             case RingOrder.Change _ ->
                 post(door, "/admin/v1/ring/changes", order).timeout(PLANNING);
             case RingOrder.Split _ -> post(door, "/admin/v1/ring/split", order);
+            case RingOrder.MoveHome(int shard, String node, long epoch) ->
+                post(door, "/admin/v1/shards/" + shard + "/home", Map.of("node", node, "epoch", epoch));
             case RingOrder.Retire(String id) -> post(door, "/admin/v1/nodes/" + id + "/retire", Map.of());
             case RingOrder.Lose(String id, String volumeId) ->
                 lost(door, id, volumeId == null ? registeredVolume(door, id) : volumeId);

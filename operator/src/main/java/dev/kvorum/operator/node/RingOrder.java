@@ -31,6 +31,9 @@ public sealed interface RingOrder {
     /** Splits every shard in two. {@code shards} is the number of shards after the split. */
     record Split(int shards) implements RingOrder {}
 
+    /** Makes this replica the shard's home, unless the shard has changed since the ring had this epoch. */
+    record MoveHome(int shard, String node, long epoch) implements RingOrder {}
+
     /** Limits how fast shards move. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Throttle(int maxConcurrentMovesPerNode, long bytesPerSecondPerNode) implements RingOrder {}

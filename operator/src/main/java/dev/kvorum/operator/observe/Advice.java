@@ -2,6 +2,7 @@ package dev.kvorum.operator.observe;
 
 import dev.kvorum.operator.autoscale.Decision;
 import dev.kvorum.operator.autoscale.DiskUse;
+import dev.kvorum.operator.autoscale.HomeBalance;
 import dev.kvorum.operator.node.PlanReport;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +16,15 @@ import java.util.Set;
  * @param estimate the cost of the ring change that could start now; empty if none could
  * @param autoscaler the autoscaler's present decision; empty if autoscaling is off, or this process has not decided yet
  * @param full ids of the nodes that are to copy a shard, but whose disk is full
+ * @param home the shard that should get another home now
  */
-public record Advice(String approved, Optional<Estimate> estimate, Optional<Decision> autoscaler, Set<String> full) {
-    public static final Advice NONE = new Advice("", Optional.empty(), Optional.empty(), Set.of());
+public record Advice(
+        String approved,
+        Optional<Estimate> estimate,
+        Optional<Decision> autoscaler,
+        Set<String> full,
+        Optional<HomeBalance.Move> home) {
+    public static final Advice NONE = new Advice("", Optional.empty(), Optional.empty(), Set.of(), Optional.empty());
 
     /** The result of asking the cluster what a proposed ring change would cost. */
     public sealed interface Estimate {

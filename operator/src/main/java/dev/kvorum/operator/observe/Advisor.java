@@ -1,15 +1,18 @@
 package dev.kvorum.operator.observe;
 
 import dev.kvorum.crds.KVCluster;
+import dev.kvorum.crds.spec.Rebalance;
 import dev.kvorum.operator.autoscale.DiskUse;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.PlanReport;
 import dev.kvorum.operator.node.RingOrder;
+import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.Advice.Estimate;
 import jakarta.inject.Inject;
@@ -45,7 +48,8 @@ public class Advisor {
                 annotations.getOrDefault(ClusterRef.APPROVED_PLAN, ""),
                 Optional.empty(),
                 load.decision(seen.cluster()),
-                fullTargets(seen)));
+                fullTargets(seen),
+                load.homes.takeMove(seen.cluster())));
     }
 
     private Set<String> fullTargets(Observed seen) {
@@ -80,6 +84,27 @@ public class Advisor {
                         new LoadPoller.Task(
                                 now, doors, claimBytes(seen), seen.advice().autoscaler())),
                 () -> load.forget(seen.cluster()));
+        sampleHomes(seen, doors);
+    }
+
+    private void sampleHomes(Observed seen, Map<String, Door> doorsByPod) {
+        boolean isWanted = seen.spec().rebalance().approval() == Rebalance.Approval.AUTO
+                && !seen.spec().paused();
+        if (!isWanted || seen.ring().isEmpty() || !seen.moves().isEmpty()) {
+            load.homes.forget(seen.cluster());
+            return;
+        }
+        RingReport ring = seen.ring().get();
+        Set<String> holders =
+                ring.table().stream().flatMap(row -> row.replicas().stream()).collect(Collectors.toSet());
+        var doors = new TreeMap<String, Door>();
+        for (BootstrapDocument.Node node : ring.nodes()) {
+            Door door = doorsByPod.get(node.name());
+            if (door != null && holders.contains(node.id())) {
+                doors.put(node.id(), door);
+            }
+        }
+        load.homes.watch(seen.cluster(), new HomePoller.Task(ring, doors));
     }
 
     /**
@@ -91,7 +116,8 @@ public class Advisor {
                 seen.advice().approved(),
                 Optional.of(ask(seen, change)),
                 seen.advice().autoscaler(),
-                seen.advice().full()));
+                seen.advice().full(),
+                Optional.empty()));
     }
 
     private Estimate ask(Observed seen, RingOrder.Change change) {

@@ -34,7 +34,9 @@ public class LoadPoller {
      * Sampling of a cluster ends when it has not been reconciled for this long. Its KVCluster must have been deleted
      * then, because existing ones are reconciled at least every two minutes.
      */
-    private static final long FORGOTTEN_AFTER_MS = 600_000;
+    static final long FORGOTTEN_AFTER_MS = 600_000;
+
+    final HomePoller homes;
 
     private final NodeAdmin admin;
     private final Map<ClusterRef, Watched> watched = new ConcurrentHashMap<>();
@@ -57,6 +59,7 @@ public class LoadPoller {
     @Inject
     public LoadPoller(NodeAdmin admin) {
         this.admin = admin;
+        this.homes = new HomePoller(admin);
     }
 
     /**
@@ -86,6 +89,7 @@ public class LoadPoller {
      */
     public void tick(long nowMs, Executor executor, Consumer<ClusterRef> wake) {
         tickedAtMs = nowMs;
+        homes.tick(nowMs, executor, wake);
         watched.values().removeIf(cluster -> nowMs - cluster.watchedAtMs > FORGOTTEN_AFTER_MS);
         watched.forEach((name, cluster) -> {
             if (cluster.isDue(nowMs)) {

@@ -5,6 +5,7 @@ import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.NodeReport.State;
+import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.observe.NodeAnswer;
 import dev.kvorum.operator.observe.Observed;
@@ -59,7 +60,7 @@ final class AuthoritySteps {
         return door(seen).map(node -> new Action.OpenSession(node.name(), address(node), clusterId(node)));
     }
 
-    /** Creates the buckets that are new in the spec, and changes the settings of existing ones. */
+    /** Changes the settings of existing buckets, which may free a database number, and then creates new buckets. */
     static Step declareBuckets(Observed seen, DesiredState desired) {
         List<Bucket> fresh = Buckets.fresh(seen);
         List<Bucket> altered = Buckets.altered(seen);
@@ -68,8 +69,8 @@ final class AuthoritySteps {
         }
         List<Action> declarations = door(seen).stream()
                 .flatMap(node -> Stream.concat(
-                        fresh.stream().<Action>map(bucket -> declaration(node, bucket, false)),
-                        altered.stream().<Action>map(bucket -> declaration(node, bucket, true))))
+                        altered.stream().<Action>map(bucket -> declaration(node, bucket, true)),
+                        fresh.stream().<Action>map(bucket -> declaration(node, bucket, false))))
                 .toList();
         return declarations.isEmpty()
                 ? Step.waiting(
@@ -80,6 +81,18 @@ final class AuthoritySteps {
                                         .map(Bucket::name)
                                         .collect(Collectors.joining(", ")))
                 : Step.proceed("declare buckets", declarations);
+    }
+
+    /** Gives a busy shard another home, unless the ring has changed since its load was measured. */
+    static Step moveHome(Observed seen, DesiredState desired) {
+        long epoch = seen.ring().map(RingReport::epoch).orElse(0L);
+        boolean mayMove = seen.leader().isPresent() && seen.session() instanceof Session.Open;
+        return Step.proceed(
+                "move a home",
+                seen.advice().home().stream()
+                        .filter(move -> mayMove && move.order().epoch() == epoch)
+                        .map(move -> new Action.Order(move.order(), move.why()))
+                        .toList());
     }
 
     private static Action declaration(PodSeen node, Bucket bucket, boolean isKnown) {

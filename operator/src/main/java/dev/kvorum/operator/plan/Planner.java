@@ -75,7 +75,8 @@ public final class Planner {
                 Leavers::removePods,
                 VolumeClaims::release,
                 Restarts::restartNodes,
-                Planner::awaitNodes);
+                Planner::awaitNodes,
+                AuthoritySteps::moveHome);
     }
 
     public Draft draft(Observed seen) {

@@ -123,8 +123,12 @@ public final class ClusterLoop {
         Outcome outcome = AutoscalerReport.addTo(performed, seen);
         KVClusterStatus status = StatusReport.of(seen, plan, outcome, clock.instant());
         announcer.measure(resource, status);
-        if (!status.equals(seen.status())) {
+        boolean isOther = !status.equals(seen.status());
+        if (isOther) {
             announcer.status(resource, status);
+        }
+        // A home moves while the cluster is at rest, so the status does not show it yet.
+        if (isOther || outcome.deeds().stream().anyMatch(deed -> deed.reason() == Reason.HOME_MOVED)) {
             Journal.news(seen.status(), status.conditions(), outcome.deeds())
                     .forEach(news -> announcer.event(resource, news));
         }

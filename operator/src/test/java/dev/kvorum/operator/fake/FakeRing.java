@@ -131,6 +131,7 @@ public final class FakeRing {
                 assertThat(doubled).isEqualTo(2 * shards);
                 shards = doubled;
             }
+            case RingOrder.MoveHome move -> assertThat(move.epoch()).isEqualTo(epoch);
             case RingOrder.Lose lose -> lose(lose.id());
             case RingOrder.Throttle asked -> throttle = asked;
         }

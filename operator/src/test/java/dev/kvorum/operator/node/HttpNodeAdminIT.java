@@ -97,13 +97,14 @@ class HttpNodeAdminIT {
         assertThat(heard).isEqualTo("POST /admin/v1/operator/sessions Bearer secret {\"operator\":\"operator-a\"}");
 
         admin.declareBucket(
-                door(), 7, new BootstrapDocument.Bucket("orders", "quorum", "siblings", "quorum", "2", false));
+                door(), 7, new BootstrapDocument.Bucket("orders", "quorum", "siblings", "quorum", "2", false, null));
         assertThat(heardSession).isEqualTo("7");
         assertThat(heard)
                 .isEqualTo("POST /admin/v1/buckets Bearer secret {\"name\":\"orders\",\"mode\":\"quorum\","
                         + "\"conflict\":\"siblings\",\"read\":\"quorum\",\"write\":\"2\",\"sloppy\":false}");
 
-        admin.alterBucket(door(), 8, new BootstrapDocument.Bucket("orders", "quorum", "siblings", "all", "2", false));
+        admin.alterBucket(
+                door(), 8, new BootstrapDocument.Bucket("orders", "quorum", "siblings", "all", "2", false, null));
         assertThat(heardSession).isEqualTo("8");
         assertThat(heard).startsWith("PUT /admin/v1/buckets/orders Bearer secret {\"name\":\"orders\",");
     }

@@ -61,7 +61,7 @@ class AuthorityStepsTest {
         ground.runUntilIdle();
 
         assertThat(ground.nodes.authority().buckets())
-                .containsExactly(new Bucket("default", "quorum", "siblings", "all", "one", false));
+                .containsExactly(new Bucket("default", "quorum", "siblings", "all", "one", false, null));
         assertThat(uids(ground)).isEqualTo(before);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.api.all(Event.class)).extracting(Event::getReason).contains("BucketAltered");
@@ -100,7 +100,7 @@ class AuthorityStepsTest {
     @Test
     void aBucketThatIsDeclaredWithOtherSettingsStaysAndTheDifferenceIsTold() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        ground.nodes.authority().put(new Bucket("orders", "quorum", "siblings", "quorum", "quorum", false));
+        ground.nodes.authority().put(new Bucket("orders", "quorum", "siblings", "quorum", "quorum", false, null));
 
         ground.change("buckets: [{name: default}, {name: orders, write: all, conflict: lww}]");
         ground.runUntilIdle();
@@ -144,7 +144,7 @@ class AuthorityStepsTest {
     @Test
     void aLevelThatIsANumberIsNoDifference() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        ground.nodes.authority().put(new Bucket("orders", "quorum", "siblings", "2", "3", false));
+        ground.nodes.authority().put(new Bucket("orders", "quorum", "siblings", "2", "3", false, null));
 
         ground.change("buckets: [{name: default}, {name: orders, read: 2, write: 3}]");
         ground.runUntilIdle();
@@ -155,7 +155,7 @@ class AuthorityStepsTest {
     @Test
     void aLevelThatOnlyNewerNodesKnowStaysAndIsTold() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        ground.nodes.authority().put(new Bucket("orders", "quorum", "siblings", "quorum", "two_zones", false));
+        ground.nodes.authority().put(new Bucket("orders", "quorum", "siblings", "quorum", "two_zones", false, null));
 
         ground.change("buckets: [{name: default}, {name: orders, write: one}]");
         ground.runUntilIdle();

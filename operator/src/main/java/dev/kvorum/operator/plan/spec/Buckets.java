@@ -6,6 +6,7 @@ import dev.kvorum.operator.observe.Observed;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -27,6 +28,7 @@ public final class Buckets {
         SETTINGS.put("read", Bucket::read);
         SETTINGS.put("write", Bucket::write);
         SETTINGS.put("sloppy", Bucket::sloppy);
+        SETTINGS.put("database", bucket -> bucket.database() == null ? "none" : bucket.database());
     }
 
     private Buckets() {}
@@ -45,7 +47,7 @@ public final class Buckets {
     }
 
     /**
-     * Existing buckets for which the spec changes the read quorum, the write quorum or the flag {@code sloppy}, if the
+     * Existing buckets for which the spec changes a quorum, the database number or the flag {@code sloppy}, if the
      * change is allowed. A write quorum can only be lowered, because values that were written before are on too few
      * replicas for a higher one.
      */
@@ -54,7 +56,18 @@ public final class Buckets {
         int factor = seen.ring().map(RingReport::factor).orElse(0);
         return Founding.buckets(seen.spec()).stream()
                 .filter(asked -> held.containsKey(asked.name()) && canBecome(held.get(asked.name()), asked, factor))
+                .map(asked -> mustLetGo(asked, held) ? asked.withoutDatabase() : asked)
                 .toList();
+    }
+
+    /** Two buckets that swap their database numbers would wait for each other, so both give theirs up first. */
+    private static boolean mustLetGo(Bucket asked, Map<String, Bucket> held) {
+        Integer own = Objects.requireNonNull(held.get(asked.name())).database();
+        Integer wanted = asked.database();
+        return own != null
+                && wanted != null
+                && !wanted.equals(own)
+                && held.values().stream().anyMatch(other -> wanted.equals(other.database()));
     }
 
     private static boolean canBecome(Bucket held, Bucket asked, int factor) {

@@ -59,7 +59,7 @@ public final class Founding {
 
     /**
      * The spec's buckets in the format of the nodes' admin API. A bucket without a read or write quorum of its own gets
-     * that of the whole cluster.
+     * that of the whole cluster, except in leader mode.
      */
     static List<BootstrapDocument.Bucket> buckets(KVClusterSpec spec) {
         return spec.buckets().stream().map(bucket -> bucket(spec, bucket)).toList();
@@ -106,13 +106,15 @@ public final class Founding {
     }
 
     private static BootstrapDocument.Bucket bucket(KVClusterSpec spec, Bucket bucket) {
+        boolean isLed = bucket.mode() == Bucket.Mode.LEADER;
         return new BootstrapDocument.Bucket(
                 bucket.name(),
                 word(bucket.mode()),
                 word(bucket.conflict()),
-                level(bucket.read(), spec.replication().read()),
-                level(bucket.write(), spec.replication().write()),
-                bucket.sloppy());
+                isLed ? "quorum" : level(bucket.read(), spec.replication().read()),
+                isLed ? "quorum" : level(bucket.write(), spec.replication().write()),
+                bucket.sloppy(),
+                bucket.database());
     }
 
     private static Object level(@Nullable IntOrString own, IntOrString standard) {

@@ -92,6 +92,7 @@ public enum Reason {
     NODE_RETIRED("The authority took a node out of the cluster for good."),
     AUTOSCALER_DECIDED("The autoscaler wants another size, or has another reason."),
     SHARDS_SPLIT("The number of shards was doubled."),
+    HOME_MOVED("A busy shard of a busy node got another of its replicas as its home."),
     BUCKET_DECLARED("A bucket that was new in the spec was declared to the authority."),
     BUCKET_ALTERED("A bucket got the settings that the spec asks for, without a restart."),
     SETTINGS_CHANGED("A node took changed settings without a restart."),
