@@ -41,7 +41,7 @@ final class Layers {
      * features together, may use them all.
      */
     private static final Set<String> FOUNDATION =
-            Set.of("access", "step", "wire", "ring", "version", "request", "command", "lane", "shard");
+            Set.of("access", "step", "wire", "ring", "version", "request", "command", "lane", "explain", "shard");
 
     /** The methods and constructors that open a socket, or make something that will, as {@code type#name}. */
     private static final Pattern OPENS_SOCKETS = Pattern.compile(String.join(

@@ -13,6 +13,9 @@ public interface Leading {
     interface Call {
         ClientRequest request();
 
+        /** Identifies the request within the lane, also after it was routed anew. */
+        Object origin();
+
         boolean isAnswered();
 
         /** From now on the request may take effect, so a timeout is {@code unknown}. */

@@ -1,6 +1,7 @@
 package dev.kvorum.core.lane;
 
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Explanation;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
@@ -50,7 +51,13 @@ public sealed interface ReplicationInput {
     record StoreFailed(long storeId) implements ReplicationInput {}
 
     /** The object that {@link ReplicationEffect.Load} asked for; {@link KvObject#ABSENT} if the key has none. */
-    record Loaded(long loadId, KvObject object) implements ReplicationInput {}
+    record Loaded(long loadId, KvObject object, Explanation.Source source) implements ReplicationInput {
+
+        /** The answer of a store without a cache. */
+        public Loaded(long loadId, KvObject object) {
+            this(loadId, object, Explanation.Source.DISK);
+        }
+    }
 
     /**
      * The key that {@link ReplicationEffect.Load} asked for could not be read, so it is not known whether it exists.

@@ -32,6 +32,7 @@ final class Confirms {
     void await(Job job) {
         job.ranAtId = here.nextId();
         job.ranAtMs = here.nowMs();
+        job.recorder.awaitMajority(leader.term, 0);
         waiting.add(job);
         want();
     }

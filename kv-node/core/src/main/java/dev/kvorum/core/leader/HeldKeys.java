@@ -53,6 +53,8 @@ final class HeldKeys {
             }
             one.load.waiting.add(job);
             job.missing++;
+        } else {
+            job.recorder.onOwn(one.object);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.explain.Recorder;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A client request at the leader: first the keys that it needs, then its reply and what that waits for. */
 final class Job {
     final Leading.Call call;
+    final Recorder recorder;
     final List<Held> keys = new ArrayList<>(2);
 
     /** How many of the keys are being loaded. */
@@ -29,8 +31,9 @@ final class Job {
 
     long ranAtMs;
 
-    Job(Leading.Call call) {
+    Job(Leading.Call call, Recorder recorder) {
         this.call = call;
+        this.recorder = recorder;
     }
 
     boolean isAnswered() {

@@ -66,6 +66,7 @@ final class KeyLoad implements LocalObjects.Task {
         if (hasEnded) {
             return;
         }
+        record(object);
         own = object;
         newest = object;
         held.noteStored(object, here.hashes);
@@ -85,6 +86,19 @@ final class KeyLoad implements LocalObjects.Task {
         return here.standing() == Standing.MERGING
                 ? Math.min(voters, leader.row.voters().size() - 1)
                 : voters - 1;
+    }
+
+    /** An explanation shows the look-up of a request's first key. */
+    private void record(KvObject object) {
+        if (here.explanations.isIdle()) {
+            return;
+        }
+        for (Job job : waiting) {
+            if (job.call.request().key().equals(key())) {
+                job.recorder.onOwn(object);
+                job.recorder.follow(id);
+            }
+        }
     }
 
     private ReadReplica read() {
@@ -150,6 +164,7 @@ final class KeyLoad implements LocalObjects.Task {
         // After a loss, the adopted time may be too early, and a merge would drop the key's next object.
         leader.rounds.reach(newest.highestHlc());
         for (Job job : waiting) {
+            job.recorder.onOwn(own);
             if (--job.missing == 0) {
                 leader.run(job);
             }

@@ -93,6 +93,7 @@ final class Leader {
             return;
         }
         if (job.keys.isEmpty()) {
+            job.recorder.awaitOwn();
             keys.hold(job, job.call.request().key());
         }
         if (job.missing == 0) {
@@ -115,6 +116,7 @@ final class Leader {
             done.changed().forEach((key, object) -> job.round = keys.change(new StoredObject(key, object)));
             job.writes = true;
             job.call.onJournaled();
+            job.recorder.awaitMajority(term, job.round);
             undecided.add(job);
         } else {
             queued.add(job);

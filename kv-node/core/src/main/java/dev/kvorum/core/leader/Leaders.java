@@ -75,6 +75,11 @@ public final class Leaders implements Leading {
         return leader != null && leader.serves();
     }
 
+    /** How many shards this lane leads, or stands for. May be called from any thread. */
+    public int shards() {
+        return byShard.size();
+    }
+
     /** The size of the objects that this lane's leaders have yet to publish. */
     public long journalBytes() {
         return shared.journalBytes;
@@ -82,7 +87,7 @@ public final class Leaders implements Leading {
 
     @Override
     public void take(int shard, Call call) {
-        Objects.requireNonNull(byShard.get(shard)).take(new Job(call));
+        Objects.requireNonNull(byShard.get(shard)).take(new Job(call, here.explanations.of(call.origin())));
     }
 
     @Override
@@ -186,6 +191,7 @@ public final class Leaders implements Leading {
     /** Called after each input to the lane. */
     public void takeOwnMessages() {
         while (!shared.ownMessages.isEmpty()) {
+            here.explanations.onReceived(here.self, shared.ownMessages.element());
             onMessage(here.self, shared.ownMessages.remove());
         }
     }

@@ -35,6 +35,7 @@ final class Shared {
 
     void send(NodeId to, LeaderMessage message) {
         if (to.equals(here.self)) {
+            here.explanations.onSent(here.self, message);
             ownMessages.add(message);
         } else {
             here.send(to, message);

@@ -74,6 +74,7 @@ final class Admission {
      * it later starts from the beginning.
      */
     void hold(Origin origin, ClientRequest request, long deadlineMs) {
+        here.explanations.of(origin).onHeld();
         early.add(new Early(origin, request, deadlineMs));
     }
 

@@ -11,6 +11,7 @@ import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Explanation.State;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.Claim;
@@ -252,24 +253,28 @@ public final class Coordinator implements Settling.Requests {
     }
 
     public void onWriteDurable(long operationId) {
+        here.explanations.onStored(operationId, State.ANSWERED);
         if (operations.get(operationId) instanceof WriteOperation write) {
             writes.onSelfStored(write);
         }
     }
 
     public void onWriteNotDurable(long operationId) {
+        here.explanations.onStored(operationId, State.REFUSED);
         if (operations.get(operationId) instanceof WriteOperation write) {
             writes.onSelfNotStored(write);
         }
     }
 
     public void onRepairDurable(long operationId) {
+        here.explanations.onStored(operationId, State.ANSWERED);
         if (operations.get(operationId) instanceof ReadOperation read) {
             reads.onRepaired(read, here.self);
         }
     }
 
     public void onRepairNotDurable(long operationId) {
+        here.explanations.onStored(operationId, State.REFUSED);
         if (operations.get(operationId) instanceof ReadOperation read) {
             reads.onRepairRefused(read, here.self);
         }

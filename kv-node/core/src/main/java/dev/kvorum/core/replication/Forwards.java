@@ -95,6 +95,7 @@ final class Forwards {
     }
 
     private void begin(ForwardOperation forward) {
+        here.explanations.of(forward.origin).follow(forward.id);
         operations.put(forward.id, forward);
         here.timers.at(forward.deadlineMs + GRACE_MS, forward.id, Timers.Cause.DEADLINE);
         send(forward);

@@ -52,6 +52,7 @@ final class Gathers {
         Gather gather = new Gather(here.nextId(), owner, detail, need, withSelf);
         gather.offer = Offer.of(gather, here, objects);
         gathers.put(gather.id, gather);
+        here.explanations.of(owner.origin).follow(gather.id);
         here.timers.at(here.nowMs() + here.config.hedgeAfterMs(), gather.id, Timers.Cause.HEDGE);
         askEnough(gather);
     }
@@ -148,6 +149,7 @@ final class Gathers {
         Gather gather = gathers.get(gatherId);
         if (gather != null && gather.asked.remove(here.self)) {
             lessOutstanding(here.self);
+            here.explanations.of(gather.owner.origin).onOwn(object);
             long digest = object.digest();
             take(gather, new Answer(here.self, digest, object, Scope.KEY));
             confirmOffer(gather, digest);
@@ -269,6 +271,7 @@ final class Gathers {
         gather.asked.add(node);
         moreOutstanding(node);
         if (node.equals(here.self)) {
+            here.explanations.of(gather.owner.origin).awaitOwn();
             objects.look(new Look.ForGather(gather.id, gather.key));
             return;
         }

@@ -25,7 +25,13 @@ final class LedOperation extends ClientOperation implements Leading.Call {
     void start(Leading leading) {
         admission.operations.put(id, this);
         here.timers.at(deadlineMs, id, Timers.Cause.DEADLINE);
+        here.homes.countRequest(shard);
         leading.take(shard, this);
+    }
+
+    @Override
+    public Object origin() {
+        return origin;
     }
 
     @Override

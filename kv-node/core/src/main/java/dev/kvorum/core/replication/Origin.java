@@ -16,7 +16,8 @@ sealed interface Origin {
     /** The answer goes to another node, which forwarded the request. */
     record Peer(NodeId node, long id, Detour detour) implements Origin {}
 
-    default void answer(LaneState here, ClientReply reply) {
+    default void answer(LaneState here, ClientReply plain) {
+        ClientReply reply = here.explanations.isIdle() ? plain : here.explanations.end(this, plain, here.ring());
         switch (this) {
             case Door(long requestId) -> here.emit(new ReplicationEffect.Reply(requestId, reply));
             case Peer(NodeId node, long id, Detour ignored) -> here.send(node, new Forwarded(id, reply));

@@ -177,6 +177,7 @@ final class Reads {
 
     private void sendRepairs(ReadOperation read) {
         read.phase = Phase.REPAIRING;
+        here.explanations.of(read.origin).followRepair(read.id);
         here.trace(Event.REPAIRED, read.shard);
         here.timers.at(here.nowMs() + here.remainingMs(read.deadlineMs) / 2, read.id, Timers.Cause.RETRY);
         for (NodeId lagging : List.copyOf(read.repairing)) {
@@ -190,6 +191,7 @@ final class Reads {
 
     private void send(ReadOperation read, NodeId replica) {
         if (replica.equals(here.self)) {
+            here.explanations.onStoring(read.id, read.merged);
             objects.modify(new Merge(
                     read.request.key(),
                     read.merged,

@@ -38,6 +38,9 @@ final class Requests {
     }
 
     void take(Origin origin, ClientRequest request) {
+        if (request.explain() && here.hasRing()) {
+            here.explanations.begin(origin, request.key(), here.shardOf(request.key()));
+        }
         if (!admission.admits(origin, request)) {
             return;
         }
@@ -160,6 +163,7 @@ final class Requests {
      */
     private void goToHome(Origin origin, ClientRequest request, int shard, long deadlineMs, NodeId home) {
         if (origin instanceof Origin.Peer(NodeId node, long id, Detour detour) && detour == Detour.NONE) {
+            here.explanations.forget(origin);
             here.send(node, new NotHome(id, home));
         } else {
             forwards.start(origin, request, shard, deadlineMs, home);

@@ -79,6 +79,7 @@ final class Writes {
         } else if (quorums.lacksRoom(write)) {
             end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, tooFull(write)));
         } else {
+            here.explanations.of(write.origin).awaitOwn();
             objects.modify(write);
         }
     }
@@ -92,6 +93,7 @@ final class Writes {
             objects.finish(write.key());
             return;
         }
+        here.explanations.of(write.origin).onOwn(object);
         write.local = object;
         write.base = object;
         write.takeOver = here.homes.takeOver(write.shard);
@@ -160,6 +162,7 @@ final class Writes {
             if (!next.isAnswered()) {
                 next.local = lead == null ? first.local : lead.written;
                 next.base = next.local;
+                here.explanations.of(next.origin).onOwn(next.local);
                 lead = apply(next, lead);
                 last.next = next;
                 last = next;
@@ -194,6 +197,7 @@ final class Writes {
                 write.reply = reply;
             }
             case Mutations.Result.Written(KvObject object, ClientReply reply) -> {
+                here.explanations.of(write.origin).follow(lead == null ? write.id : lead.id);
                 write.phase = Phase.ACKING;
                 write.reply = reply;
                 takeOverReads.remember(write);
@@ -223,6 +227,7 @@ final class Writes {
     }
 
     private void replicate(WriteOperation lead) {
+        here.explanations.onStoring(lead.id, lead.written);
         int slot = lead.key().slot();
         Store store = objects.store(
                 lead.key(), lead.local, lead.written, lead.levels().durability(), new AfterStore.CountSelf(lead.id));

@@ -22,13 +22,14 @@ public record Explanation(List<String> path, int shard, Source source, List<Aske
         /** The request ended before its key was looked up. */
         NONE,
         MEMORY,
-        /** Read from the store's files, which the operating system may have cached. */
+        /** Read from the store by a thread that may wait for the disk. A cache below may have spared it that. */
         DISK
     }
 
     public enum Purpose {
         READ,
         WRITE,
+        HINT,
         REPAIR,
         PROPOSE,
         CONFIRM

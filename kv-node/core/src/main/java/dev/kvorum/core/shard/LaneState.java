@@ -1,5 +1,6 @@
 package dev.kvorum.core.shard;
 
+import dev.kvorum.core.explain.Explanations;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.Pace;
@@ -42,6 +43,7 @@ public final class LaneState implements ShardOutlook {
     public final SlotHashes hashes;
     public final Throttle throttle;
     public final FullDisks disks;
+    public final Explanations explanations;
 
     private final WarmUp warmUp = new WarmUp();
 
@@ -68,6 +70,7 @@ public final class LaneState implements ShardOutlook {
         this.hashes = new SlotHashes(this, lane);
         this.throttle = new Throttle(Math.ceilDiv(config.repair().bytesPerSecond(), lane.lanes()));
         this.disks = new FullDisks(self);
+        this.explanations = new Explanations(self, () -> nowMs * 1_000);
         this.random = random;
         this.session = random.nextLong();
         this.actor = session;
@@ -113,6 +116,7 @@ public final class LaneState implements ShardOutlook {
     }
 
     public void emit(ReplicationEffect effect) {
+        explanations.onEffect(effect);
         out.accept(effect);
     }
 
@@ -121,6 +125,7 @@ public final class LaneState implements ShardOutlook {
     }
 
     public void send(NodeId to, ReplicationMessage message) {
+        explanations.onSent(to, message);
         out.accept(new ReplicationEffect.Send(to, message));
     }
 

@@ -39,6 +39,7 @@ public final class LaneMachines {
         for (int lane = 0; lane < lanes.count(); lane++) {
             machines.add(new Replication(self, config, new Lane(lane, lanes.count()), seeds.split()));
             machines.getLast().restore(horizons);
+            machines.getLast().explanations().timeBy(() -> System.nanoTime() / 1_000);
         }
         return machines;
     }

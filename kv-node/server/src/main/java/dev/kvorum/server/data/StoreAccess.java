@@ -11,6 +11,7 @@ import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationInput.StoreFailed;
 import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.request.Explanation.Source;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
@@ -55,6 +56,9 @@ final class StoreAccess {
     private final LookUps lookUps;
     final NoteAccess notes;
     private boolean waking;
+
+    /** What is found within {@link #load} was in memory, because the event loop never waits for the disk. */
+    private Source source = Source.DISK;
 
     /**
      * Whether a write was refused in this turn of the event loop. Its lane hears of that within the turn, but may first
@@ -125,17 +129,19 @@ final class StoreAccess {
     void load(long loadId, Key key) {
         byte[] stored = stored(key);
         byte[] cached = cache.get(stored);
+        source = Source.MEMORY;
         if (cached == null) {
             lookUps.begin(new Miss(loadId, key, stored, cache.ticket(stored)));
         } else {
             loaded(loadId, cached);
         }
+        source = Source.DISK;
     }
 
     private void onRead(Miss miss, Read read) {
         switch (read) {
             case Read.Found(byte[] value) -> onFound(miss, value);
-            case Read.Absent() -> loop.take(new Loaded(miss.loadId(), KvObject.ABSENT));
+            case Read.Absent() -> loop.take(new Loaded(miss.loadId(), KvObject.ABSENT, source));
             case Read.Damaged _, Read.NeedsIo _ -> loadFailed(miss.loadId());
             case Read.Closed() -> loop.take(new LoadFailed(miss.loadId()));
         }
@@ -169,7 +175,7 @@ final class StoreAccess {
             loadFailed(loadId);
             return;
         }
-        loop.take(new Loaded(loadId, object));
+        loop.take(new Loaded(loadId, object, source));
     }
 
     private void loadFailed(long loadId) {

@@ -43,6 +43,7 @@ final class NodeReadings {
                 "The epoch of the ring in force; 0 without one.",
                 founded == null ? 0 : founded.ring().epoch());
         all.addReplication(loops);
+        all.addLeaders(loops);
         all.addClock(loops.getFirst().machines());
         all.addRepair(new Repairs(loops).progress());
         all.addHintsAndRemoval(
@@ -82,6 +83,24 @@ final class NodeReadings {
                 "replica_pending_stores",
                 "Objects handed to the store and not durable yet.",
                 sum(loops, loop -> loop.sum(Replication::pendingStores)));
+    }
+
+    private void addLeaders(List<Loop> loops) {
+        add(
+                "leader_elections_total",
+                "Terms that this node has won, in all shards.",
+                sum(loops, loop -> loop.count(Event.TERM_STARTED)));
+        add(
+                "leader_shards",
+                "Shards that this node leads or stands for; 0 without a leader bucket.",
+                sum(loops, loop -> loop.sum(machine -> machine.leaders().shards())));
+        add(
+                "leader_journal_bytes",
+                "Size of the objects that this node's leaders have yet to publish.",
+                loops.stream()
+                        .flatMap(loop -> loop.machines().stream())
+                        .mapToLong(machine -> machine.leaders().journalBytes())
+                        .sum());
     }
 
     private void addClock(List<Replication> machines) {

@@ -196,7 +196,7 @@ public final class LaneLoop {
             case Received(var from, var message) -> step(laneOf(message.id()), input);
             case Stored(long storeId) -> step(laneOf(storeId), input);
             case StoreFailed(long storeId) -> step(laneOf(storeId), input);
-            case Loaded(long loadId, var object) -> step(laneOf(loadId), input);
+            case Loaded(long loadId, var _, var _) -> step(laneOf(loadId), input);
             case LoadFailed(long loadId) -> step(laneOf(loadId), input);
             case Scanned page -> step(laneOf(page.scanId()), input);
             case ScanFailed(long scanId) -> step(laneOf(scanId), input);

@@ -1,6 +1,7 @@
 package dev.kvorum.core.node.data;
 
 import dev.kvorum.core.feed.Watching;
+import dev.kvorum.core.explain.Explanations;
 import dev.kvorum.core.handoff.Hints;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
@@ -165,6 +166,10 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         return leaders;
     }
 
+    public Explanations explanations() {
+        return here.explanations;
+    }
+
     /** The hints that this lane keeps. */
     public Hints hints() {
         return hints;
@@ -197,6 +202,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         here.beginStep(nowMs, out);
         try {
             links.tellPace();
+            here.explanations.onInput(input);
             take(input);
             reconsiderView();
             claims.look();
@@ -216,7 +222,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case Submit(long requestId, ClientRequest request) -> onSubmit(requestId, request);
             case Received(NodeId from, ReplicationMessage message) -> messages.onMessage(from, message);
             case Stored(long storeId) -> objects.onStored(storeId);
-            case Loaded(long loadId, KvObject object) -> objects.onLoaded(loadId, object);
+            case Loaded(long loadId, KvObject object, var _) -> objects.onLoaded(loadId, object);
             case Tick(long wallMs) -> onTick(wallMs);
             case StoreFailed(long storeId) -> onStoreFailed(storeId);
             case ReplicationInput.Resumed _ -> leaders.onResumed();

@@ -91,6 +91,13 @@ final class KeyOrder {
         waiting.computeIfAbsent(key, first -> new ArrayDeque<>(2)).add(turn);
     }
 
+    /** The last command that waits for the key; null if none does. */
+    @Nullable
+    Turn last(Key key) {
+        ArrayDeque<Turn> line = waiting.get(key);
+        return line == null ? null : line.getLast();
+    }
+
     /**
      * Begins a command when it holds all these keys, perhaps at once. It queues for all of them now, so it waits only
      * for earlier commands, and no two can wait for each other.
