@@ -14,7 +14,9 @@ public interface Leading {
         ClientRequest request();
 
         /** Identifies the request within the lane, also after it was routed anew. */
-        Object origin();
+        default Object origin() {
+            return this;
+        }
 
         boolean isAnswered();
 

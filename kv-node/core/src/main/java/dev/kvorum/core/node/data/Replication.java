@@ -1,7 +1,7 @@
 package dev.kvorum.core.node.data;
 
-import dev.kvorum.core.feed.Watching;
 import dev.kvorum.core.explain.Explanations;
+import dev.kvorum.core.feed.Watching;
 import dev.kvorum.core.handoff.Hints;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;

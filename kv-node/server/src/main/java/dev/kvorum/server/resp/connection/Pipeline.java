@@ -77,6 +77,9 @@ public final class Pipeline {
         Requests store = loop.requests().admitted();
         if (order.take(request.key())) {
             store.submit(request, sink);
+        } else if (request.isPlainRead()) {
+            KeyOrder.Turn before = order.last(request.key());
+            order.await(request.key(), new WaitingRead(request, sink, before, told -> turn(request, store, told)));
         } else {
             order.await(request.key(), turn(request, store, sink));
         }

@@ -1,0 +1,22 @@
+# Three nodes with both kinds of bucket. "default" is leaderless, for caches and sessions. "locks" is linearizable, for
+# locks, counters and transactions: /v1/buckets/locks over HTTP, and SELECT 1 over RESP.
+apiVersion: kvorum.dev/v1alpha1
+kind: KVCluster
+metadata:
+  name: demo
+  namespace: default
+spec:
+  replicas: 3
+  zones:
+  - name: zone-a
+  - name: zone-b
+  - name: zone-c
+  replication: {factor: 3, read: quorum, write: quorum, durability: fsync}
+  storage: {size: 1Gi}
+  resources:
+    requests: {cpu: 100m, memory: 512Mi}
+    limits: {memory: 1Gi}
+  autoscaling: {mode: "Off"}
+  buckets:
+  - name: default
+  - {name: locks, mode: leader, database: 1}
