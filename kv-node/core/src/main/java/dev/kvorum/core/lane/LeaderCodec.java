@@ -9,6 +9,9 @@ import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.LeaderMessage.Started;
+import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.RequestCodec;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -24,6 +27,7 @@ final class LeaderCodec {
     private static final int CONFIRM = 55;
     private static final int CONFIRMED = 56;
     private static final int STARTED = 57;
+    private static final int UNCONFIRMED = 58;
 
     private LeaderCodec() {}
 
@@ -40,6 +44,8 @@ final class LeaderCodec {
                 writeTerms(terms, out.putByte(CONFIRM).putLong(id));
             case Confirmed(long id, List<ShardTerm> terms) ->
                 writeTerms(terms, out.putByte(CONFIRMED).putLong(id));
+            case Unconfirmed(long id, int shard, Term term, ClientReply reply) ->
+                RequestCodec.write(reply, term.write(begin(UNCONFIRMED, id, shard, out)));
             case Started news -> {
                 news.slots().write(out.putByte(STARTED).putLong(news.id()));
                 news.adopted().write(news.term().write(out));
@@ -57,6 +63,7 @@ final class LeaderCodec {
             case OUTBID -> new Outbid(id, in.getShort(), Term.read(in));
             case CONFIRM -> new Confirm(id, readTerms(in));
             case CONFIRMED -> new Confirmed(id, readTerms(in));
+            case UNCONFIRMED -> new Unconfirmed(id, in.getShort(), Term.read(in), RequestCodec.readReply(in));
             case STARTED ->
                 new Started(
                         id, SlotRange.read(in), Term.read(in), Term.read(in), in.getVar(), in.getByte(), in.getByte());

@@ -1,5 +1,6 @@
 package dev.kvorum.core.lane;
 
+import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.List;
 
@@ -29,6 +30,12 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
 
     /** Answer to {@link Confirm}. */
     record Confirmed(long id, List<ShardTerm> terms) implements LeaderMessage {}
+
+    /**
+     * Answers a forwarded request that wrote nothing, and is its {@link Confirm} too. The receiver and the leader are a
+     * majority, so the receiver passes the reply on if it would still accept the term, and else routes the request anew.
+     */
+    record Unconfirmed(long id, int shard, Term term, ClientReply reply) implements LeaderMessage {}
 
     /**
      * The leader of {@code term} has got the journal decided that it adopted. In these slots, the rounds of the term

@@ -3,9 +3,11 @@ package dev.kvorum.core.lane;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.ring.NodeId;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** What the other protocols of a lane need of leader mode. All calls, in both directions, happen within a step. */
 public interface Leading {
@@ -28,6 +30,16 @@ public interface Leading {
 
         /** Lets a request that has had no effect, and will have none, begin again at the present home. */
         void routeAnew();
+    }
+
+    /** A call that may have come from another node. */
+    interface Forwardable extends Call {
+        /** The node that waits for the reply, and may confirm it; null if there is none. */
+        @Nullable
+        NodeId forwarder();
+
+        /** Sends that node the reply as {@link LeaderMessage.Unconfirmed}. */
+        void answerUnconfirmed(Term term, ClientReply reply);
     }
 
     /** Hears what this node decides as a leader. It may call {@link #flush}. */

@@ -1,12 +1,14 @@
 package dev.kvorum.core.leader;
 
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LaneState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Holds back the answers that write nothing until a majority has confirmed the term after they ran (rule 8). It asks
@@ -30,11 +32,30 @@ final class Confirms {
     }
 
     void await(Job job) {
+        if (job.call instanceof Leading.Forwardable call && leavesToForwarder(call, job)) {
+            return;
+        }
         job.ranAtId = here.nextId();
         job.ranAtMs = here.nowMs();
         job.recorder.awaitMajority(leader.term, 0);
         waiting.add(job);
         want();
+    }
+
+    /** Saves a round trip where this node and the one that forwarded the request are a majority. */
+    private boolean leavesToForwarder(Leading.Forwardable call, Job job) {
+        NodeId forwarder = call.forwarder();
+        if (forwarder == null || job.round > leader.rounds.decided() || !leader.rounds.isFollowedBy(forwarder)) {
+            return false;
+        }
+        int both = leader.majority.of(here.self) | leader.majority.of(forwarder);
+        boolean leaves = leader.majority.isEnough(both)
+                && !leader.shared.promises.promised(leader.shard).isAfter(leader.term);
+        if (leaves) {
+            call.answerUnconfirmed(
+                    leader.term, Objects.requireNonNull(job.reply).with(leader.majority.achieved(both)));
+        }
+        return leaves;
     }
 
     private void want() {

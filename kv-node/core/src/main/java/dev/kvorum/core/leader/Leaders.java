@@ -10,6 +10,7 @@ import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.LeaderMessage.Started;
+import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
@@ -55,8 +56,8 @@ public final class Leaders implements Leading {
 
     public Leaders(LaneState here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged) {
         this.here = here;
-        this.shared = new Shared(here, objects, unacknowledged);
-        this.promises = new Promises(shared, replica);
+        this.shared = new Shared(here, objects, replica, unacknowledged);
+        this.promises = shared.promises;
     }
 
     /** Loads a note of the kind {@link Note#JOURNAL} at the start of the process. */
@@ -207,12 +208,18 @@ public final class Leaders implements Leading {
                 tell(accepted.shard(), accepted.term(), leader -> leader.rounds.onAccepted(from, accepted.round()));
             case Confirmed(long id, List<ShardTerm> terms) ->
                 terms.forEach(one -> tell(one.shard(), one.term(), leader -> leader.confirms.onConfirmed(from, id)));
+            case Unconfirmed _ -> throw new IllegalArgumentException("a reply is for the coordinator");
             case Outbid outbid -> endIfBelow(outbid.shard(), outbid.promised());
             case Started news -> {
                 endIfBelow(here.ring().shardOf(news.slots().first()), news.term());
                 handovers.onStarted(news);
             }
         }
+    }
+
+    /** Whether this replica completes the majority that the reply needs (rule 8). */
+    public boolean confirms(NodeId from, Unconfirmed reply) {
+        return promises.confirms(from, reply.id(), reply.shard(), reply.term());
     }
 
     private void tell(int shard, Term term, Consumer<Leader> answer) {

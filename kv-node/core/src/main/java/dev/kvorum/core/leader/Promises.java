@@ -152,13 +152,17 @@ public final class Promises {
     void onConfirm(NodeId from, Confirm confirm) {
         List<ShardTerm> confirmed = new ArrayList<>(confirm.terms().size());
         for (ShardTerm asked : confirm.terms()) {
-            if (serves(asked.shard())
-                    && !refuses(from, confirm.id(), asked.shard(), asked.term())
-                    && asked.term().epoch() == here.entry(asked.shard()).epoch()) {
+            if (confirms(from, confirm.id(), asked.shard(), asked.term())) {
                 confirmed.add(asked);
             }
         }
         shared.send(from, new Confirmed(confirm.id(), confirmed));
+    }
+
+    boolean confirms(NodeId from, long id, int shard, Term term) {
+        return serves(shard)
+                && !refuses(from, id, shard, term)
+                && term.epoch() == here.entry(shard).epoch();
     }
 
     private boolean serves(int shard) {

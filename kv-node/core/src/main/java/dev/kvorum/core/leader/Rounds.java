@@ -64,6 +64,12 @@ final class Rounds {
         return decidedTime;
     }
 
+    /** Whether the node is a replica that has accepted a round of this term, and so has its ring. */
+    boolean isFollowedBy(NodeId node) {
+        int place = leader.row.replicas().indexOf(node);
+        return place >= 0 && accepted[place] > 0;
+    }
+
     boolean hasRoom() {
         return bytes <= MOST_SHARD_BYTES && leader.shared.journalBytes <= MOST_LANE_BYTES;
     }

@@ -6,6 +6,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.Replica;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.List;
 final class Shared {
     final LaneState here;
     final LocalObjects objects;
+    final Promises promises;
     final Leaders.Unacknowledged unacknowledged;
     final List<Leading.Listener> listeners = new ArrayList<>();
     final LongMap<KeyLoad> loads = new LongMap<>();
@@ -27,10 +29,11 @@ final class Shared {
 
     long journalBytes;
 
-    Shared(LaneState here, LocalObjects objects, Leaders.Unacknowledged unacknowledged) {
+    Shared(LaneState here, LocalObjects objects, Replica replica, Leaders.Unacknowledged unacknowledged) {
         this.here = here;
         this.objects = objects;
         this.unacknowledged = unacknowledged;
+        this.promises = new Promises(this, replica);
     }
 
     void send(NodeId to, LeaderMessage message) {

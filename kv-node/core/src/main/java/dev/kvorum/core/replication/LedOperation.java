@@ -1,20 +1,24 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.Timers;
+import org.jspecify.annotations.Nullable;
 
 /** A request for a leader bucket that this node has handed to its leader. */
-final class LedOperation extends ClientOperation implements Leading.Call {
+final class LedOperation extends ClientOperation implements Leading.Forwardable {
     private final LaneState here;
     private final Admission admission;
     private boolean isJournaled;
-    private boolean isRoutedAnew;
+    private boolean hasLeft;
 
     LedOperation(LaneState here, Admission admission, Origin origin, ClientRequest request, int shard) {
         super(here.nextId(), origin, request, shard, here.nowMs() + request.timeoutMs());
@@ -41,7 +45,7 @@ final class LedOperation extends ClientOperation implements Leading.Call {
 
     @Override
     public boolean isAnswered() {
-        return isRoutedAnew || super.isAnswered();
+        return hasLeft || super.isAnswered();
     }
 
     @Override
@@ -60,10 +64,24 @@ final class LedOperation extends ClientOperation implements Leading.Call {
     @Override
     public void routeAnew() {
         if (!isAnswered()) {
-            isRoutedAnew = true;
+            hasLeft = true;
             admission.operations.remove(id);
             admission.hold(origin, request, deadlineMs);
         }
+    }
+
+    /** An explanation is made here, and must include the confirmation. */
+    @Override
+    public @Nullable NodeId forwarder() {
+        return origin instanceof Origin.Peer peer && !request.explain() ? peer.node() : null;
+    }
+
+    @Override
+    public void answerUnconfirmed(Term term, ClientReply reply) {
+        var peer = (Origin.Peer) origin;
+        hasLeft = true;
+        admission.operations.remove(id);
+        here.send(peer.node(), new Unconfirmed(peer.id(), shard, term, reply));
     }
 
     void onDeadline() {

@@ -8,10 +8,12 @@ import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
 import dev.kvorum.core.lane.LeaderMessage.Confirmed;
+import dev.kvorum.core.lane.LeaderMessage.Outbid;
 import dev.kvorum.core.lane.LeaderMessage.Prepare;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
+import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.Condition;
@@ -21,6 +23,7 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
@@ -91,6 +94,15 @@ class LeadersTest {
         assertThat(nodes.sent)
                 .extracting(ThreeLanes.Sent::message)
                 .hasExactlyElementsOfTypes(Confirm.class, Confirmed.class);
+    }
+
+    @Test
+    void forwarderConfirmsItsOwnReadUnlessItHasPromisedAHigherTerm() {
+        nodes.lost = sent -> sent.message() instanceof Confirm || sent.message() instanceof Outbid;
+        assertThat(nodes.reply(nodes.submit(1, KEY, READ)).failure()).isNull();
+        var higher = new Prepare(1, new ShardLayout(8, 0).shardOf(KEY.slot()), new Term(1, 1_000, 0));
+        nodes.tell(1, new ReplicationInput.Received(ThreeLanes.id(2), higher));
+        assertThat(failure(nodes.submit(1, KEY, READ)).outcome()).isEqualTo(Outcome.NOT_APPLIED);
     }
 
     @Test

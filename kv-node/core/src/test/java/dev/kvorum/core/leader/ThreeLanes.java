@@ -88,7 +88,7 @@ final class ThreeLanes {
         return new Key(0, name.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static NodeId id(int node) {
+    static NodeId id(int node) {
         return new NodeId(node, 0, node);
     }
 

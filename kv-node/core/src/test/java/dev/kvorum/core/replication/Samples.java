@@ -11,6 +11,7 @@ import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.LeaderMessage.Started;
+import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
 import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.CopyHashAnswer;
@@ -129,7 +130,7 @@ final class Samples {
     private LeaderMessage ofLeader(long id, Term term) {
         int shard = random.nextInt(4_096);
         var journal = new Journal(new Term(1, 2, random.nextLong()), random.nextInt(999), random.nextLong(), page());
-        return switch (random.nextInt(8)) {
+        return switch (random.nextInt(9)) {
             case 0 -> new Prepare(id, shard, term);
             case 1 -> new Promised(id, shard, term, journal, random.nextLong());
             case 2 -> new Propose(id, shard, journal);
@@ -137,6 +138,7 @@ final class Samples {
             case 4 -> new Outbid(id, shard, term);
             case 5 -> new Confirm(id, List.of(new ShardTerm(shard, term), new ShardTerm(0, journal.term())));
             case 6 -> new Confirmed(id, List.of(new ShardTerm(shard, term)));
+            case 7 -> new Unconfirmed(id, shard, term, reply());
             default -> new Started(id, SlotRange.ofSlot(shard), term, journal.term(), journal.round(), 3, 2);
         };
     }

@@ -142,6 +142,7 @@ final class JournalChecker {
             case Propose propose -> onPropose(node, propose);
             case Accepted accepted -> onAccepted(node, accepted);
             case LeaderMessage.Confirm confirm -> firstAskedUs(node.index(), confirm.id());
+            case LeaderMessage.Unconfirmed reply -> onUnconfirmed(to, reply);
             case Confirmed answer ->
                 answer.terms().forEach(term -> onVouched(node, term, firstAskedUs(to, answer.id())));
             case ReplicationMessage.ReadReplica read when world.isLed(read.key()) -> onRead(node, read);
@@ -212,6 +213,17 @@ final class JournalChecker {
                 node,
                 new ShardTerm(accepted.shard(), accepted.term()),
                 world.schedule().nowUs());
+    }
+
+    /** The forwarder confirms without a message, which it may do unless it has promised a higher term. */
+    private void onUnconfirmed(int forwarder, LeaderMessage.Unconfirmed reply) {
+        if (!promised.getOrDefault(new Place(forwarder, reply.shard()), Term.NONE)
+                .isAfter(reply.term())) {
+            onVouched(
+                    world.nodes().get(forwarder),
+                    new ShardTerm(reply.shard(), reply.term()),
+                    world.schedule().nowUs());
+        }
     }
 
     private void onVouched(Node node, ShardTerm term, long atUs) {

@@ -4,6 +4,7 @@ import dev.kvorum.core.feed.Watching;
 import dev.kvorum.core.handoff.Hints;
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
+import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Agreeing;
@@ -103,7 +104,7 @@ final class MessageRouting {
             case WriteAck ack -> onAck(from, ack);
             case ReadReplica read -> replica.onRead(from, read);
             case ReadAnswer answer -> onReadAnswer(from, answer);
-            case LeaderMessage led -> leaders.onMessage(from, led);
+            case LeaderMessage led -> onLeader(from, led);
             case Forward forward -> coordinator.onForward(from, forward);
             case Forwarded forwarded -> coordinator.onForwarded(from, forwarded);
             case Refused refused -> onRefused(from, refused);
@@ -199,6 +200,16 @@ final class MessageRouting {
         Claim backed = claims.onYielded(from, answer);
         if (backed != null) {
             coordinator.onBacked(backed, from);
+        }
+    }
+
+    private void onLeader(NodeId from, LeaderMessage message) {
+        if (!(message instanceof Unconfirmed answer)) {
+            leaders.onMessage(from, message);
+        } else if (leaders.confirms(from, answer)) {
+            coordinator.onForwarded(from, new Forwarded(answer.id(), answer.reply()));
+        } else {
+            coordinator.onRefused(from, new Refused(answer.id(), Reason.EPOCH_BEHIND, null));
         }
     }
 
