@@ -50,6 +50,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
                 "scan",
                 "discard",
                 "agreement",
+                "watch",
                 "leader")) {
             Patch.namesIn(directory).forEach(name -> planted.add(ofPatch(name)));
         }
@@ -94,7 +95,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         return switch (scenario == Scenario.LEADER && flaws.area() == Area.NONE ? Area.LEADER : flaws.area()) {
             case NONE -> Healing.any(dice);
             case RECEIPTS, REMOVAL, CLOCK -> Healing.all(dice);
-            case LEADER -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
+            case LEADER, WATCH -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
             case HINTS -> Healing.hintsAlone(dice);
             case TREES -> Healing.antiEntropyAlone(dice);
             case GATE, AGREEMENT, OTHER -> Healing.LEAST;

@@ -96,7 +96,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     private ControlLoops control(Scenario scenario, Dice dice) {
-        return new ControlLoops(world, chaos.volumes(), new ScanChecker(checker, clients.keys()), scenario, dice);
+        return new ControlLoops(
+                world, chaos.volumes(), new ScanChecker(checker, clients.keys(), led.histories()), scenario, dice);
     }
 
     @Override
@@ -166,6 +167,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         }
         if (world.isLed(key)) {
             led.onStore(node, key, object);
+            if (control != null) {
+                control.onStore(key, object);
+            }
             return;
         }
         int write = node.decided().knowsBucket(key.bucket()) ? node.decided().write(key.bucket()) : write(key);

@@ -60,6 +60,7 @@ final class Feed {
     private long since;
 
     private long time;
+    private long timedMs;
     private int changeBytes;
     private long polledMs;
     private long rescanFromMs;
@@ -81,6 +82,7 @@ final class Feed {
         this.mostBytes = (long) KEPT_PAGES * first.pageBytes();
         this.begunMs = here.nowMs();
         this.polledMs = begunMs;
+        this.timedMs = begunMs;
     }
 
     /** About what the state takes on the heap. */
@@ -92,8 +94,9 @@ final class Feed {
         return changeBytes + expiries.bytes();
     }
 
-    long time() {
-        return time;
+    /** For how long the shard has decided no later time. */
+    long idleMs() {
+        return here.nowMs() - timedMs;
     }
 
     boolean isOver() {
@@ -109,7 +112,7 @@ final class Feed {
     }
 
     void onFlushed(long flushed) {
-        time = Math.max(time, flushed);
+        reach(flushed);
         if (stage == Stage.FLUSHING) {
             since = Math.max(since, flushed);
             stage = Stage.SCANNING;
@@ -135,7 +138,7 @@ final class Feed {
 
     /** Takes the objects of a decided round, in the order of their revisions. */
     void onDecided(long decided, List<KeyState> states) {
-        time = decided;
+        reach(decided);
         boolean hasChanged = false;
         for (KeyState state : states) {
             if (selection.contains(state.key())) {
@@ -148,6 +151,13 @@ final class Feed {
         if (hasChanged) {
             release(Long.MAX_VALUE);
             trim(mostBytes);
+        }
+    }
+
+    private void reach(long decided) {
+        if (decided > time) {
+            time = decided;
+            timedMs = here.nowMs();
         }
     }
 
@@ -204,7 +214,8 @@ final class Feed {
 
     void look(Leading leading) {
         release(here.nowMs());
-        long timeMs = Math.max(here.wallMs(), Hlc.millis(time));
+        // A wrong clock may have left the shard's time ahead. A read that comes too early is repeated.
+        long timeMs = Math.max(here.wallMs(), Hlc.millis(time) + idleMs());
         reads.removeIf(OwnRead::isAnswered);
         if (here.nowMs() - polledMs > LEASE_MS || !leading.leads(shard)) {
             end();

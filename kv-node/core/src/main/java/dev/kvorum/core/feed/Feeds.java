@@ -6,7 +6,6 @@ import dev.kvorum.core.lane.WatchMessage.KeyState;
 import dev.kvorum.core.lane.WatchMessage.Poll;
 import dev.kvorum.core.lane.watch.Selection;
 import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.version.Hlc;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,9 +129,9 @@ final class Feeds implements Leading.Listener {
 
     /** The time of an idle shard stands still. Without a flush, its next sweep would outdate the newest cursors. */
     private void refresh(List<Feed> all) {
-        long staleMs = here.wallMs() - here.config.repair().removeAfterMs() / 10;
+        long staleMs = here.config.repair().removeAfterMs() / 10;
         all.stream()
-                .filter(feed -> Hlc.millis(feed.time()) < staleMs)
+                .filter(feed -> feed.idleMs() > staleMs)
                 .map(feed -> feed.shard)
                 .distinct()
                 .forEach(shard -> leading.flush(shard, _ -> {}));

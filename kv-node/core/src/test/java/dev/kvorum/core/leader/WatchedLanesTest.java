@@ -205,6 +205,20 @@ class WatchedLanesTest {
     }
 
     @Test
+    void keysExpireInAShardWhoseTimeIsAhead() {
+        nodes.clocksAheadMs = 60_000;
+        run(5_000);
+        putMany(1, Expiry.NEVER);
+        nodes.clocksAheadMs = 0;
+        run(5_000);
+        putMany(1, new Expiry.After(2_000));
+        Client client = watch(PREFIX, null);
+        assertThat(client.keys.values()).singleElement().matches(object -> object.deadSinceMs() > nowMs + 30_000);
+        run(2_500);
+        assertThat(client.keys).isEmpty();
+    }
+
+    @Test
     void watchesOfOneKeyShareAPoll() {
         IntStream.range(0, 20).forEach(i -> watch(Selection.ofKey(key("k1")), null));
         putMany(2, Expiry.NEVER);

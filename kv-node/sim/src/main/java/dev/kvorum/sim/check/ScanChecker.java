@@ -6,6 +6,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
 import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.watch.Histories;
 import dev.kvorum.sim.world.WallClock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,10 +41,12 @@ public final class ScanChecker {
 
     private final DotChecker dots;
     private final List<Key> keys;
+    private final Histories led;
     private final Map<Key, List<State>> states = new HashMap<>();
 
-    /** @param keys all that clients write */
-    public ScanChecker(DotChecker dots, List<Key> keys) {
+    /** @param keys all that clients write in quorum buckets */
+    public ScanChecker(DotChecker dots, List<Key> keys, Histories led) {
+        this.led = led;
         this.dots = dots;
         this.keys = keys;
         keys.forEach(key -> onSeen(key, KvObject.ABSENT));
@@ -61,6 +64,7 @@ public final class ScanChecker {
 
     public void onPage(Page page, long nowUs) {
         requireOrder(page);
+        led.keys().stream().filter(key -> isWithin(page, key)).forEach(key -> requireDecided(page, key));
         long beginMs = WallClock.trueMs(page.askedUs() / 1_000) - CLOCKS_MS;
         long endMs = WallClock.trueMs(nowUs / 1_000) + CLOCKS_MS;
         for (Key key : keys) {
@@ -70,6 +74,16 @@ public final class ScanChecker {
                 require(page, key, "lacks", state -> state.deadSinceMs() <= endMs);
             }
         }
+    }
+
+    private void requireDecided(Page page, Key key) {
+        boolean lists = page.keys().contains(key);
+        Violation.unless(
+                lists ? led.wasLiveSince(key, page.askedUs()) : led.wasDeadSince(key, page.askedUs()),
+                "scan: a page that began at %s µs %s %s in spite of a decided write",
+                page.askedUs(),
+                lists ? "lists" : "lacks",
+                key);
     }
 
     private static void requireOrder(Page page) {

@@ -73,7 +73,11 @@ public final class ControlLoops {
 
     /** Called with each object that a node stores. */
     public void onStore(Key key, KvObject object) {
-        checker.onSeen(key, object);
+        if (world.isLed(key)) {
+            scanners.forEach(scanner -> scanner.onPublishing(key));
+        } else {
+            checker.onSeen(key, object);
+        }
     }
 
     /** Requires that both machines make progress after the faults have ended, and then stops them. */

@@ -52,9 +52,16 @@ final class Scanner {
     void begin() {
         begunUs = loops.nowUs();
         int bucket = dice.below(world.decisions().newest().buckets().size());
-        bucket = bucket == world.leaderBucket() ? 0 : bucket;
         byte[] prefix = dice.pick(PREFIXES).getBytes(StandardCharsets.UTF_8);
         askLater(new Wanted(bucket, prefix, ScanPosition.before(0), dice.of(1, 3, 10, 100, 1_000)));
+    }
+
+    /** At times asks for the page of a key that is just being published. Ordinary scans seldom meet that moment. */
+    void onPublishing(Key key) {
+        if (!stopped && !key.isHidden() && dice.chance(30)) {
+            var wanted = new Wanted(key.bucket(), key.bytes(), ScanPosition.before(key.slot()), 1);
+            world.schedule().after(1, () -> new Request(dice.pick(world.nodes()), wanted).send());
+        }
     }
 
     void stop() {
@@ -69,7 +76,8 @@ final class Scanner {
         awaited = null;
         world.schedule().after(dice.between(0L, 100_000L), () -> {
             if (!stopped) {
-                new Request(dice.pick(world.nodes()), wanted).send();
+                awaited = new Request(dice.pick(world.nodes()), wanted);
+                awaited.send();
             }
         });
     }
@@ -88,7 +96,6 @@ final class Scanner {
         }
 
         void send() {
-            awaited = this;
             if (!node.isServing() || !known.knowsBucket(wanted.bucket())) {
                 fail();
                 return;
@@ -120,7 +127,7 @@ final class Scanner {
         }
 
         private RecheckInput answered(Key key, @Nullable ClientReply reply) {
-            if (reply instanceof ClientReply.Value value) {
+            if (reply instanceof ClientReply.Value value && !world.isLed(key)) {
                 checker.onSeen(key, value.object());
             }
             return new RecheckInput.Answered(

@@ -8,6 +8,7 @@ import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.watch.Watcher;
 import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.WallClock;
@@ -40,13 +41,14 @@ final class Aftermath {
         this.patience = new Patience(world.schedule(), LIMIT_US, () -> {});
     }
 
-    void run() {
+    void run(List<Watcher> watchers) {
         until("all requests have ended", () -> clients.inFlight() == 0);
         for (Row row : newest.rows()) {
             until(
                     "shard " + row.shard() + " has a leader",
                     () -> spare(row) < 0 || leaders(row).size() == 1);
         }
+        finish(watchers);
         List<Ledger> slots = ledgers.replenished().stream()
                 .filter(slot -> spare(row(slot)) >= 0)
                 .toList();
@@ -59,6 +61,14 @@ final class Aftermath {
         if (!slots.isEmpty() && spare(row(slots.getFirst())) > 0 && dice.chance(300)) {
             failOver(slots.getFirst());
         }
+    }
+
+    /** Comes before the last reads, which would delete expired values for the watchers. */
+    private void finish(List<Watcher> watchers) {
+        if (newest.rows().stream().allMatch(row -> spare(row) >= 0)) {
+            watchers.forEach(watcher -> watcher.awaitLastStates(patience));
+        }
+        watchers.forEach(Watcher::stop);
     }
 
     private void awaitRepair(List<Node> replicas, Key key) {

@@ -22,6 +22,7 @@ import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.watch.Histories;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;
@@ -57,6 +58,7 @@ final class JournalChecker {
 
     private final World world;
     private final Ledgers ledgers;
+    private final Histories histories;
     private final int majority;
     private final Map<Epoch, Group> groups = new HashMap<>();
     private final Map<ShardTerm, Reign> reigns = new HashMap<>();
@@ -71,7 +73,8 @@ final class JournalChecker {
     private final Map<Place, Long> confirmedUs = new HashMap<>();
     private final Set<StoredObject> decided = new HashSet<>();
 
-    JournalChecker(World world, Ledgers ledgers) {
+    JournalChecker(World world, Ledgers ledgers, Histories histories) {
+        this.histories = histories;
         this.world = world;
         this.ledgers = ledgers;
         this.majority = world.settings().factor() / 2 + 1;
@@ -125,6 +128,7 @@ final class JournalChecker {
                 Objects.requireNonNull(reign.undecided.pollFirstEntry()).getValue();
         reign.decided = journal.round();
         decided.addAll(journal.objects());
+        journal.objects().forEach(stored -> histories.onDecided(stored.key(), stored.object()));
         tell(group.slots(), slot -> slot.onDecided(journal, world.schedule().nowUs()));
     }
 
@@ -249,6 +253,7 @@ final class JournalChecker {
     void onStore(Node node, Key key, KvObject object) {
         Violation.unless(object.siblingCount() == 1, "L2: %s stores %s with siblings: %s", node, key, object);
         requireDecided(key, object);
+        histories.onDecided(key, object);
         tell(
                 SlotRange.ofSlot(key.slot()),
                 slot -> slot.onStored(key, object.siblings().getFirst()));

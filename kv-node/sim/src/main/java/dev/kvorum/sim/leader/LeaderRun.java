@@ -7,9 +7,14 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.load.LoadSettings;
 import dev.kvorum.sim.swarm.Scenario;
+import dev.kvorum.sim.watch.Histories;
+import dev.kvorum.sim.watch.Watcher;
 import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
+import dev.kvorum.sim.world.WorldSettings;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +28,8 @@ public final class LeaderRun {
     private final JournalChecker journals;
     private final LeaderClients clients;
     private final @Nullable Ambushes ambushes;
+    private final Histories histories;
+    private final List<Watcher> watchers = new ArrayList<>();
     private boolean hasBegun;
 
     /** @param excusedUntilUs the virtual time up to which an accepted loss may have taken writes of a key */
@@ -30,7 +37,12 @@ public final class LeaderRun {
         this.world = world;
         this.dice = dice;
         ledgers = new Ledgers(world, excusedUntilUs, dice.of(1, 2, 3, scenario == Scenario.LEADER ? 12 : 3));
-        journals = new JournalChecker(world, ledgers);
+        histories = new Histories(
+                world,
+                () -> ledgers.open().stream()
+                        .flatMap(slot -> slot.keys.stream())
+                        .toList());
+        journals = new JournalChecker(world, ledgers, histories);
         clients = new LeaderClients(world, load, ledgers, journals, dice.split());
         ambushes = scenario == Scenario.LEADER ? new Ambushes(world, dice.split()) : null;
     }
@@ -39,7 +51,22 @@ public final class LeaderRun {
         hasBegun = world.leaderBucket() >= 0;
         if (hasBegun) {
             clients.begin(REQUESTS_PER_SECOND * (ambushes == null ? 1 : dice.of(1, 3, 6)));
+            beginWatchers();
         }
+    }
+
+    /** Their flushes and reads could hide other bugs, so some runs have none. */
+    private void beginWatchers() {
+        WorldSettings.Area area = world.settings().flaws().area();
+        int count = area == WorldSettings.Area.NONE ? dice.of(0, 1, 2) : area == WorldSettings.Area.WATCH ? 3 : 0;
+        while (watchers.size() < count) {
+            watchers.add(new Watcher(world, histories, dice.split()));
+            watchers.getLast().begin();
+        }
+    }
+
+    public Histories histories() {
+        return histories;
     }
 
     /** Ends the faults and the load. Requests that were sent go on, and may fail. */
@@ -48,12 +75,13 @@ public final class LeaderRun {
             ambushes.end();
         }
         clients.stop();
+        watchers.forEach(Watcher::calmDown);
     }
 
     /** Called when the rest of the cluster has recovered. It may leave a node down. */
     public void finish(Decided newest) {
         if (hasBegun) {
-            new Aftermath(world, newest, ledgers, clients, dice).run();
+            new Aftermath(world, newest, ledgers, clients, dice).run(watchers);
             ledgers.open().forEach(Ledger::close);
         }
     }

@@ -51,6 +51,7 @@ public record WorldSettings(
         CLOCK,
         AGREEMENT,
         LEADER,
+        WATCH,
         OTHER
     }
 
