@@ -6,6 +6,7 @@ import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.RingOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Fakes the authority, with its rules for operator sessions and buckets. */
 public final class FakeAuthority {
@@ -58,6 +59,12 @@ public final class FakeAuthority {
         judge(session);
         if (bucket.sloppy() && !knowsSloppy) {
             throw new NodeAdminException("sloppy needs a higher feature level", 409, "build_too_old");
+        }
+        if (bucket.database() != null
+                && buckets.stream()
+                        .anyMatch(other -> !other.name().equals(bucket.name())
+                                && Objects.equals(other.database(), bucket.database()))) {
+            throw new NodeAdminException("another bucket has that database", 400, "bad_request");
         }
         put(bucket);
     }

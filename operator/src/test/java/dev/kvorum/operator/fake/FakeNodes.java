@@ -1,6 +1,7 @@
 package dev.kvorum.operator.fake;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
@@ -20,6 +21,7 @@ import dev.kvorum.operator.observe.NodeAnswer;
 import dev.kvorum.operator.observe.NodeWatch;
 import dev.kvorum.operator.observe.NodeWatch.Pace;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,10 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     private boolean isLed = true;
     private int sent;
     private boolean areOld;
+
+    /** What each node has coordinated as a home, by its id and the shard. */
+    public final Map<String, Map<String, Long>> homeRequests = new HashMap<>();
+
     private Supplier<JsonNode> stats = () -> FakeStats.withFreeBytes(9L << 30);
     private Pace pace = Pace.SETTLING;
 
@@ -313,8 +319,11 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
 
     @Override
     public JsonNode stats(Door door) {
-        reach(door);
-        return stats.get();
+        String id = reach(door).id;
+        ObjectNode answer = stats.get().deepCopy();
+        ObjectNode counts = answer.withObject("/homeRequests");
+        homeRequests.getOrDefault(id, Map.of()).forEach(counts::put);
+        return answer;
     }
 
     @Override

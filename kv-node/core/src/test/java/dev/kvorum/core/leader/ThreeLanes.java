@@ -142,7 +142,19 @@ final class ThreeLanes {
 
     /** Queues a request, and returns the number for {@link #reply}. */
     long submit(int node, Key key, Operation operation) {
-        var request = new ClientRequest(key, operation, new Levels(2, 2, Durability.FSYNC, 1), null, 0, 2_000);
+        return submit(node, request(key, operation));
+    }
+
+    static ClientRequest request(Key key, Operation operation) {
+        return new ClientRequest(key, operation, new Levels(2, 2, Durability.FSYNC, 1), null, 0, 2_000);
+    }
+
+    boolean recordsNothing() {
+        return running.values().stream()
+                .allMatch(machine -> machine.explanations().isIdle());
+    }
+
+    long submit(int node, ClientRequest request) {
         tell(node, new ReplicationInput.Submit(++requests, request));
         return requests;
     }

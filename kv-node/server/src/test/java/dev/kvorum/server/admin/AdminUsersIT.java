@@ -10,6 +10,7 @@ import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.AuditLines;
 import dev.kvorum.server.door.DoorFixture;
@@ -162,6 +163,26 @@ class AdminUsersIT {
             assertThat(audit.of("audited"))
                     .containsExactly("login null ok", "PUT " + SHOP + " null http_409", "DELETE " + SHOP + " null ok");
         }
+    }
+
+    @Test
+    void onlyAValidLeaderBucketRaisesTheLevelAndOnlyOnceAllNodesCan() {
+        JsonObject locks = JsonObject.of("name", "locks", "mode", "leader", "conflict", "siblings", "sloppy", false)
+                .put("read", "quorum")
+                .put("write", "quorum");
+        assertThat(post("buckets", locks)).contains("nodes_too_old");
+        updateNodes();
+        assertThat(post("buckets", locks.copy().put("name", "default"))).contains("bucket_exists");
+        assertThat(post("buckets", locks.copy().put("database", -1))).contains("bad_request");
+        assertThat(post("shards/0/home", JsonObject.of("node", FakeNode.id(1).toString(), "epoch", 1)))
+                .contains("nodes_too_old");
+        assertThat(state().featureLevel()).isZero();
+        post("buckets", locks.put("database", 3));
+        assertThat(state().buckets()).contains(BucketSettings.led("locks").withDatabase(3));
+    }
+
+    private String post(String path, JsonObject body) {
+        return send("POST", "/admin/v1/" + path, body.encode()).body();
     }
 
     private void updateNodes() {

@@ -1,5 +1,6 @@
 package dev.kvorum.server.metrics;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.request.Achieved;
@@ -9,6 +10,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
@@ -16,6 +18,7 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.metrics.RequestMeter.Verb;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +40,20 @@ class RecentTest {
     @AfterEach
     void close() {
         metrics.close();
+    }
+
+    @Test
+    void busyKeysStandOutAmongManyAndAreForgotten() {
+        SlotMeter loop = metrics.slotMeter();
+        for (int i = 0; i < 200_000; i++) {
+            String name = i % 2 == 0 ? "hot" : i % 20 == 1 ? "warm" : "k" + i;
+            loop.asked(new Key(0, name.getBytes(UTF_8)));
+        }
+        recent.look(2 * SECOND, null);
+        assertThat(recent.topKeys()).map(rate -> rate.key().toString()).containsExactly("0/hot", "0/warm");
+        assertThat(recent.topKeys().getFirst().perSecond()).isBetween(45_000L, 55_000L);
+        IntStream.range(3, 13).forEach(second -> recent.look(second * SECOND, null));
+        assertThat(recent.topKeys()).isEmpty();
     }
 
     @Test

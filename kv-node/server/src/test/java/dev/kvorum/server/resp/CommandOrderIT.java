@@ -36,6 +36,7 @@ class CommandOrderIT extends RespTalk {
             o 1 | 2 | MSET k 1 l 2; INCR k; MGET l k | +OK :2 *2 $1 2 $1 2   | GET k | $1 2
             o 1 | 3 | MSET k 1 l 2; DEL l k; EXISTS k l o | +OK :2 :1        | GET k | $-1
             o 1 | 1 | MSET k 1 k 2; GET k           | +OK $1 2               | GET k | $1 2
+            k 1 | 1 | GET k; GET k; STRLEN k; INCR k; GET k; GET k | $1 1 $1 1 :1 :2 $1 2 $1 2 | GET k | $1 2
             k 1 | 1 | EXISTS k k; DEL k k           | :2 :1                  | GET k | $-1
             """;
 

@@ -16,6 +16,7 @@ import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.authority.state.StateForm;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.Slots;
@@ -147,8 +148,29 @@ class RingChangesTest {
         var log = new AuthorityInput.ConfigurationChanged(cluster.state.seats(List.of(id(0), id(3))), new TreeSet<>());
 
         assertThat(veto(plan(0, 6).command("", 0), log)).isEqualTo(RefusalCode.BUILD_TOO_OLD);
+        assertThat(veto(new Command.MoveHome(0, 1, id(1)), log)).isEqualTo(RefusalCode.BUILD_TOO_OLD);
+        assertThat(veto(new Command.DeclareBucket(BucketSettings.led("a")), log))
+                .isEqualTo(RefusalCode.BUILD_TOO_OLD);
         assertThat(veto(new Command.Retire(id(3), volume(103)), log)).isEqualTo(RefusalCode.NODE_VOTES);
         assertThat(veto(new Command.Retire(id(4), volume(104)), log)).isNull();
+    }
+
+    @Test
+    void aHomeMovesOnlyToAReplicaOfAShardAtRest() {
+        List<NodeId> was = cluster.state.rows().getFirst().replicas();
+        long epoch = cluster.state.epoch();
+        assertThat(cluster.refusal(new Command.MoveHome(0, epoch, id(5)))).isEqualTo(RefusalCode.BAD_REQUEST);
+        assertThat(cluster.refusal(new Command.MoveHome(8, epoch, id(0)))).isEqualTo(RefusalCode.BAD_REQUEST);
+        cluster.apply(new Command.MoveHome(0, epoch, was.get(2)));
+        assertThat(cluster.apply(new Command.MoveHome(0, epoch, was.get(2)))).isEqualTo(new Answer.Done(epoch + 1));
+        assertThat(cluster.state.rows().getFirst().complete()).containsExactly(was.get(2), was.get(0), was.get(1));
+
+        var back = new Command.MoveHome(0, epoch + 1, was.get(0));
+        assertThat(cluster.refusal(back)).as("before the barrier").isEqualTo(RefusalCode.STALE);
+        report(3);
+        assertThat(cluster.refusal(new Command.MoveHome(0, epoch, was.get(0)))).isEqualTo(RefusalCode.STALE);
+        change(0, 6);
+        assertThat(cluster.refusal(back)).isEqualTo(RefusalCode.CHANGE_RUNNING);
     }
 
     private @Nullable RefusalCode veto(Command command, AuthorityInput.ConfigurationChanged log) {

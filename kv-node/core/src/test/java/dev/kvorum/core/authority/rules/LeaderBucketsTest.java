@@ -1,0 +1,83 @@
+package dev.kvorum.core.authority.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kvorum.core.authority.command.Command.AlterBucket;
+import dev.kvorum.core.authority.command.Command.DeclareBucket;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateForm;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketSettings.Conflict;
+import dev.kvorum.core.ring.BucketSettings.Mode;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Level;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LeaderBucketsTest {
+
+    private static final BucketSettings LOCKS = BucketSettings.led("locks");
+    private static final BucketSettings DEFAULT = BucketSettings.named("default");
+
+    private final Cluster cluster = Cluster.running(3);
+
+    @Test
+    void theNewFieldsWaitForTheFeatureLevel() {
+        assertThat(cluster.refusal(new DeclareBucket(LOCKS))).isEqualTo(RefusalCode.BUILD_TOO_OLD);
+        assertThat(cluster.refusal(new AlterBucket(DEFAULT.withDatabase(1)))).isEqualTo(RefusalCode.BUILD_TOO_OLD);
+    }
+
+    @Test
+    void onlyTheFirstLeaderBucketRenewsAllEpochsAndNoModeChanges() {
+        raise();
+        cluster.apply(new DeclareBucket(LOCKS));
+        cluster.apply(new DeclareBucket(BucketSettings.led("more")));
+        assertThat(cluster.state.shards()).allMatch(shard -> shard.epoch() == 2 && !shard.isSettled());
+        assertThat(cluster.refusal(new AlterBucket(BucketSettings.named("locks"))))
+                .isEqualTo(RefusalCode.BUCKET_FIXED);
+        assertThat(cluster.refusal(new AlterBucket(BucketSettings.led("default"))))
+                .isEqualTo(RefusalCode.BUCKET_FIXED);
+    }
+
+    @Test
+    void aDatabaseNumberHasOneBucketAtATimeAndIsStored() {
+        raise();
+        cluster.apply(new DeclareBucket(LOCKS.withDatabase(0)));
+        assertThat(cluster.refusal(new AlterBucket(DEFAULT.withDatabase(0)))).isEqualTo(RefusalCode.BAD_REQUEST);
+        cluster.apply(new AlterBucket(LOCKS.withDatabase(15)));
+        cluster.apply(new AlterBucket(DEFAULT.withDatabase(0)));
+        var stored = StateForm.decode(StateForm.encode(new StateForm.Snapshot(1, 1, cluster.state)));
+        assertThat(stored.state().buckets()).containsExactly(DEFAULT.withDatabase(0), LOCKS.withDatabase(15));
+    }
+
+    @Test
+    void aBucketWithoutTheNewFieldsKeepsItsBytes() {
+        WireWriter former = new WireWriter();
+        List.of("default", "quorum", "siblings", "quorum", "quorum").forEach(former::putText);
+        WireWriter now = new WireWriter();
+        DEFAULT.write(now);
+        assertThat(now.toBytes()).isEqualTo(former.toBytes());
+    }
+
+    @Test
+    void leaderModeExcludesOtherSettings() {
+        assertExcluded("conflict", Conflict.LWW, Level.QUORUM, Level.QUORUM, false);
+        assertExcluded("read", Conflict.SIBLINGS, Level.ONE, Level.QUORUM, false);
+        assertExcluded("write", Conflict.SIBLINGS, Level.QUORUM, Level.ALL, false);
+        assertExcluded("sloppy", Conflict.SIBLINGS, Level.QUORUM, Level.QUORUM, true);
+    }
+
+    private static void assertExcluded(String field, Conflict conflict, Level read, Level write, boolean sloppy) {
+        assertThatThrownBy(() -> new BucketSettings("a", Mode.LEADER, conflict, read, write, sloppy))
+                .hasMessageStartingWith(field + " of leader bucket a");
+    }
+
+    private void raise() {
+        Draft draft = new Draft(cluster.state);
+        draft.featureLevel = Feature.LEADERS.level();
+        cluster.state = draft.toState();
+    }
+}

@@ -1,0 +1,100 @@
+package dev.kvorum.core.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Explanation;
+import dev.kvorum.core.request.Explanation.Asked;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.RequestCodec;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class ExplanationsTest {
+
+    private static final Operation READ = new Operation.Read();
+    private static final Operation INCREMENT = new Operation.Add(1);
+
+    @Test
+    void aReadShowsTheVersionsThatDifferedAndTheRepair() {
+        var nodes = new ThreeLanes(ThreeLanes.QUORUM);
+        nodes.lost = sent -> sent.to() == 2;
+        ClientReply written = nodes.reply(nodes.submit(0, ThreeLanes.KEY, INCREMENT));
+        assertThat(written.explanation()).isNull();
+        nodes.lost = sent -> false;
+        String version = ((ClientReply.Written) written).context().toString();
+        Explanation read = explain(nodes, 2, READ);
+        assertThat(lines(read))
+                .startsWith("n2 READ ANSWERED", "n0 READ ANSWERED")
+                .endsWith("n2 REPAIR ANSWERED");
+        assertThat(read.asked())
+                .extracting(Asked::version)
+                .startsWith("absent", version)
+                .endsWith(version);
+        assertThat(read.repaired()).containsExactly("n2");
+        assertThat(explain(nodes, 2, READ).asked()).extracting(Asked::version).containsExactly(version, version);
+    }
+
+    @Test
+    void aForwardedWriteShowsItsPathAndWhoHadNotAnswered() {
+        var nodes = new ThreeLanes(ThreeLanes.QUORUM);
+        nodes.lost = sent -> sent.to() == 2;
+        Explanation write = explain(nodes, 1, INCREMENT);
+        assertThat(write.path()).containsExactly("n1", "n0");
+        assertThat(lines(write)).endsWith("n0 WRITE ANSWERED", "n1 WRITE ANSWERED", "n2 WRITE PENDING");
+    }
+
+    @Test
+    void aLeaderShowsItsFirstReadItsRoundAndItsConfirmation() {
+        var nodes = new ThreeLanes(BucketSettings.led("default"));
+        nodes.lost = sent -> sent.to() == 2;
+        assertThat(lines(explain(nodes, 1, INCREMENT)))
+                .containsExactly(
+                        "n0 READ ANSWERED",
+                        "n1 READ ANSWERED",
+                        "n2 READ PENDING",
+                        "n0 PROPOSE ANSWERED",
+                        "n1 PROPOSE ANSWERED",
+                        "n2 PROPOSE PENDING");
+        assertThat(lines(explain(nodes, 1, READ)))
+                .contains("n0 CONFIRM ANSWERED", "n1 CONFIRM ANSWERED")
+                .noneMatch(line -> line.contains("PROPOSE"));
+    }
+
+    @Test
+    void aTimeoutIsExplainedToo() {
+        var nodes = new ThreeLanes(BucketSettings.led("default"));
+        nodes.lost = sent -> sent.message() instanceof LeaderMessage.Accepted;
+        Explanation failed = explain(nodes, 1, INCREMENT);
+        assertThat(lines(failed)).endsWith("n0 PROPOSE ANSWERED", "n1 PROPOSE PENDING", "n2 PROPOSE PENDING");
+        assertThat(failed.times().networkUs())
+                .isEqualTo(failed.times().totalUs())
+                .isBetween(2_000_000L, 2_020_000L);
+    }
+
+    private static Explanation explain(ThreeLanes nodes, int node, Operation operation) {
+        long request =
+                nodes.submit(node, ThreeLanes.request(ThreeLanes.KEY, operation).explained());
+        if (!nodes.isAnswered(request)) {
+            nodes.run(2_100);
+        }
+        Explanation explanation = Objects.requireNonNull(nodes.reply(request).explanation());
+        WireWriter out = new WireWriter();
+        RequestCodec.write(nodes.reply(request), out);
+        assertThat(RequestCodec.readReply(new WireReader(out.toBytes())).explanation())
+                .isEqualTo(explanation);
+        assertThat(nodes.recordsNothing()).isTrue();
+        return explanation;
+    }
+
+    private static List<String> lines(Explanation explanation) {
+        return explanation.asked().stream()
+                .map(one -> one.node() + " " + one.purpose() + " " + one.state())
+                .toList();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.kvorum.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.RingNode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows a hot key of a leader bucket on three real nodes: who is shown it, and how its shard gets another home. */
+class HotKeysIT {
+
+    private static final String KEY = "locks/keys/secret";
+    private static final String PASSWORD = "the-long-password-of-the-viewer";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aHotKeyIsShownToItsReadersAndItsHomeMoves() throws Exception {
+        try (var nodes = new LoopbackNodes(directory);
+                var admin = new Administrator(nodes);
+                var client = HttpClient.newHttpClient()) {
+            nodes.buckets.add(BucketSettings.led("locks"));
+            nodes.foundAll();
+            LoopbackNodes.awaitTrue(
+                    "the key is written", () -> nodes.http(0, "PUT", KEY).statusCode() < 300);
+            assertThat(topKey(nodes, admin, client, "other").getMap()).containsOnlyKeys("bucket", "shard", "perSecond");
+            JsonObject shown = topKey(nodes, admin, client, "sec");
+            assertThat(shown.getMap()).containsEntry("bucket", "locks").containsEntry("key", "secret");
+            moveHome(nodes, admin, shown.getInteger("shard"));
+        }
+    }
+
+    /** Reads the key until a user who may read this prefix finds it in the stats. */
+    private static JsonObject topKey(LoopbackNodes nodes, Administrator admin, HttpClient client, String prefix) {
+        JsonObject user = JsonObject.of("defaultBucket", "locks", "password", PASSWORD, "admin", "View")
+                .put("rights", List.of(Map.of("bucket", "locks", "prefix", prefix, "allow", List.of("read"))));
+        LoopbackNodes.awaitTrue(
+                "the user is kept",
+                () -> admin.send(0, "PUT", ":9600/admin/v1/users/viewer", user.encode())
+                                .statusCode()
+                        == 200);
+        var stats = HttpRequest.newBuilder(URI.create("http://" + nodes.host(0) + ":9600/admin/v1/stats"))
+                .header("Authorization", "Bearer " + PASSWORD)
+                .build();
+        var batch = JsonObject.of("operations", Collections.nCopies(200, Map.of("op", "get", "key", "secret")));
+        JsonArray top = new JsonArray();
+        LoopbackNodes.awaitTrue("the key is shown", () -> {
+            admin.send(0, "POST", ":8080/v1/buckets/locks/batch", batch.encode());
+            String body = client.sendAsync(stats, HttpResponse.BodyHandlers.ofString())
+                    .join()
+                    .body();
+            return !top.addAll(new JsonObject(body).getJsonArray("topKeys", new JsonArray()))
+                    .isEmpty();
+        });
+        return top.getJsonObject(0);
+    }
+
+    private static void moveHome(LoopbackNodes nodes, Administrator admin, int shard) {
+        Ring ring = Objects.requireNonNull(nodes.server(0).process().founded()).ring();
+        RingNode next =
+                Objects.requireNonNull(ring.node(ring.entry(shard).replicas().getLast()));
+        String move = JsonObject.of("node", next.id().toString(), "epoch", ring.epoch())
+                .encode();
+        LoopbackNodes.awaitTrue(
+                "the home moves",
+                () -> admin.send(1, "POST", ":9600/admin/v1/shards/" + shard + "/home", move)
+                                .statusCode()
+                        == 200);
+        LoopbackNodes.awaitTrue("the new home serves the key from memory", () -> {
+            HttpResponse<String> read = nodes.http(0, "GET", KEY + "?explain=true");
+            String explanation = read.headers().firstValue("Kvorum-Explain").orElse("");
+            return read.body().equals("value")
+                    && explanation.contains(next.name() + "\"],\"shard\":" + shard + ",\"source\":\"memory");
+        });
+        JsonObject stats = admin.get(Integer.parseInt(next.name().substring("node-".length())), "stats");
+        assertThat(stats.getJsonObject("homeRequests").getLong(Integer.toString(shard)))
+                .isPositive();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.kvorum.server.resp.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.server.door.ReplySink;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class WaitingReadTest {
+
+    private static final ClientReply VALUE = new ClientReply.Value(KvObject.ABSENT, 0, Achieved.NOTHING);
+
+    private final List<ReplySink> submitted = new ArrayList<>();
+    private final List<ClientReply> replies = new ArrayList<>();
+
+    @Test
+    void onlyReadsOfTheSameLevelThatCameBeforeTheFirstBeganGetItsReply() {
+        WaitingRead first = behind(null, 2);
+        WaitingRead second = behind(first, 2);
+        WaitingRead stronger = behind(second, 3);
+        first.begin(KeyOrder.Former.ANSWERED);
+        WaitingRead late = behind(second, 2);
+        submitted.removeFirst().reply(VALUE);
+
+        second.begin(KeyOrder.Former.ANSWERED);
+        assertThat(submitted).isEmpty();
+        stronger.begin(KeyOrder.Former.ANSWERED);
+        late.begin(KeyOrder.Former.ANSWERED);
+        assertThat(submitted).hasSize(2);
+        assertThat(replies).containsExactly(VALUE, VALUE);
+    }
+
+    private WaitingRead behind(@Nullable WaitingRead before, int replicas) {
+        var request = new ClientRequest(
+                new Key(0, new byte[1]),
+                new Operation.Read(),
+                new Levels(replicas, 2, Durability.FSYNC, 1),
+                null,
+                0,
+                900);
+        return new WaitingRead(request, replies::add, before, sink -> former -> submitted.add(sink));
+    }
+}

@@ -1,0 +1,57 @@
+package dev.kvorum.operator.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.operator.fake.Ground;
+import dev.kvorum.operator.node.BootstrapDocument.Bucket;
+import dev.kvorum.operator.node.RingOrder;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class LeadersAndHomesTest {
+
+    private final Ground ground = Ground.ofThree().runUntilIdle();
+
+    @Test
+    void aLeaderBucketIgnoresTheClustersLevelsAndTwoBucketsCanSwapTheirNumbers() {
+        assertThat(Serialization.asJson(ground.nodes.authority().buckets())).doesNotContain("database");
+        for (int number : new int[] {1, 2}) {
+            ground.change("replication: {read: one}\nbuckets: [{name: default, database: " + (3 - number)
+                    + "}, {name: locks, mode: leader, database: " + number + "}]");
+            ground.runUntilIdle();
+            assertThat(ground.nodes.authority().buckets())
+                    .containsExactlyInAnyOrder(
+                            new Bucket("default", "quorum", "siblings", "one", "quorum", false, 3 - number),
+                            new Bucket("locks", "leader", "siblings", "quorum", "quorum", false, number));
+        }
+    }
+
+    @Test
+    void aBusyNodeGivesAHomeAwayAndAnEventSaysWhy() {
+        assertThat(loadFirstNode()).singleElement().isInstanceOf(RingOrder.MoveHome.class);
+        assertThat(ground.api.all(Event.class).filter(event -> event.getReason().equals("HomeMoved")))
+                .map(Event::getMessage)
+                .singleElement()
+                .asString()
+                .contains("shard 3 to demo-zone-b-0: it had 600 of the 1000 requests/s of demo-zone-a-0");
+    }
+
+    @Test
+    void noHomeMovesUnderManualApproval() {
+        ground.change("rebalance: {approval: Manual}");
+        ground.runUntilIdle();
+        assertThat(loadFirstNode()).isEmpty();
+    }
+
+    private List<RingOrder> loadFirstNode() {
+        String busy = ground.nodes.authority().ring().id("demo-zone-a-0");
+        for (long seconds = 0; seconds < 450; seconds += 30) {
+            ground.nodes.homeRequests.put(busy, Map.of("0", 400 * seconds, "3", 600 * seconds));
+            ground.sample(30);
+        }
+        return ground.nodes.authority().ring().orders();
+    }
+}
