@@ -172,9 +172,18 @@ spec:
                       - "lww"
                       - "siblings"
                       type: "string"
+                    database:
+                      description: "The number for SELECT. Number 0 is the bucket\
+                        \ default, unless another has it."
+                      maximum: 15
+                      minimum: 0
+                      type: "integer"
                     mode:
-                      description: "quorum, also if absent: leaderless replication."
+                      description: "quorum, also if absent: leaderless replication.\
+                        \ leader: linearizable, with levels of quorum whatever the\
+                        \ cluster's are. A bucket keeps its mode."
                       enum:
+                      - "leader"
                       - "quorum"
                       type: "string"
                     name:
@@ -235,6 +244,14 @@ spec:
                       \ false, or use a bucket with conflict: siblings'"
                     rule: "!has(self.sloppy) || !self.sloppy || !has(self.conflict)\
                       \ || self.conflict != 'lww'"
+                  - fieldPath: ".mode"
+                    messageExpression: "'spec.buckets has mode: leader for bucket\
+                      \ ' + self.name + ', which excludes conflict: lww, sloppy: true\
+                      \ and levels other than quorum; remove them'"
+                    rule: "!has(self.mode) || self.mode != 'leader' || ((!has(self.sloppy)\
+                      \ || !self.sloppy) && (!has(self.conflict) || self.conflict\
+                      \ != 'lww') && (!has(self.read) || self.read == 'quorum') &&\
+                      \ (!has(self.write) || self.write == 'quorum'))"
                 maxItems: 30
                 minItems: 1
                 type: "array"
@@ -909,7 +926,8 @@ spec:
                 properties:
                   approval:
                     default: "Auto"
-                    description: "Manual: a plan waits until a person approves it."
+                    description: "Manual: a plan waits until a person approves it,\
+                      \ and homes do not move by load."
                     enum:
                     - "Auto"
                     - "Manual"
@@ -1413,6 +1431,11 @@ spec:
               message: "spec.buckets names a bucket twice; give every bucket a name\
                 \ of its own"
               rule: "self.buckets.all(b, self.buckets.exists_one(o, o.name == b.name))"
+            - fieldPath: ".buckets"
+              message: "spec.buckets has a database number twice; give every bucket\
+                \ a number of its own, or none"
+              rule: "self.buckets.all(b, !has(b.database) || self.buckets.exists_one(o,\
+                \ has(o.database) && o.database == b.database))"
             - fieldPath: ".buckets"
               message: "spec.buckets has no bucket named default, which RESP and the\
                 \ plain API use; add {name: default}"

@@ -111,10 +111,7 @@ final class FoundingDocument {
                 return new ForeignNode("nodes names neither the id of this node, " + self.nodeId() + ", nor \""
                         + self.name() + "\" in " + zone);
             }
-            Kept accepted = new Kept(document, byId && storage.arrival() instanceof Arrival.Kept, null);
-            raiseFormatFor(document);
-            storage.putMeta(NAME, write(accepted));
-            kept = accepted;
+            keep(new Kept(document, byId && storage.arrival() instanceof Arrival.Kept, null));
             return new Accepted(Ring.of(document));
         } catch (IOException failed) {
             return new Refused("the document could not be kept: " + failed.getMessage());
@@ -148,6 +145,12 @@ final class FoundingDocument {
         } finally {
             lock.unlock();
         }
+    }
+
+    private void keep(Kept accepted) throws IOException {
+        raiseFormatFor(accepted.document());
+        storage.putMeta(NAME, write(accepted));
+        kept = accepted;
     }
 
     /** An older release would take a document with the newer fields of buckets for damage. */

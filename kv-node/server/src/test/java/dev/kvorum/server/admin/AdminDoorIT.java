@@ -161,7 +161,8 @@ class AdminDoorIT {
                 .contains("\"bytesPerSecond\":{\"read\":0,\"written\":0},\"queueBytes\":{\"committer\":4096},"
                         + "\"disk\":{\"volumeBytes\":0,\"usedBytes\":0,\"freeBytes\":0,\"liveDataBytes\":0,"
                         + "\"tableBytes\":0,\"reserveBytes\":0},"
-                        + "\"topShards\":[],\"readings\":{\"requests_get_ok_total\":0,");
+                        + "\"topShards\":[],"
+                        + "\"topKeys\":[],\"readings\":{\"requests_get_ok_total\":0,");
     }
 
     @Test

@@ -128,7 +128,10 @@ final class CommandCodec {
     }
 
     static Command read(WireReader in) {
-        int kind = in.getByte();
+        return read(in.getByte(), in);
+    }
+
+    private static Command read(int kind, WireReader in) {
         return switch (kind) {
             case FOUND -> new Found(Bootstrap.read(in));
             case REGISTER -> new Register(Start.read(in));
