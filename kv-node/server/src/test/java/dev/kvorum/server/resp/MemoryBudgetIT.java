@@ -3,6 +3,8 @@ package dev.kvorum.server.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
@@ -10,6 +12,7 @@ import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.resp.connection.RespConnection;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -151,6 +154,20 @@ class MemoryBudgetIT {
             assertThat(socket.readAll()).startsWith("-BUSY overloaded this node has no memory for another connection");
         }
         budget.clients().add(-4L * MIB);
+    }
+
+    @Test
+    void queuedCommandsAreChargedUntilTheirTransactionEndsInAnyWay() {
+        open(EXAMPLE_BYTES, Map.of());
+        fixture.run(() -> fixture.requests.failWhen(any -> ClientReply.Failed.unknown(ErrorCode.TIMEOUT, "late")));
+        for (String end : List.of("EXEC", "DISCARD", "RESET", "FLY\r\nEXEC", "PING")) {
+            try (RawSocket socket = new RawSocket(port)) {
+                socket.send("MULTI\r\n" + ("SET k " + VALUE + "\r\n").repeat(100))
+                        .read(5 + 100 * 9);
+                assertThat(budget.clients().usedBytes()).isGreaterThan(800_000);
+                socket.send(end + "\r\n").endSending().readAll();
+            }
+        }
     }
 
     private void open(int clientBytes, Map<String, String> variables) {

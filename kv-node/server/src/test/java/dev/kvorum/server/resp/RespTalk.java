@@ -30,4 +30,15 @@ class RespTalk {
                 .as(line.substring(0, Math.min(60, line.length())))
                 .isEqualTo(answer);
     }
+
+    /** Sends commands, separated by semicolons, on a new connection. Returns the replies' lines, joined by blanks. */
+    String replies(String commands) {
+        try (RawSocket own = new RawSocket(port)) {
+            return own.send(commands.replace("; ", "\r\n") + "\r\n")
+                    .endSending()
+                    .readAll()
+                    .replace("\r\n", " ")
+                    .strip();
+        }
+    }
 }

@@ -1,5 +1,13 @@
 package dev.kvorum.server.resp;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.server.door.FakeUsers;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** What the door does with a transaction before it reaches a home. */
@@ -28,5 +36,43 @@ class TransactionsIT extends RespTalk {
         says("EVALSHA abc 1 k", "-ERR EVALSHA is not available: this release runs no scripts\r\n");
         says("eval \"return 1\" 0", "-ERR EVAL is not available: this release runs no scripts\r\n");
         says("SCRIPT LOAD x", "-ERR SCRIPT is not available: this release runs no scripts\r\n");
+    }
+
+    @Test
+    void anyRefusalKeepsTheWholeFromRunning() {
+        for (String refused : List.of(
+                "FLY",
+                "GET",
+                "SET n 1",
+                "SELECT 0",
+                "EVAL x 0",
+                "KV.ONCE a INCR m",
+                "KV.GET m R 1",
+                "SET m " + "v".repeat(10_240),
+                "PING; ".repeat(10_000) + "PING")) {
+            assertThat(replies("MULTI; SET m 1; " + refused + "; EXEC; PING")).endsWith("previous errors. +PONG");
+        }
+        assertThat(replies("WATCH m n; MULTI; SET m 1; EXEC"))
+                .startsWith("-CROSSSLOT ")
+                .endsWith("previous errors.");
+        assertThat(replies("MULTI; SET m 1; KV.ONCE \"\" EXEC; PING")).endsWith("bytes +PONG");
+        assertThat(fixture.requests.last()).isNull();
+    }
+
+    @Test
+    void itDoesNotRunBehindAWatchThatHasFailed() {
+        fixture.run(() -> fixture.requests.failWhen(any -> ClientReply.Failed.unknown(ErrorCode.TIMEOUT, "late")));
+
+        assertThat(replies("WATCH m; MULTI; SET m 1; EXEC")).endsWith("WATCH has failed: late");
+        assertThat(Objects.requireNonNull(fixture.requests.last()).operation()).isEqualTo(new Operation.Read());
+    }
+
+    @Test
+    void itDoesNotOutliveTheRightsUnderWhichItWasQueued() {
+        fixture.node.users(FakeUsers.of(FakeUsers.user("shop", "orders")));
+        says("AUTH " + FakeUsers.password("shop") + "\r\nMULTI\r\nSET m 1", OK + OK + QUEUED);
+        fixture.node.users(FakeUsers.of(FakeUsers.user("shop", "default")));
+
+        says("EXEC", "-EXECABORT Transaction discarded because the user's rights have changed");
     }
 }
