@@ -114,7 +114,7 @@ record JavaApplication(String library, Path ca, String mode, String port, String
         return (user.isEmpty() ? uri.withPassword(password) : uri.withAuthentication(user, password)).build();
     }
 
-    /** Writes over HTTP and reads over RESP. */
+    /** Writes to the bucket by its name, and reads it as the user's default one. */
     private void kvorum() throws IOException {
         String uri = "kvorums://" + user + ":" + binding("password") + "@" + binding("host") + ":" + port;
         ClientOptions options = ClientOptions.defaults().withTimeout(TIMEOUT);

@@ -1,5 +1,6 @@
 package dev.kvorum.e2e;
 
+import static dev.kvorum.e2e.SecuredCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -48,9 +49,18 @@ final class ScaledCluster implements AutoCloseable {
         return new ScaledCluster(ground, SMALL);
     }
 
+    /** The same from another example's manifest. */
+    static ScaledCluster small(Ground ground, String example, int shards) {
+        ground.apply(disposable(example.replaceFirst("(?m)^  name: .*", "  name: " + SMALL), shards));
+        return new ScaledCluster(ground, SMALL);
+    }
+
     static String smallManifest(Ground ground, int nodes, int shards) {
-        return ground.example(SMALL, nodes)
-                .replace("storage: {", "shards: " + shards + "\n  storage: {whenDeleted: Delete, ");
+        return disposable(ground.example(SMALL, nodes), shards);
+    }
+
+    private static String disposable(String manifest, int shards) {
+        return manifest.replace("storage: {", "shards: " + shards + "\n  storage: {whenDeleted: Delete, ");
     }
 
     String name() {

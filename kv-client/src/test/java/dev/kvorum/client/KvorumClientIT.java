@@ -157,6 +157,7 @@ class KvorumClientIT {
         assertRefused(orders.put("k", Value.json("{")), "bad_request");
         assertRefused(orders.get("k", ReadOptions.replicas(4)), "bad_request");
         assertRefused(orders.get(""), "bad_request");
+        assertRefused(locks.commit(Transaction.empty()), "bad_request");
         assertRefused(orders.get("k".repeat(1_025)), "key_too_large");
         assertRefused(plain.put(Key.of("k"), new byte[10_240]), "value_too_large");
     }
@@ -277,7 +278,6 @@ class KvorumClientIT {
         assertRefused(locks.commit(opening), "precondition_failed");
         assertRefused(locks.commit(Transaction.empty().delete(from).delete(Key.of("{bob}"))), "cross_slot");
         assertRefused(orders.commit(opening), "cross_slot");
-        assertRefused(locks.commit(Transaction.empty()), "bad_request");
         assertThat(locks.commit(reading).await()).isEqualTo(opened);
 
         WriteOptions unchanged =

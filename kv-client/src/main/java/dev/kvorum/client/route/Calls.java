@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks a client's unfinished requests: sends each to a node, retries it, and fails it at its deadline. A request awaits
- * the answer of at most one attempt. Used by one thread.
+ * Tracks a client's unfinished requests: sends each to a node, retries it, and fails it at its deadline. A request
+ * awaits the answer of at most one attempt. Used by one thread.
  */
 final class Calls {
 

@@ -27,8 +27,8 @@ final class Retries {
     }
 
     /**
-     * Like {@link #dueMs}, for a write with an idempotency key. A failover fails all open writes of a node at once, more
-     * than the budget holds, so these wait for its end free of charge.
+     * Like {@link #dueMs}, for a write with an idempotency key. A failover fails all open writes of a node at once,
+     * more than the budget holds, so these wait for its end free of charge.
      */
     long dueWithIdMs(KvorumException failure, long nowMs, long deadlineMs) {
         if (!OF_FAILOVER.contains(failure.code())) {

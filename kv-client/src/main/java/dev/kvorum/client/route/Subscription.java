@@ -119,7 +119,7 @@ public final class Subscription {
         });
     }
 
-    /** After an error the node ends the stream. A password that has ended may have a successor, so it is tried again. */
+    /** After an error the node ends the stream. A refused login is tried again, as its password may be new. */
     private void deliver(Event event) {
         event.failure()
                 .filter(failure -> !isTemporary(failure) && !failure.code().shutsOut())

@@ -1,0 +1,5 @@
+/** Applications that use a leader bucket through the Java client, each with the check of what it was promised. */
+@NullMarked
+package dev.kvorum.e2e.leader;
+
+import org.jspecify.annotations.NullMarked;
