@@ -107,6 +107,12 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         boolean isWanted = scenario == Scenario.LEADER
                 || flaws.area() == Area.LEADER
                 || (flaws.area() == Area.NONE && dice.chance(333));
+        boolean mayBeLate = flaws.area() == Area.NONE
+                && List.of(Scenario.SWARM, Scenario.REPAIR, Scenario.RING, Scenario.LEADER)
+                        .contains(scenario);
+        if (isWanted && mayBeLate && dice.chance(200)) {
+            return Healing.LeaderBucket.DECLARED;
+        }
         return isWanted ? Healing.LeaderBucket.FOUNDED : Healing.LeaderBucket.NONE;
     }
 

@@ -55,7 +55,7 @@ final class Administrator {
 
     /** Whether no command of the time of faults can take effect any more, because its session has ended. */
     boolean isDone() {
-        return isReady() && state().session().number() > usedSession;
+        return isReady() && state().session().number() > usedSession && !lacksLeaderBucket();
     }
 
     /** Ends the changes. From now on, each possible loss is accepted. */
@@ -72,8 +72,15 @@ final class Administrator {
         if (state().isFounded() && state().session().number() <= (finishing ? usedSession : 0)) {
             due.add(new Command.OpenSession("simulator"));
         }
+        if (isReady() && lacksLeaderBucket() && dice.chance(30)) {
+            due.add(new Command.DeclareBucket(BucketSettings.led("led")));
+        }
         due.forEach(command -> anyNode().submit(0, 0, command));
         world.schedule().after(due.isEmpty() ? LOOK_US : ASK_AGAIN_US, this::tend);
+    }
+
+    private boolean lacksLeaderBucket() {
+        return state().buckets().size() <= world.leaderBucket();
     }
 
     /** Mostly a leader, so that few commands are lost. */
@@ -135,7 +142,7 @@ final class Administrator {
     }
 
     private void declare() {
-        if (state().buckets().size() <= 3) {
+        if (state().buckets().size() <= 3 && !lacksLeaderBucket()) {
             send(new Command.DeclareBucket(bucket(
                     "bucket-" + state().buckets().size(), state().charter().factor())));
         }

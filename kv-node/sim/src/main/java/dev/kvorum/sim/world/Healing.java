@@ -25,7 +25,9 @@ public record Healing(
     /** Whether a run has a leader bucket. */
     public enum LeaderBucket {
         NONE,
-        FOUNDED
+        FOUNDED,
+        /** Declared amid the faults, when sweeps and moves may be running. */
+        DECLARED
     }
 
     /**
