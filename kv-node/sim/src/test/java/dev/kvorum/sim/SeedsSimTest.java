@@ -64,6 +64,7 @@ class SeedsSimTest {
             SWARM, 18169, two of three disks were lost and the judge wanted the last one to hear of a newer row
             SCALE, 7, a read with the context of a removed key waited for a replica that had just moved away
             SCALE, 56, the same
+            SCALE, 465, a term ended in its first round and so nobody told the leader before it of its writes
             RING, 46, the judge went by a W that fell after the only replica with a sloppy write was lost
             RING, 550, the judge took an acknowledgement for that of a later and outdated copy of the write
             RING, 3707, the simulated disk showed a write whose sync had failed before any restart

@@ -7,16 +7,28 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a leader proposes in one round. It replaces the journals of all earlier rounds.
  *
  * @param time the shard's time, a timestamp that no revision up to this round exceeds
  * @param objects the newest object of each key that is not published yet
+ * @param ancestors only in the first round of a term: the round that was adopted, followed by that one's ancestors
  */
-public record Journal(Term term, long round, long time, List<StoredObject> objects) {
+public record Journal(Term term, long round, long time, List<StoredObject> objects, List<Ancestor> ancestors) {
+
+    private static final int MOST_ANCESTORS = 8;
+
     /** The journal of a replica that has accepted none. */
     public static final Journal NONE = new Journal(Term.NONE, 0, 0, List.of());
+
+    /** The last round of an earlier term on which a journal builds. */
+    public record Ancestor(Term term, long round) {}
+
+    public Journal(Term term, long round, long time, List<StoredObject> objects) {
+        this(term, round, time, objects, List.of());
+    }
 
     public static Journal read(WireReader in) {
         return new Journal(
@@ -24,7 +36,8 @@ public record Journal(Term term, long round, long time, List<StoredObject> objec
                 in.getVar(),
                 in.getLong(),
                 RepairCodec.readList(
-                        in, Integer.BYTES, () -> new StoredObject(Key.read(in), KvObject.decode(in.getBytes()))));
+                        in, Integer.BYTES, () -> new StoredObject(Key.read(in), KvObject.decode(in.getBytes()))),
+                RepairCodec.readList(in, Long.BYTES, () -> new Ancestor(Term.read(in), in.getVar())));
     }
 
     public WireWriter write(WireWriter out) {
@@ -33,7 +46,18 @@ public record Journal(Term term, long round, long time, List<StoredObject> objec
             stored.key().write(out);
             out.putBytes(stored.object().encode());
         }
+        out.putVar(ancestors.size());
+        for (Ancestor ancestor : ancestors) {
+            ancestor.term.write(out).putVar(ancestor.round);
+        }
         return out;
+    }
+
+    /** The ancestors of a term that adopts this journal. */
+    public List<Ancestor> lineage() {
+        return Stream.concat(Stream.of(new Ancestor(term, round)), ancestors.stream())
+                .limit(MOST_ANCESTORS)
+                .toList();
     }
 
     public boolean isAfter(Journal that) {
@@ -48,6 +72,7 @@ public record Journal(Term term, long round, long time, List<StoredObject> objec
                 time,
                 objects.stream()
                         .filter(stored -> slots.contains(stored.key().slot()))
-                        .toList());
+                        .toList(),
+                ancestors);
     }
 }

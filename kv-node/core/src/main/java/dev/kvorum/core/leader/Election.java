@@ -12,6 +12,7 @@ final class Election {
     private final Retry retry = new Retry();
     private int promisers;
     private Journal highest = Journal.NONE;
+    private List<Journal.Ancestor> ancestors = List.of();
 
     Election(Leader leader) {
         this.leader = leader;
@@ -21,9 +22,9 @@ final class Election {
         return Integer.bitCount(promisers) >= leader.majority.toSeeAll();
     }
 
-    /** The adopted journal of a won election, without its objects. */
-    Journal adopted() {
-        return highest;
+    /** The rounds of earlier terms on which the winner builds. */
+    List<Journal.Ancestor> ancestors() {
+        return ancestors;
     }
 
     void begin() {
@@ -51,8 +52,9 @@ final class Election {
             highest = promised.journal();
         }
         if (isWon()) {
+            ancestors = highest.lineage();
             leader.onElected(highest.within(leader.slots));
-            highest = new Journal(highest.term(), highest.round(), highest.time(), List.of());
+            highest = Journal.NONE;
         }
     }
 }

@@ -156,12 +156,14 @@ final class Leader {
         }
     }
 
-    /** Rule 14. */
+    /** Rule 14. A term that ended in its first round has announced nothing, so its news is passed on too. */
     private void announce(Achieved by) {
-        Journal adopted = election.adopted();
-        send(
-                Majority.ALL,
-                new Started(here.nextId(), slots, term, adopted.term(), adopted.round(), by.replicas(), by.zones()));
+        for (Journal.Ancestor adopted : election.ancestors()) {
+            send(
+                    Majority.ALL,
+                    new Started(
+                            here.nextId(), slots, term, adopted.term(), adopted.round(), by.replicas(), by.zones()));
+        }
     }
 
     void send(int replicas, LeaderMessage message) {

@@ -130,7 +130,8 @@ final class Rounds {
 
     void propose() {
         isWanted = false;
-        sent = new Journal(leader.term, sent.round() + 1, time, new ArrayList<>(unpublished.values()));
+        List<Journal.Ancestor> ancestors = sent.round() == 0 ? leader.election.ancestors() : List.of();
+        sent = new Journal(leader.term, sent.round() + 1, time, new ArrayList<>(unpublished.values()), ancestors);
         sentMs = here.nowMs();
         sentBytes = bytes;
         inFlight.add(sent);

@@ -162,6 +162,21 @@ class LeadersTest {
     }
 
     @Test
+    void writeInFlightIsAnsweredAlthoughTheNextTermEndsInItsFirstRound() {
+        nodes.lost = sent -> sent.message() instanceof Accepted;
+        long write = nodes.submit(1, KEY, INCREMENT);
+        nodes.run(10);
+        nodes.renewEpochs(0);
+        nodes.run(50);
+        assertThat(nodes.isAnswered(write)).isFalse();
+        nodes.lost = sent -> false;
+        nodes.renewEpochs(0);
+
+        assertThat(number(write)).isEqualTo(1);
+        assertThat(increment(1, KEY)).isEqualTo(2);
+    }
+
+    @Test
     void writesWaitWhileTheJournalsAreFullAndReadsGoOn() {
         refuseObjects(true);
         var put = new Operation.Put(Kind.BYTES, "", new byte[10_000], Expiry.NEVER, Condition.NONE);

@@ -48,9 +48,9 @@ final class Decisions {
             times.put(nowUs, journal.time());
         }
         for (StoredObject stored : journal.objects()) {
-            if (objects.add(stored)
-                    && stored.object().latest() instanceof Sibling only
-                    && Errand.text(only) instanceof String value) {
+            Sibling only = stored.object().siblings().getFirst();
+            String value = Errand.text(only);
+            if (objects.add(stored) && value != null) {
                 values.merge(value, only.expiresAtMs() == 0 ? 1 : 0, Integer::sum);
             }
         }

@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out from the disks which rounds are decided, and checks the rules of leader mode directly. Most breaches would
@@ -152,13 +153,15 @@ final class JournalChecker {
             case ReplicationMessage.ReadReplica read when world.isLed(read.key()) -> onRead(node, read);
             case WriteReplica write
             when world.isLed(write.key()) -> writes.put(new Question(node.index(), write.id()), write);
-            case WriteAck ack
-            when writes.get(new Question(to, ack.id())) instanceof WriteReplica write ->
-                tell(
-                        SlotRange.ofSlot(write.key().slot()),
-                        slot -> slot.onAcknowledged(node, write.key(), write.object()));
+            case WriteAck ack -> onAcknowledged(node, writes.get(new Question(to, ack.id())));
             case SweepStep step -> onSweep(node, step);
             default -> {}
+        }
+    }
+
+    private void onAcknowledged(Node node, @Nullable WriteReplica write) {
+        if (write != null) {
+            tell(SlotRange.ofSlot(write.key().slot()), slot -> slot.onAcknowledged(node, write.key(), write.object()));
         }
     }
 

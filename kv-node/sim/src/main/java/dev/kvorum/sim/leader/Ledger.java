@@ -43,7 +43,8 @@ final class Ledger {
     }
 
     ClientReply.@Nullable Value lastRead(Key key) {
-        return lastReads.get(key) instanceof Errand read ? (ClientReply.Value) read.reply : null;
+        Errand read = lastReads.get(key);
+        return read != null ? (ClientReply.Value) read.reply : null;
     }
 
     void onAsked(Errand errand) {
@@ -143,7 +144,8 @@ final class Ledger {
     /** Values with an expiry are not counted, because a change of expiry writes the same value again. */
     private void requireAtMost(Errand errand, int runs) {
         for (Access access : errand.intended()) {
-            if (access.kind() == Access.Kind.PUT && access.value() instanceof String value) {
+            String value = access.value();
+            if (access.kind() == Access.Kind.PUT && value != null) {
                 Violation.unless(runs > 0 || !decisions.has(value), "L3: %s was refused, but has an effect", errand);
                 Violation.unless(decisions.timesWithoutExpiry(value) <= runs, "L5: %s counts twice", errand);
             }
@@ -152,7 +154,8 @@ final class Ledger {
 
     /** The history alone would miss a key that was absent, then written, and deleted again. */
     private void requireUnbroken(Errand errand, Watched watch) {
-        if (errand.reply instanceof ClientReply reply && errand.hasWritten()) {
+        ClientReply reply = errand.reply;
+        if (reply != null && errand.hasWritten()) {
             long sinceUs = Objects.requireNonNull(watchedUs.get(watch));
             boolean isBroken = errands.stream()
                     .filter(other -> other.begunUs > sinceUs && other.begunUs < errand.endedUs)

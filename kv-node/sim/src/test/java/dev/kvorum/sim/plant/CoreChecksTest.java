@@ -73,14 +73,16 @@ class CoreChecksTest {
     }
 
     /** Ordered links tell a former leader of its successor before a sweep can pass, so no seed has found this one. */
-@Test void theTestsOfLateWritesFindALeaderThatSkipsItsHorizon() {
-String test = "dev.kvorum.core.leader.LateWritesTest";
+    @Test
+    void theTestsOfLateWritesFindALeaderThatSkipsItsHorizon() {
+        String test = "dev.kvorum.core.leader.LateWritesTest";
 
-assertThat(core().call(test, "findsABug")).isEqualTo(false);
-assertThat(core("horizon.OWN_COPY_SKIPS_HORIZON").call(test, "findsABug")).isEqualTo(true);
-}
+        assertThat(core().call(test, "findsABug")).isEqualTo(false);
+        assertThat(core("horizon.OWN_COPY_SKIPS_HORIZON").call(test, "findsABug"))
+                .isEqualTo(true);
+    }
 
-@Test
+    @Test
     void slowNodesBuryFewerOfTheOthersWithLocalHealthThanWithout() {
         String test = "dev.kvorum.core.membership.MembershipTimesSimTest";
         Mutant unchanged = core();
