@@ -82,7 +82,7 @@ final class SharedReads {
 
     private boolean isRepeated(Key key) {
         int hash = key.hashCode();
-        int cell = (hash * 0x9E37_79B9 >>> 24) % CELLS;
+        int cell = ((hash * 0x9E37_79B9) >>> 24) % CELLS;
         boolean isRepeated = lastHashes[cell] == hash;
         lastHashes[cell] = hash;
         return isRepeated;
