@@ -35,7 +35,8 @@ final class BatchFields {
     }
 
     byte @Nullable [] utf8(String name) {
-        return text(name) instanceof String text ? JsonText.utf8(text) : null;
+        String text = text(name);
+        return text != null ? JsonText.utf8(text) : null;
     }
 
     boolean flag(String name) {

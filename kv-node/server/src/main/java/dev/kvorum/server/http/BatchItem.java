@@ -67,15 +67,14 @@ record BatchItem(Target target, Operation operation, Options options) {
     }
 
     private static Operation put(BatchFields fields, byte[] key, Condition condition) {
-        String type = fields.text("contentType") instanceof String given
-                ? ContentTypes.toStore(List.of(given))
-                : ContentTypes.OCTETS;
+        String given = fields.text("contentType");
+        String type = given != null ? ContentTypes.toStore(List.of(given)) : ContentTypes.OCTETS;
         byte[] value =
                 fields.orBase64("value", ContentTypes.isJson(type) ? fields.json("value") : fields.utf8("value"));
         KeyRequests.checkSize(key, value);
-        Expiry expiry = fields.text("ttl") instanceof String ttl
-                ? new Expiry.After(Duration.parseMs(ttl, "field ttl", Expiry.MOST_MS))
-                : Expiry.NEVER;
+        String ttl = fields.text("ttl");
+        Expiry expiry =
+                ttl != null ? new Expiry.After(Duration.parseMs(ttl, "field ttl", Expiry.MOST_MS)) : Expiry.NEVER;
         return new Operation.Put(ContentTypes.kindOf(type, value), type, value, expiry, condition);
     }
 
@@ -93,7 +92,8 @@ record BatchItem(Target target, Operation operation, Options options) {
             case ClientReply.Failed failed -> Problem.of(failed).addTo(json);
             case ClientReply.Ran _ -> throw new IllegalArgumentException("no answer for a key");
         }
-        if (options.explain() && reply.explanation() instanceof Explanation explanation) {
+        Explanation explanation = reply.explanation();
+        if (options.explain() && explanation != null) {
             ExplanationJson.write(explanation, json.name("explain"));
         }
         return json.endObject().toBytes();

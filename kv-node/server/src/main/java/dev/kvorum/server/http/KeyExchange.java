@@ -107,7 +107,8 @@ final class KeyExchange implements ReplySink {
         header(ZONES, Integer.toString(written.achieved().zones()));
         header(DURABILITY, written.achieved().durability() == Durability.FSYNC ? "fsync" : "os");
         header(SLOPPY, String.valueOf(written.achieved().repair() == Achieved.Repair.HINTED));
-        if (target.etag(operation, written) instanceof String etag) {
+        String etag = target.etag(operation, written);
+        if (etag != null) {
             header(ETAG, etag);
         }
         boolean isNew = operation instanceof Operation.Put && !written.result().existed();
@@ -119,7 +120,8 @@ final class KeyExchange implements ReplySink {
 
     private void onConditionFailed(ClientReply.ConditionFailed failed) {
         header(CONTEXT, target.context(failed.object(), failed.nowHlcMs()));
-        if (Target.etag(failed) instanceof String etag) {
+        String etag = Target.etag(failed);
+        if (etag != null) {
             header(ETAG, etag);
         }
         Answers.problem(request, Target.problem(operation, failed));
@@ -131,7 +133,8 @@ final class KeyExchange implements ReplySink {
         if (revision != 0) {
             request.response().putHeader(REVISION, Long.toString(revision));
         }
-        if (reply.explanation() instanceof Explanation explanation) {
+        Explanation explanation = reply.explanation();
+        if (explanation != null) {
             JsonText json = new JsonText();
             ExplanationJson.write(explanation, json);
             String text = new String(json.toBytes(), StandardCharsets.UTF_8);

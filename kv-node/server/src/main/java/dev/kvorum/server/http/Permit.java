@@ -31,7 +31,8 @@ record Permit(Principal principal, HttpRoute route, CurrentRing founded, String 
 
     /** The bucket, if the principal has any right on it. */
     CurrentRing.Bucket anyPart() {
-        if (principal.user() instanceof User user && !user.rights().hasAnyOn(bucketName)) {
+        User user = principal.user();
+        if (user != null && !user.rights().hasAnyOn(bucketName)) {
             throw principal.forbidden(bucketName, "may not use bucket " + bucketName);
         }
         return bucket();

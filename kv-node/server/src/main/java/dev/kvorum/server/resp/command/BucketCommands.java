@@ -57,7 +57,8 @@ final class BucketCommands {
         NamedOptions named = new NamedOptions(arguments, 1);
         Chosen chosen = named.levels(Chosen.NOTHING, keys.founded().ring().factor());
         named.end("");
-        if (KeyCommands.bucketOf(connection, keys.founded()) instanceof CurrentRing.Bucket bucket) {
+        CurrentRing.Bucket bucket = KeyCommands.bucketOf(connection, keys.founded());
+        if (bucket != null) {
             chosen.check(bucket);
         }
         connection.session().setLevels(chosen);

@@ -51,7 +51,8 @@ final class NamedOptions {
     /** The value with one character for each byte, as that of an HTTP header. */
     @Nullable
     String text(String name) {
-        return bytes(name) instanceof byte[] bytes ? new String(bytes, StandardCharsets.ISO_8859_1) : null;
+        byte[] bytes = bytes(name);
+        return bytes != null ? new String(bytes, StandardCharsets.ISO_8859_1) : null;
     }
 
     /** A time from 1 to {@code mostMs}; 0 if the option is absent. */
@@ -74,7 +75,8 @@ final class NamedOptions {
     Chosen levels(Chosen before, int factor) {
         Chosen chosen = before;
         for (String name : LEVELS) {
-            if (text(name) instanceof String text) {
+            String text = text(name);
+            if (text != null) {
                 chosen = chosen.with(name, text.toLowerCase(Locale.ROOT), factor);
             }
         }

@@ -43,7 +43,8 @@ final class Permissions {
 
     /** Refuses a bucket on which the user has no right, whether it exists or not. */
     static void requireAny(String bucket, String shown, RespConnection connection, Arguments arguments) {
-        if (connection.visitor().user() instanceof User user && !user.rights().hasAnyOn(bucket)) {
+        User user = connection.visitor().user();
+        if (user != null && !user.rights().hasAnyOn(bucket)) {
             throw forbidden(connection, arguments.word(0), bucket, "use " + shown);
         }
     }

@@ -62,8 +62,8 @@ final class VersionCommands {
     void put(RespConnection connection, Arguments arguments) {
         arguments.checkPair(1);
         NamedOptions named = new NamedOptions(arguments, 3);
-        String type =
-                named.text("type") instanceof String given ? ContentTypes.toStore(List.of(given)) : ContentTypes.OCTETS;
+        String given = named.text("type");
+        String type = given != null ? ContentTypes.toStore(List.of(given)) : ContentTypes.OCTETS;
         long ttlMs = named.millis("ttl", Expiry.MOST_MS);
         Expiry expiry = ttlMs == 0 ? Expiry.NEVER : new Expiry.After(ttlMs);
         Condition condition = condition(named, named.flag("nx"));
@@ -148,11 +148,12 @@ final class VersionCommands {
 
     private static Reply written(Target target, Operation write, ClientReply.Written written) {
         Achieved achieved = written.achieved();
+        String etag = target.etag(write, written);
         return Reply.map(
                 OF_WRITE,
                 List.of(
                         Reply.bulk(target.context(written)),
-                        target.etag(write, written) instanceof String etag ? Reply.bulk(etag) : Reply.NOTHING,
+                        etag != null ? Reply.bulk(etag) : Reply.NOTHING,
                         Reply.number(target.revision(written)),
                         Reply.number(written.result().existed() ? 1 : 0),
                         Reply.number(achieved.replicas()),

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * Turns the result of a command on one key into its RESP reply, such as the value, its length, or OK. If the key has
  * siblings, the newest is used.
  */
-@FunctionalInterface
 public interface KeyShape extends Shape {
 
     /**

@@ -51,9 +51,8 @@ public final class ManyKeysReply extends PendingReply {
         }
 
         private static Reply value(ClientReply answer) {
-            return newest(answer) instanceof Sibling value && KeyShape.isText(value)
-                    ? Reply.bulk(value.value())
-                    : Reply.NOTHING;
+            Sibling value = newest(answer);
+            return value != null && KeyShape.isText(value) ? Reply.bulk(value.value()) : Reply.NOTHING;
         }
     }
 

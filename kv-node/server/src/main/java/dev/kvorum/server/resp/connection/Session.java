@@ -45,9 +45,8 @@ public final class Session {
 
     /** The bucket of the present command; null for an anonymous client in database 0. */
     public @Nullable String bucketName() {
-        return bucketName == null && connection.visitor().user() instanceof User user
-                ? user.rights().defaultBucket()
-                : bucketName;
+        User user = connection.visitor().user();
+        return bucketName == null && user != null ? user.rights().defaultBucket() : bucketName;
     }
 
     /** The options of the present command. After {@code WATCH}, a read must not be older than what that has seen. */

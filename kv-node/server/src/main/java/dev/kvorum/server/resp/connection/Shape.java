@@ -4,7 +4,6 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.server.resp.wire.Reply;
 
 /** Turns an answer of the store, other than a failure, into a RESP reply. */
-@FunctionalInterface
 public interface Shape {
 
     Reply of(ClientReply answer);

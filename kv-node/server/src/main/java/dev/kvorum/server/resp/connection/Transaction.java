@@ -203,7 +203,8 @@ public final class Transaction {
     }
 
     private @Nullable Rights presentRights() {
-        return connection.visitor().user() instanceof User user ? user.rights() : null;
+        User user = connection.visitor().user();
+        return user != null ? user.rights() : null;
     }
 
     void abandon() {
