@@ -8,6 +8,7 @@ import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,30 @@ class CommandOrderIT extends RespTalk {
         String expected = answers.replace(" ", "\r\n") + "\r\n";
         assertThat(socket.read(expected.length())).isEqualTo(expected);
         says(then, left.replace(" ", "\r\n") + "\r\n");
+    }
+
+    @Test
+    void readsOfAHotKeyShareARequestOnlyIfTheyHadArrivedBeforeIt() {
+        assertThat(requestsFor("GET k\r\nGET k\r\nGET k\r\n", "GET o\r\n")).isEqualTo(3);
+        assertThat(requestsFor("MGET k k k\r\n", "GET o\r\n")).isEqualTo(2);
+        assertThat(requestsFor("GET k\r\n", "GET k\r\nGET o\r\n")).isEqualTo(3);
+    }
+
+    /** Sends the second part while the first request is in flight. */
+    private int requestsFor(String first, String second) {
+        AtomicInteger requests = new AtomicInteger();
+        fixture.run(() -> fixture.requests.failWhen(request -> {
+            requests.incrementAndGet();
+            return null;
+        }));
+        fixture.run(fixture.requests::hold);
+        socket.send(first);
+        fixture.waitUntilHeld(1);
+        socket.send(second + "PING\r\n");
+        fixture.waitUntilHeld(2);
+        fixture.run(fixture.requests::release);
+        socket.readThrough("+PONG\r\n");
+        return requests.get();
     }
 
     @Test

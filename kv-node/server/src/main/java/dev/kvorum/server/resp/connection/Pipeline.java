@@ -33,6 +33,13 @@ public final class Pipeline {
      */
     private @Nullable ManyKeysReply unfinished;
 
+    /** The last key for which a read had to wait. Reads of other keys pay nothing for sharing. */
+    private @Nullable Key hotKey;
+
+    /** The read that holds {@link #hotKey} now, if it began without waiting. */
+    private @Nullable WaitingRead hotRead;
+
+    private long arrivals;
     private int open;
     private boolean closed;
 
@@ -75,14 +82,33 @@ public final class Pipeline {
         open++;
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
         Requests store = loop.requests().admitted();
-        if (order.take(request.key())) {
-            store.submit(request, sink);
-        } else if (request.isPlainRead()) {
-            KeyOrder.Turn before = order.last(request.key());
-            order.await(request.key(), new WaitingRead(request, sink, before, told -> turn(request, store, told)));
+        if (!order.take(request.key())) {
+            order.await(request.key(), request.isPlainRead() ? readBehind(request, sink) : turn(request, store, sink));
+        } else if (request.key().equals(hotKey) && request.isPlainRead()) {
+            WaitingRead read = read(request, sink, null);
+            hotRead = read;
+            read.begin(Former.ANSWERED);
         } else {
-            order.await(request.key(), turn(request, store, sink));
+            store.submit(request, sink);
         }
+    }
+
+    private WaitingRead readBehind(ClientRequest request, ReplySink sink) {
+        if (!request.key().equals(hotKey)) {
+            hotKey = request.key();
+            hotRead = null;
+        }
+        KeyOrder.Turn last = order.last(request.key());
+        return read(request, sink, last == null ? hotRead : last);
+    }
+
+    private WaitingRead read(ClientRequest request, ReplySink sink, KeyOrder.@Nullable Turn before) {
+        Requests store = loop.requests().admitted();
+        return new WaitingRead(request, sink, before, told -> turn(request, store, told), () -> arrivals);
+    }
+
+    void onBytesArrived() {
+        arrivals++;
     }
 
     /**
@@ -126,6 +152,9 @@ public final class Pipeline {
     /** A request of this connection was answered, so the next one on the same key may begin. */
     void answered(Key key, Operation operation, ClientReply reply, long startNs) {
         open--;
+        if (hotRead != null && key.equals(hotKey)) {
+            hotRead = null;
+        }
         long nowNs = System.nanoTime();
         caller.answered(nowNs / 1_000_000, Gate.bytesOf(key.bytes(), operation), reply);
         try {

@@ -243,6 +243,7 @@ public final class RespConnection {
 
     private void onMessage(Object message) {
         ByteBuf received = (ByteBuf) message;
+        pipeline.onBytesArrived();
         try {
             if (!ending && !input.append(received)) {
                 endForLackOfMemory();

@@ -4,36 +4,41 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.server.door.ReplySink;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read that waits for its connection's earlier commands on the same key. Reads that line up directly behind it before
- * it begins get its reply. Otherwise a pipeline would read a hot key once per round trip.
+ * A read that waits for its connection's earlier commands on the same key. Reads that line up directly behind it get its
+ * reply, if their bytes had arrived before it began. Otherwise a pipeline would read a hot key once per round trip.
  */
 final class WaitingRead implements KeyOrder.Turn {
 
     /** Reads that share the first value that one of them gets. */
     private static final class Run {
-        boolean hasBegun;
+        long begunAtArrival = Long.MAX_VALUE;
         ClientReply.@Nullable Value value;
     }
 
     private final ClientRequest request;
     private final ReplySink sink;
+    private final LongSupplier arrivals;
     private final Run run;
     private final KeyOrder.Turn alone;
 
     /**
      * Lines up a plain read.
      *
-     * @param before the last command that waits for the key, if any
+     * @param before the last command on the key, if it is known
      * @param turns makes the turn that submits this read by itself, with the given sink
+     * @param arrivals how often bytes have arrived on the connection
      */
     WaitingRead(
             ClientRequest request,
             ReplySink sink,
             KeyOrder.@Nullable Turn before,
-            Function<ReplySink, KeyOrder.Turn> turns) {
+            Function<ReplySink, KeyOrder.Turn> turns,
+            LongSupplier arrivals) {
+        this.arrivals = arrivals;
         this.request = request;
         this.sink = sink;
         this.run = before instanceof WaitingRead read && read.mayServe(request) ? read.run : new Run();
@@ -41,12 +46,12 @@ final class WaitingRead implements KeyOrder.Turn {
     }
 
     private boolean mayServe(ClientRequest later) {
-        return !run.hasBegun && request.levels().equals(later.levels());
+        return arrivals.getAsLong() <= run.begunAtArrival && request.levels().equals(later.levels());
     }
 
     @Override
     public void begin(KeyOrder.Former former) {
-        run.hasBegun = true;
+        run.begunAtArrival = Math.min(run.begunAtArrival, arrivals.getAsLong());
         if (run.value == null) {
             alone.begin(former);
         } else {

@@ -22,13 +22,15 @@ class WaitingReadTest {
 
     private final List<ReplySink> submitted = new ArrayList<>();
     private final List<ClientReply> replies = new ArrayList<>();
+    private long arrivals;
 
     @Test
     void onlyReadsOfTheSameLevelThatCameBeforeTheFirstBeganGetItsReply() {
         WaitingRead first = behind(null, 2);
+        first.begin(KeyOrder.Former.ANSWERED);
         WaitingRead second = behind(first, 2);
         WaitingRead stronger = behind(second, 3);
-        first.begin(KeyOrder.Former.ANSWERED);
+        arrivals++;
         WaitingRead late = behind(second, 2);
         submitted.removeFirst().reply(VALUE);
 
@@ -48,6 +50,6 @@ class WaitingReadTest {
                 null,
                 0,
                 900);
-        return new WaitingRead(request, replies::add, before, sink -> former -> submitted.add(sink));
+        return new WaitingRead(request, replies::add, before, sink -> former -> submitted.add(sink), () -> arrivals);
     }
 }
