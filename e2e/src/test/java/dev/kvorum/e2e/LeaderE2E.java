@@ -45,7 +45,7 @@ class LeaderE2E {
         try (ScaledCluster cluster = found(16);
                 LeaderLoad load = new LeaderLoad(cluster.readyDoors(), BUCKET)) {
             load.awaitIncrements(A_WHILE);
-            pause(cluster.nodes().getFirst(), load);
+            pause("pause", cluster.nodes().getFirst(), load);
             kill(cluster.nodes().getLast(), load);
             load.endUnharmed();
             reportFailovers(load);
@@ -64,7 +64,9 @@ class LeaderE2E {
             disturbUntil(begunNs + LONG_RUN.toNanos() * 2 / 3, cluster, load);
             resize(3, cluster, load);
             disturbUntil(begunNs + LONG_RUN.toNanos(), cluster, load);
-            System.out.println(faults.size() + " faults in " + (int) ScaledCluster.secondsSince(begunNs) + " s");
+            System.out.println(faults.size() + " faults in " + (int) ScaledCluster.secondsSince(begunNs)
+                    + " s; the longest wait in that time was " + load.longestWaitMs(begunNs, System.nanoTime())
+                    + " ms");
             assertAll(load::endUnharmed, () -> assertThat(reportFailovers(load)).isLessThanOrEqualTo(FAILOVER_MOST_MS));
         }
     }
@@ -77,7 +79,7 @@ class LeaderE2E {
         do {
             List<Node> nodes = cluster.nodes();
             int turn = faults.size() / 2;
-            pause(nodes.get(turn % nodes.size()), load);
+            pause("pause", nodes.get(turn % nodes.size()), load);
             Node victim = nodes.get((turn + 2) % nodes.size());
             kill(victim, load);
             ground.awaitAnother(cluster.name(), victim, ScaledCluster.LIMIT);
@@ -96,7 +98,7 @@ class LeaderE2E {
         Awaitility.await()
                 .atMost(ScaledCluster.LIMIT)
                 .until(() -> cluster.transitions().path("owners").size() == size);
-        pause(cluster.nodes().getFirst(), load);
+        pause("pause during a resize", cluster.nodes().getFirst(), load);
         cluster.awaitStable(size);
         Awaitility.await()
                 .atMost(ScaledCluster.LIMIT)
@@ -106,9 +108,9 @@ class LeaderE2E {
     }
 
     /** The node wakes only when others have led its shards for a while, with old requests still in its sockets. */
-    private void pause(Node node, LeaderLoad load) {
+    private void pause(String kind, Node node, LeaderLoad load) {
         try {
-            outlast("pause", () -> ground.freeze(node), load);
+            outlast(kind, () -> ground.freeze(node), load);
         } finally {
             ground.thaw(node);
         }

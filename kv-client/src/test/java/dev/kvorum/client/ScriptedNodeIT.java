@@ -111,7 +111,7 @@ class ScriptedNodeIT {
 
     @Test
     void anOlderNodeBehindTheSameAddressIsAskedOverHttp() throws InterruptedException {
-        state += " kvorum_commands:1";
+        state = "cluster_state:ok kvorum_commands:1";
         Bucket bucket = connect(ThreeNodes.PATIENT.withHttpPort(listen())).bucket("b");
         Future<Entry> read = bucket.lookUp(KEY, ReadOptions.all().withContext("seen"));
         HttpServerRequest request = requests.take();
