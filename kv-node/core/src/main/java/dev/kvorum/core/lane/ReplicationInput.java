@@ -148,16 +148,19 @@ public sealed interface ReplicationInput {
         }
     }
 
+    /** A change in which other nodes can be reached. */
+    sealed interface OfPeers extends ReplicationInput {}
+
     /** The other nodes that membership considers alive; replaces the previous set. */
-    record MembersChanged(SortedSet<NodeId> alive) implements ReplicationInput {}
+    record MembersChanged(SortedSet<NodeId> alive) implements OfPeers {}
 
     /** The connection to the given node is open: messages pass in both directions from now on. */
-    record LinkOpened(NodeId node) implements ReplicationInput {}
+    record LinkOpened(NodeId node) implements OfPeers {}
 
     /**
      * The connection to the given node has closed. Messages are lost from now on, and some sent before may be lost too.
      */
-    record LinkClosed(NodeId node) implements ReplicationInput {}
+    record LinkClosed(NodeId node) implements OfPeers {}
 
     /** This node has changed to another {@link Standing}. */
     record StandingChanged(Standing standing) implements ReplicationInput {}

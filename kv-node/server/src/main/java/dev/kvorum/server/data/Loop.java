@@ -336,10 +336,9 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         switch (effect) {
             case ReplicationEffect.Send(NodeId to, ReplicationMessage message) -> outbox.send(to, message);
             // Nothing to do: LaneLoop delivers a client's reply separately, by calling answer().
-            case ReplicationEffect.Reply ignored -> {}
+            case ReplicationEffect.Reply _, ReplicationEffect.Overwritten _ -> {}
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store write -> store().submit(write);
-            case ReplicationEffect.Overwritten ignored -> {}
             case ReplicationEffect.Load(long loadId, Key key) -> store().load(loadId, key);
             case ReplicationEffect.WriteNotes write -> store().notes.write(write);
             case ReplicationEffect.WriteJournals write -> store().notes.write(write);

@@ -203,8 +203,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     public void perform(ReplicationEffect effect) {
         switch (effect) {
             case ReplicationEffect.Send(var to, ReplicationMessage message) -> send(to, message);
-            case ReplicationEffect.Reply(long requestId, var reply) ->
-                world.witness().onReply(node, reply);
+            case ReplicationEffect.Reply reply -> world.witness().onReply(node, reply.reply());
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store store -> store(store);
             case ReplicationEffect.Overwritten(Key key, KvObject object) -> witness(key, object);

@@ -236,9 +236,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case ReplicationInput.AskLeader ask -> watching.onAsked(ask.requestId(), ask.question());
             case CheckAsked() -> repair.onCheckAsked();
             case RingChanged change -> onRingChanged(change);
-            case MembersChanged(SortedSet<NodeId> alive) -> links.onAlive(alive);
-            case LinkOpened(NodeId node) -> claims.onLinkOpened(node);
-            case LinkClosed(NodeId node) -> claims.onLinkClosed(node);
+            case ReplicationInput.OfPeers change -> onPeersChanged(change);
             case StandingChanged(Standing standing) -> onStandingChanged(standing);
             case WasAway() -> here.fall();
             case ReplicationInput.OfRoom change -> here.disks.onRoom(change, here.nowMs());
@@ -318,6 +316,14 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case HEDGE -> coordinator.onHedge(id);
             case HOLD -> coordinator.onHeldLongEnough(id);
             case RETRY -> coordinator.onRetry(id);
+        }
+    }
+
+    private void onPeersChanged(ReplicationInput.OfPeers change) {
+        switch (change) {
+            case MembersChanged(SortedSet<NodeId> alive) -> links.onAlive(alive);
+            case LinkOpened(NodeId node) -> claims.onLinkOpened(node);
+            case LinkClosed(NodeId node) -> claims.onLinkClosed(node);
         }
     }
 
