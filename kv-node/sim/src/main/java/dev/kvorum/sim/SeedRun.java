@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SeedRun implements Course, Witness, DotChecker.Terms {
 
+    /** The time that most nodes need for their first start. */
+    private static final long START_US = 500_000;
+
     private final RunSettings settings;
     private final Trail trail;
     private final World world;
@@ -124,11 +127,12 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         clients.begin();
         once.begin();
         led.begin();
-        world.schedule().after(500_000, chaos::begin);
+        world.schedule().after(awaitsFounding ? 0 : START_US, chaos::begin);
         if (control != null) {
             control.begin();
         }
-        world.schedule().runUntil(world.schedule().nowUs() + settings.unsafeMs() * 1_000L);
+        long unsafeUs = settings.unsafeMs() * 1_000L - (awaitsFounding ? START_US : 0);
+        world.schedule().runUntil(world.schedule().nowUs() + unsafeUs);
         led.stop();
         if (control != null) {
             chaos.stop();

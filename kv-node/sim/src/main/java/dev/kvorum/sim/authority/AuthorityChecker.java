@@ -6,6 +6,7 @@ import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,9 @@ final class AuthorityChecker {
 
     /** An answer that a client got, and the index of its command in the log. */
     private record Told(long index, Answer answer) {}
+
+    /** Comparing whole states is slow, and a difference would last. So it is done only at every so many entries. */
+    private static final int COMPARED_EVERY = 16;
 
     final List<Consumer<Agreed>> listeners = new ArrayList<>();
     private final LogLaws log = new LogLaws();
@@ -100,7 +104,9 @@ final class AuthorityChecker {
             listeners.forEach(listener -> listener.accept(next));
         } else {
             law(known.entry().equals(entry), "I11: %s applies another entry at %s: %s", node, index, entry);
-            law(known.after().equals(after), "I11: %s has another state at %s", node, index);
+            boolean isSame = known.answer().equals(answer)
+                    && (index % COMPARED_EVERY != 0 || known.after().equals(after));
+            law(isSame, "I11: %s has another state at %s", node, index);
         }
     }
 
@@ -109,20 +115,20 @@ final class AuthorityChecker {
     }
 
     /**
-     * Called when a node begins to route reads and writes by a newer state of the authority. Checks that this state is
-     * on the node's disk, on which the log was applied up to {@code durableIndex}.
+     * Checks a state by which a node begins to route reads and writes.
+     *
+     * @param stored what the node's authority takes to be on its disk
+     * @param durableIndex how far the log is really applied there
      */
-    void onRing(String node, AuthorityState adopted, long durableIndex) {
-        if (durableIndex == 0 || !stateAt(durableIndex).isFounded()) {
-            law(adopted.epoch() == 1 && adopted.session().number() == 0, "%s acts on what is not durable", node);
-            return;
-        }
-        for (Agreed place : agreed.headMap(durableIndex, true).descendingMap().values()) {
-            if (Agreed.isSame(place.after(), adopted)) {
-                return;
-            }
-        }
-        law(false, "%s acts on a ring of epoch %s that is not durable there", node, adopted.epoch());
+    void onRing(String node, AuthorityState adopted, StateForm.Snapshot stored, long durableIndex) {
+        boolean isStored = stored.state().isFounded()
+                ? adopted.equals(stored.state())
+                : adopted.epoch() == 1 && adopted.session().number() == 0;
+        law(
+                isStored && stored.index() <= durableIndex,
+                "%s acts on a ring of epoch %s that is not durable there",
+                node,
+                adopted.epoch());
     }
 
     /**

@@ -293,7 +293,7 @@ public final class AuthorityShell {
             case AuthorityEffect.Call(String to, var _, var message) ->
                 host.call(to, new ControlMessage.Command(message));
             case AuthorityEffect.RingChanged(var ring, var state) -> {
-                checker.onRing(toString(), state, volume.state.index());
+                checker.onRing(toString(), state, durable(), volume.state.index());
                 hear(new EnrolmentInput.Decided(ring, state));
             }
             case AuthorityEffect.Registered(var answer) -> hear(new EnrolmentInput.Registered(answer));

@@ -39,8 +39,6 @@ import java.util.function.IntFunction;
  */
 public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
-    private static final int TICK_US = 10_000;
-
     private final Node node;
     private final World world;
     private final int number;
@@ -85,7 +83,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     private void tick() {
         step(new ReplicationInput.Tick(node.wallMs()));
-        node.later(TICK_US, this::tick);
+        node.later(node.tickUs(), this::tick);
     }
 
     /** Called when a request of a client arrives on this event loop. */

@@ -204,6 +204,11 @@ public final class Node implements Victim {
         return loops.size() == 1 ? loops.getFirst() : dice.pick(loops);
     }
 
+    /** The time until a loop's next tick. Most come later than the server's, which makes runs much cheaper. */
+    long tickUs() {
+        return dice.of(10_000, 25_000, 25_000, 40_000);
+    }
+
     /** How long it takes to hand something from one event loop of the node to another, in µs. */
     long handUs() {
         return dice.chance(20) ? dice.between(1_000L, 50_000L) : dice.between(1L, 200L);
