@@ -155,10 +155,16 @@ final class Forwards {
         if (forward.isRead() && !here.view().isLive(forward.target)) {
             forward.refusers.add(forward.target);
             again(forward, "node " + forward.target.shortName() + " is gone");
-        } else if (!here.view().isOpen(forward.target) && forward.givenUpAtMs == ForwardOperation.NEVER) {
+        } else if (isHopeless(forward) && forward.givenUpAtMs == ForwardOperation.NEVER) {
             forward.givenUpAtMs = here.nowMs() + here.config.holdMs();
             here.timers.at(forward.givenUpAtMs, forward.id, Timers.Cause.HOLD);
         }
+    }
+
+    /** A write with an id need not wait for a silent home: a late attempt finds the receipt of its retry. */
+    private boolean isHopeless(ForwardOperation forward) {
+        return !here.view().isOpen(forward.target)
+                || (forward.request.id() != null && !here.view().isLive(forward.target));
     }
 
     void onHeldLongEnough(ForwardOperation forward) {

@@ -16,6 +16,10 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.shard.Links;
 import dev.kvorum.core.version.Dot;
 import org.junit.jupiter.api.Test;
@@ -74,6 +78,23 @@ class ForwardsTest {
         assertThat(home.replyTo(write)).isNull();
         home.run(100);
         assertThat(home.replyTo(write)).isInstanceOf(ClientReply.Failed.class);
+    }
+
+    @Test
+    void writeWithAnIdDoesNotWaitForASilentHome() {
+        forwardedWrite();
+        home.features.add(Feature.LEADERS);
+        home.become(1, Loss.NONE);
+        long write =
+                home.ask(OneOfThree.request(new Operation.Add(1), null).withId(RequestId.parse("", new byte[] {1})));
+
+        home.deaf.add(id(1));
+        home.run(1_000);
+
+        assertThat(home.replyTo(write))
+                .isInstanceOfSatisfying(
+                        ClientReply.Failed.class,
+                        failed -> assertThat(failed.outcome()).isEqualTo(Outcome.UNKNOWN));
     }
 
     @Test
