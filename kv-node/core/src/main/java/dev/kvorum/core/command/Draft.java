@@ -76,7 +76,8 @@ public final class Draft {
     }
 
     ClientReply run(Key key, Operation operation) {
-        KvObject before = changed.get(key) instanceof KvObject own ? own : keys.object(key);
+        KvObject own = changed.get(key);
+        KvObject before = own != null ? own : keys.object(key);
         if (!(operation instanceof Operation.Write write)) {
             return new ClientReply.Value(before.withoutReceipts(), nowMs, Achieved.NOTHING);
         }

@@ -41,15 +41,16 @@ public final class OlderNodes {
 
     /** The reply with its result, if it has come without one. */
     public static ClientReply completed(ClientRequest request, ClientReply reply) {
-        if (reply instanceof ClientReply.Written it
-                && it.before() instanceof KvObject before
-                && request.operation() instanceof Operation.Write write
-                && understand(request)
-                && Meaning.of(write, request.key(), before, it.nowHlcMs()) instanceof Edit edit) {
-            Result result = Meaning.result(write, edit, before, it.nowHlcMs());
-            return new ClientReply.Written(
-                    it.context(), it.contextHlc(), it.digest(), result, it.nowHlcMs(), it.achieved(), before);
+        if (!(reply instanceof ClientReply.Written it && request.operation() instanceof Operation.Write write)) {
+            return reply;
         }
-        return reply;
+        KvObject before = it.before();
+        if (before == null || !understand(request)) {
+            return reply;
+        }
+        Edit edit = Meaning.of(write, request.key(), before, it.nowHlcMs());
+        Result result = edit == null ? it.result() : Meaning.result(write, edit, before, it.nowHlcMs());
+        return new ClientReply.Written(
+                it.context(), it.contextHlc(), it.digest(), result, it.nowHlcMs(), it.achieved(), before);
     }
 }

@@ -78,7 +78,8 @@ public final class Programs {
         }
         LeaderKeys keys = new LeaderKeys(loaded, times.revision());
         named.forEach(keys::require);
-        Key receipt = request.id() instanceof RequestId id && request.operation() instanceof Operation.Write
+        RequestId id = request.id();
+        Key receipt = id != null && request.operation() instanceof Operation.Write
                 ? request.key().hidden(id.identity())
                 : null;
         if (receipt != null) {

@@ -81,7 +81,8 @@ final class Mutations {
     private Result runWithReceipts(WriteOperation write) {
         Receipts receipts = new Receipts(write.base, write.judgedByMs);
         RequestId id = write.request.id();
-        if (id != null && receipts.find(id, write.request) instanceof ClientReply former) {
+        ClientReply former = id == null ? null : receipts.find(id, write.request);
+        if (id != null && former != null) {
             return former instanceof Failed failed ? new Result.Refused(failed) : repeat(write, id, former, receipts);
         }
         Result result = run(write);

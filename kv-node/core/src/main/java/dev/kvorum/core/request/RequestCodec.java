@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The binary form of requests and replies, for requests that one node forwards to the node that coordinates them. */
+/**
+ * The binary form of requests and replies, for requests that one node forwards to the node that coordinates them.
+ * Receipts store replies and hashes of operations in this form, so it is part of the on-disk format too.
+ */
 public final class RequestCodec {
 
     private static final int READ = 1;

@@ -173,7 +173,8 @@ public final class DotChecker {
         KeyLedger ledger = ledger(attempt.key());
         Issued written = find(ledger, attempt, reply);
         requireContext(attempt, reply.context(), written);
-        if (reply.before() instanceof KvObject before) {
+        KvObject before = reply.before();
+        if (before != null) {
             ledger.recognize(before);
         }
         if (attempt.request().operation() instanceof Operation.Modify modify) {
