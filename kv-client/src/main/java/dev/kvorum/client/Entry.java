@@ -19,9 +19,8 @@ import java.util.stream.IntStream;
  * @param context opaque; a write that passes it back replaces exactly these values
  * @param etag the version, for {@link WriteOptions#ifMatch}; empty if there is no value
  * @param replicas how many replicas answered
- * @param revision in a leader bucket, rises with each write of the slot, and so serves as a fencing token; else 0
  */
-public record Entry(List<Value> siblings, String context, String etag, int replicas, long revision) {
+public record Entry(List<Value> siblings, String context, String etag, int replicas) {
 
     private static final Pattern PART =
             Pattern.compile("--\\S+\r\nContent-Type: ([^\r]*)\r\nContent-Length: (\\d+)\r\n\r\n");
@@ -30,8 +29,9 @@ public record Entry(List<Value> siblings, String context, String etag, int repli
         siblings = List.copyOf(siblings);
     }
 
-    public Entry(List<Value> siblings, String context, String etag, int replicas) {
-        this(siblings, context, etag, replicas, 0);
+    /** In a leader bucket, rises with each write of the slot, and so serves as a fencing token; else 0. */
+    public long revision() {
+        return Contexts.revisionIn(context);
     }
 
     /**
@@ -48,12 +48,7 @@ public record Entry(List<Value> siblings, String context, String etag, int repli
             return ofHttp(answer);
         }
         Fields fields = Fields.of(reply);
-        return new Entry(
-                values(fields),
-                fields.text("context"),
-                fields.text("etag"),
-                (int) fields.number("replicas"),
-                fields.number("revision"));
+        return new Entry(values(fields), Contexts.of(fields), fields.text("etag"), (int) fields.number("replicas"));
     }
 
     private static List<Value> values(Fields fields) {
@@ -80,10 +75,9 @@ public record Entry(List<Value> siblings, String context, String etag, int repli
         };
         return new Entry(
                 siblings,
-                answer.header("kvorum-context"),
+                Contexts.of(answer),
                 siblings.isEmpty() ? "" : answer.header("etag"),
-                Integer.parseInt(answer.header("kvorum-replicas")),
-                answer.revision());
+                Integer.parseInt(answer.header("kvorum-replicas")));
     }
 
     /**

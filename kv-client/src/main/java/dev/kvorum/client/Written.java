@@ -14,27 +14,13 @@ import java.util.Objects;
  * @param replicas how many replicas held the write when it was acknowledged
  * @param zones in how many zones those replicas are
  * @param sloppy whether fallbacks took the write in place of unreachable replicas
- * @param revision in a leader bucket, rises with each write of the slot, and so serves as a fencing token; else 0
  */
 public record Written(
-        String context,
-        String etag,
-        boolean created,
-        int replicas,
-        int zones,
-        Durability durability,
-        boolean sloppy,
-        long revision) {
+        String context, String etag, boolean created, int replicas, int zones, Durability durability, boolean sloppy) {
 
-    public Written(
-            String context,
-            String etag,
-            boolean created,
-            int replicas,
-            int zones,
-            Durability durability,
-            boolean sloppy) {
-        this(context, etag, created, replicas, zones, durability, sloppy, 0);
+    /** In a leader bucket, rises with each write of the slot, and so serves as a fencing token; else 0. */
+    public long revision() {
+        return Contexts.revisionIn(context);
     }
 
     static Written ofPut(Reply reply) {
@@ -47,25 +33,23 @@ public record Written(
 
     private static Written ofResp(Fields fields, boolean isPut) {
         return new Written(
-                fields.text("context"),
+                Contexts.of(fields),
                 fields.text("etag"),
                 isPut && fields.number("existed") == 0,
                 (int) fields.number("replicas"),
                 (int) fields.number("zones"),
                 Durability.valueOf(fields.text("durability").toUpperCase(Locale.ROOT)),
-                fields.number("sloppy") == 1,
-                fields.number("revision"));
+                fields.number("sloppy") == 1);
     }
 
     private static Written ofHttp(Reply.Http answer) {
         return new Written(
-                answer.header("kvorum-context"),
+                Contexts.of(answer),
                 Objects.requireNonNullElse(answer.headers().get("etag"), ""),
                 answer.status() == 201,
                 Integer.parseInt(answer.header("kvorum-replicas")),
                 Integer.parseInt(answer.header("kvorum-zones")),
                 Durability.valueOf(answer.header("kvorum-durability").toUpperCase(Locale.ROOT)),
-                Boolean.parseBoolean(answer.header("kvorum-sloppy")),
-                answer.revision());
+                Boolean.parseBoolean(answer.header("kvorum-sloppy")));
     }
 }

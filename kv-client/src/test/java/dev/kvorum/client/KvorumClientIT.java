@@ -229,7 +229,8 @@ class KvorumClientIT {
         Written first = locks.put(
                         "cas", Value.text("0"), WriteOptions.defaults().ifAbsent())
                 .await();
-        WriteOptions unchanged = WriteOptions.defaults().ifMatch(first.etag());
+        WriteOptions unchanged =
+                WriteOptions.defaults().withContext(first.context()).ifMatch(first.etag());
         List<Long> revisions = all(
                 keys("rival", 8),
                 rival -> locks.put("cas", Value.of(rival.bytes()), unchanged)
