@@ -12,8 +12,8 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.step.Machine;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -132,7 +132,7 @@ public final class Discard implements Machine<DiscardInput, DiscardEffect> {
         Observed now = Objects.requireNonNull(node);
         RollCall begun = new RollCall(++lastId, aim, now.state().epoch(), nowMs + config.answerMs(), new TreeSet<>());
         call = begun;
-        SortedMap<NodeId, Row> asked = others().voters();
+        Map<NodeId, Row> asked = others().voters();
         if (aim == Aim.GIVE_UP) {
             others().fellowVoters().forEach(asked::putIfAbsent);
         }
