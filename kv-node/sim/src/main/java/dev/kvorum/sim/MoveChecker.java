@@ -51,13 +51,16 @@ final class MoveChecker {
                         key,
                         world.nodes().stream()
                                 .filter(other -> other == node
-                                        || (other.answers()
-                                                && !other.authority().volume().isOldCopy()
+                                        || (servesItsData(other)
                                                 && row.isComplete(other.id())
                                                 && !move.involves(other.id())))
                                 .map(other -> other.disk().newest(key))
                                 .toList());
             }
         }
+    }
+
+    private static boolean servesItsData(Node node) {
+        return node.answers() && !node.authority().volume().isOldCopy();
     }
 }

@@ -86,9 +86,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         awaitsFounding = settings.load().again() != LoadSettings.Again.AT_ONCE
                 || luck.settings().chance(900);
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
-        control = drawn == Scenario.SCAN || drawn == Scenario.DISCARD
-                ? control(drawn, luck.chaos().split())
-                : null;
+        control = control(drawn, luck.chaos());
     }
 
     private static Healing healing(Scenario scenario, RunSettings settings, Dice dice) {
@@ -98,7 +96,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         return healing.withAgreement(flaws, dice).with(Bug.leaderBucket(scenario, flaws, dice));
     }
 
-    private ControlLoops control(Scenario scenario, Dice dice) {
+    private @Nullable ControlLoops control(Scenario scenario, Dice luck) {
+        if (scenario != Scenario.SCAN && scenario != Scenario.DISCARD) {
+            return null;
+        }
+        Dice dice = luck.split();
         return new ControlLoops(
                 world, chaos.volumes(), new ScanChecker(checker, clients.keys(), led.histories()), scenario, dice);
     }

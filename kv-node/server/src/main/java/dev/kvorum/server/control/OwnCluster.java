@@ -22,7 +22,6 @@ import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
-import dev.kvorum.server.volume.VolumeWatch;
 import dev.kvorum.storage.NodeStorage;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -39,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Once the node has accepted either, it belongs to that cluster for good. Methods may be called on any thread, unless
  * their comments say otherwise.
  */
-public final class OwnCluster implements AuthorityControl, VolumeWatch.Cluster {
+public final class OwnCluster implements AuthorityControl {
 
     private static final String NOT_OPEN = "this node has not opened its store yet; ask again in a moment";
     private static final String NO_CLUSTER = "this node belongs to no cluster yet: it waits for the bootstrap document";
@@ -212,12 +211,11 @@ public final class OwnCluster implements AuthorityControl, VolumeWatch.Cluster {
     }
 
     /** Called on the control loop, and only when the node has a ring or has been sent a message. */
-    @Override
     public void send(NodeId to, ScanMessage message) {
         Objects.requireNonNull(enrolment, NO_CLUSTER).links().send(to, new ControlMessage.Scan(message));
     }
 
-    @Override
+    /** The members of the authority's Raft group. Called on the control loop, once the node has a ring. */
     public Configuration members() {
         return Objects.requireNonNull(enrolment, NO_CLUSTER).shell().members();
     }

@@ -7,6 +7,7 @@ import dev.kvorum.core.node.discard.DiscardEffect;
 import dev.kvorum.core.node.discard.DiscardInput;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.control.OwnCluster;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.thread.Clock;
@@ -32,12 +33,11 @@ final class DiscardShell {
     private final WorkerExecutor threads;
     private final NodeStorage store;
     private final NodeView node;
-    private final VolumeWatch.Cluster cluster;
+    private final OwnCluster cluster;
     private final Discard machine;
     private @Nullable Damage found;
 
-    DiscardShell(
-            Context context, WorkerExecutor threads, NodeStorage store, NodeView node, VolumeWatch.Cluster cluster) {
+    DiscardShell(Context context, WorkerExecutor threads, NodeStorage store, NodeView node, OwnCluster cluster) {
         this.context = context;
         this.threads = threads;
         this.store = store;

@@ -1,9 +1,9 @@
 package dev.kvorum.server.volume;
 
-import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.RepairConfig;
+import dev.kvorum.server.control.OwnCluster;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Workers;
@@ -52,16 +52,7 @@ public final class VolumeWatch {
     private final List<Table> unchecked = new ArrayList<>();
     private long roundBytes;
 
-    /** What a roll call needs of the cluster. Called on the control loop, once the node has a ring. */
-    public interface Cluster {
-
-        void send(NodeId to, ScanMessage message);
-
-        /** The members of the authority's Raft group. */
-        Configuration members();
-    }
-
-    public VolumeWatch(Context control, RepairConfig config, NodeStorage store, NodeView node, Cluster cluster) {
+    public VolumeWatch(Context control, RepairConfig config, NodeStorage store, NodeView node, OwnCluster cluster) {
         this.vertx = control.owner();
         this.threads = vertx.createSharedWorkerExecutor(
                 "kvorum-upkeep-" + store.identity().nodeId(), TASKS, 1, TimeUnit.DAYS);

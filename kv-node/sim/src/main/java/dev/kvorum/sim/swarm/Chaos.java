@@ -168,8 +168,7 @@ public final class Chaos {
             case FULL_DISK -> fill(node);
             case FAILED_SYNC -> node.disk().failNextSync();
             case FAILED_READS -> failReads(node, dice.of(20, 200, 1_000), dice.between(50, 2_000));
-            case WIPE -> volumes.wipe(node);
-            case NEW_VOLUME -> volumes.strike(node);
+            case WIPE, NEW_VOLUME -> volumes.strike(fault, node);
             case CLOCK_JUMP -> node.clock().jump(dice.between(-60_000L, 60_000L));
             default -> administrator.strike(fault);
         }

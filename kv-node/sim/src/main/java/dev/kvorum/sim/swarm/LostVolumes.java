@@ -50,7 +50,7 @@ public final class LostVolumes {
     }
 
     /** Hits at most W−1 disks in a run, so that one replica keeps each acknowledged write. */
-    void wipe(Node node) {
+    private void wipe(Node node) {
         if (wipes + 1 < world.settings().write() && replace(node, blank(node))) {
             wipes++;
         }
@@ -60,9 +60,11 @@ public final class LostVolumes {
      * Once shards move, half of the calls wait for a random stage of a move, and then hit its source or target. The
      * stages are so short that a loss at a random time would seldom hit one.
      */
-    void strike(Node node) {
+    void strike(Fault fault, Node node) {
         boolean moves = !state().history().changes().isEmpty();
-        if (moves && dice.chance(500)) {
+        if (fault == Fault.WIPE) {
+            wipe(node);
+        } else if (moves && dice.chance(500)) {
             ambush(dice.pick(List.of(Move.Stage.values())));
         } else if (!moves && dice.chance(250)) {
             Volume backup = node.authority().volume().backup();

@@ -32,12 +32,7 @@ final class RingWishes {
         }
         Collections.shuffle(usable, dice.splitSource());
         spread(usable);
-        boolean cancels = running != null
-                && usable.stream()
-                        .map(RingNode::id)
-                        .toList()
-                        .containsAll(running.from().byNode().keySet())
-                && dice.chance(250);
+        boolean cancels = running != null && canReturnTo(running.from(), usable) && dice.chance(250);
         int most = state.history().changes().isEmpty() ? factor : usable.size();
         Weights nodes = running != null && cancels
                 ? running.from()
@@ -62,5 +57,12 @@ final class RingWishes {
                 Collections.swap(nodes, zones.size() - 1, at);
             }
         }
+    }
+
+    private static boolean canReturnTo(Weights former, List<RingNode> usable) {
+        return usable.stream()
+                .map(RingNode::id)
+                .toList()
+                .containsAll(former.byNode().keySet());
     }
 }

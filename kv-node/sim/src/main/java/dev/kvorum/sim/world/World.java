@@ -97,6 +97,15 @@ public final class World {
                 .forEach((id, entry) -> indexes.put(id, indexOfHost(entry.node().host())));
     }
 
+    private static List<RingNode> places(WorldSettings settings) {
+        List<RingNode> nodes = new ArrayList<>();
+        for (int i = 0; i < settings.nodes(); i++) {
+            String zone = "zone-" + i % settings.zones();
+            nodes.add(new RingNode(new NodeId(i * 0x1111L, 7, i), "node-" + i, zone, 100, "host-" + i, PORTS));
+        }
+        return nodes;
+    }
+
     private static List<NodeId> voters(List<RingNode> nodes) {
         int most = Math.min(VoterChoice.MOST, nodes.size());
         return nodes.stream()
@@ -106,11 +115,7 @@ public final class World {
     }
 
     private static Bootstrap document(WorldSettings settings, Healing healing) {
-        List<RingNode> nodes = new ArrayList<>();
-        for (int i = 0; i < settings.nodes(); i++) {
-            String zone = "zone-" + i % settings.zones();
-            nodes.add(new RingNode(new NodeId(i * 0x1111L, 7, i), "node-" + i, zone, 100, "host-" + i, PORTS));
-        }
+        List<RingNode> nodes = places(settings);
         BucketSettings bucket = new BucketSettings(
                 Bootstrap.DEFAULT_BUCKET,
                 BucketSettings.Mode.QUORUM,
