@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read that waits for its connection's earlier commands on the same key. Reads that line up directly behind it get its
+ * A read that waits for its connection's earlier commands on the same key. Reads that line up just behind it get its
  * reply, if their bytes had arrived before it began. Otherwise a pipeline would read a hot key once per round trip.
  */
 final class WaitingRead implements KeyOrder.Turn {
