@@ -2,6 +2,7 @@ package dev.kvorum.server.door;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
@@ -10,6 +11,7 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.server.memory.ObjectSize;
@@ -58,6 +60,17 @@ class PacedRequestsTest {
                         && failed.code() == ErrorCode.TIMEOUT
                         && failed.outcome() == Outcome.NOT_APPLIED)
                 .hasSize(1);
+    }
+
+    @Test
+    void aProgramTakesTheRoomOfAllItsSteps() {
+        readOnceWithSiblings();
+        Step step = new Step(KEY, new Operation.Read());
+        var program = new Operation.Program(List.of(step, step), List.of(), Operation.Program.OnUnmet.GO_ON);
+        paced.submit(new ClientRequest(KEY, program, LEVELS, null, 0, 2_000), replies::add);
+        read(5);
+        assertThat(store.held()).isEqualTo(2);
+        assertThat(Gate.bytesOf(KEY.bytes(), program)).isEqualTo(2 * Gate.REQUEST_BYTES + 3);
     }
 
     private void readOnceWithSiblings() {
