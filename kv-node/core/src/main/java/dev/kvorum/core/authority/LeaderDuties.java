@@ -10,6 +10,7 @@ import dev.kvorum.core.authority.command.Command.RaiseFeatureLevel;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.rules.Rules;
 import dev.kvorum.core.authority.rules.VoterChoice;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
@@ -107,8 +108,7 @@ public final class LeaderDuties {
             return new Answer.Refused(RefusalCode.BUILD_TOO_OLD, tooNew + "; update all nodes");
         }
         if (command instanceof Command.Retire retire && isLosingVote(retire.node(), state, log)) {
-            return new Answer.Refused(
-                    RefusalCode.NODE_VOTES, "the node is handing over its vote; ask again in a moment");
+            return refusalOfVoter(submission, applied);
         }
         return isForgotten(submission, applied)
                 ? new Answer.Refused(
@@ -142,13 +142,26 @@ public final class LeaderDuties {
     }
 
     /**
-     * Whether this node holds no shards and should no longer vote, but Raft may still count it as a voter. It must not
-     * leave the cluster yet, because stopping it could cost the majority.
+     * Whether this node is losing its shards or has none, but may still vote. Stopping it could cost the majority. The
+     * rules cannot be left to refuse it: they know only the chosen voters, and a new choice may be in the log already.
      */
     private static boolean isLosingVote(NodeId node, AuthorityState state, @Nullable ConfigurationChanged log) {
-        return !state.voters().contains(node)
-                && !state.owners().has(node)
-                && (log == null
-                        || log.voters().stream().anyMatch(seat -> seat.node().equals(node)));
+        boolean keepsShards = state.owners().has(node)
+                && state.shards().stream().anyMatch(shard -> shard.entry().isReplica(node));
+        boolean votes = log == null
+                || state.voters().contains(node)
+                || log.voters().stream().anyMatch(seat -> seat.node().equals(node));
+        return votes && !keepsShards;
+    }
+
+    /** Prefers the reason that the rules would give, such as shards that have yet to move. */
+    private static Answer refusalOfVoter(Submission retire, StateForm.Snapshot applied) {
+        Answer byRules = Rules.standard()
+                .apply(applied.state(), applied.index() + 1, retire)
+                .answer();
+        return byRules instanceof Answer.Refused
+                ? byRules
+                : new Answer.Refused(
+                        RefusalCode.NODE_VOTES, "the node is handing over its vote; ask again in a moment");
     }
 }

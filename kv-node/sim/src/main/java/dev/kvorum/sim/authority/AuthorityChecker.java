@@ -156,7 +156,7 @@ final class AuthorityChecker {
      * same answer as the first attempt, as long as the authority still keeps that answer.
      */
     boolean onAnswered(long ticket, long index, Answer answer) {
-        if (index == 0 && answer instanceof Answer.Refused refused && refused.code() == RefusalCode.NODE_VOTES) {
+        if (index == 0 && answer instanceof Answer.Refused) {
             // The leader refuses to retire a node that Raft still counts as a voter without asking the log.
             return false;
         }

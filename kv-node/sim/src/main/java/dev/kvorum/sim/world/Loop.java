@@ -227,7 +227,8 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         world.tell(node, () -> "has copied or deleted shard " + shard + " at epoch " + epoch);
         node.disk().notes.onReported(shard, epoch);
         world.witness().onRebuilt(node, shard, epoch);
-        node.authority().step(new AuthorityGroupInput.Rebuilt(shard, epoch));
+        // The report passes to another thread, so a crash can come before it leaves.
+        node.later(20, () -> node.authority().step(new AuthorityGroupInput.Rebuilt(shard, epoch)));
     }
 
     private void onTrace(Event event, int shard) {

@@ -153,6 +153,11 @@ class RingChangesTest {
                 .isEqualTo(RefusalCode.BUILD_TOO_OLD);
         assertThat(veto(new Command.Retire(id(3), volume(103)), log)).isEqualTo(RefusalCode.NODE_VOTES);
         assertThat(veto(new Command.Retire(id(4), volume(104)), log)).isNull();
+
+        cluster.apply(new Command.ChooseVoters(cluster.state.voters(), List.of(id(3))));
+        assertThat(veto(new Command.Retire(id(3), volume(103)), log))
+                .as("another choice may be ahead of it in the log")
+                .isEqualTo(RefusalCode.NODE_VOTES);
     }
 
     @Test
