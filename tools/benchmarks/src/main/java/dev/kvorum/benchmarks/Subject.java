@@ -91,7 +91,7 @@ final class Subject {
             paramLabel = "JAR|valkey|etcd|open|quorum",
             description =
                     "also starts a cluster from this server jar of another build, Valkey or etcd, measures both in"
-                            + " turn, and prints the ratios; open and quorum are this build without --closed or --leader")
+                            + " turn, and prints ratios; open and quorum are this build without --closed or --leader")
     private @Nullable Path against;
 
     @Option(

@@ -33,7 +33,7 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
 
     /**
      * Answers a forwarded request that wrote nothing, and is its {@link Confirm} too. The receiver and the leader are a
-     * majority, so the receiver passes the reply on if it would still accept the term, and else routes the request anew.
+     * majority, so the receiver passes the reply on if it would still accept the term, and else routes it anew.
      */
     record Unconfirmed(long id, int shard, Term term, ClientReply reply) implements LeaderMessage {}
 

@@ -66,7 +66,7 @@ public sealed interface ReplicationEffect {
     record WriteNotes(long id, List<Note> notes) implements ReplicationEffect {}
 
     /**
-     * Like {@link WriteNotes}, for notes of the kind {@link Note#JOURNAL}. They are written in the order of the effects,
+     * Like {@link WriteNotes}, for notes of the kind {@link Note#JOURNAL}. They are written in order,
      * and also on a nearly full disk, because without an election a shard could not even be read.
      */
     record WriteJournals(long id, List<Note> notes) implements ReplicationEffect {}

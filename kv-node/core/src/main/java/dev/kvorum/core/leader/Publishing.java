@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** The decided objects that one leader is publishing, one at a time for each key, and the flushes that wait for them. */
+/** The decided objects that one leader is publishing, one at a time for each key, and the flushes that wait. */
 final class Publishing {
     private static final int FLUSH_MS = 5_000;
 

@@ -22,7 +22,7 @@ final class Rounds {
 
     private static final int MOST_LANE_BYTES = 4 << 20;
 
-    /** Replicas drop published objects with the next round. If no write causes one for so long, an empty one is sent. */
+    /** Replicas drop published objects with the next round. If no write causes one for so long, it is empty. */
     private static final int TRIM_AFTER_MS = 500;
 
     /** A larger journal is emptied at once, because the replicas keep it in memory. */

@@ -125,7 +125,7 @@ public final class MissingShards {
         }
     }
 
-    /** Reports the copied shards that have their journals. Without it, a replica would vote without unpublished writes. */
+    /** Reports the copied shards that have their journals. Otherwise a voter would lack unpublished writes. */
     void report() {
         for (var next = unreported.firstEntry(); next != null; next = unreported.higherEntry(next.getKey())) {
             int shard = next.getKey();
