@@ -33,25 +33,27 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
 
     static final Bug NONE = new Bug("none", Flaws.NONE, null, Scenario.ofData());
 
+    private static final List<String> DIRECTORIES = List.of(
+            "replication",
+            "loop",
+            "receipts",
+            "consensus",
+            "authority",
+            "ring",
+            "copy",
+            "clock",
+            "scan",
+            "discard",
+            "agreement",
+            "watch",
+            "leader");
+
     private static final List<Scenario> OF_RAFT = List.of(Scenario.CONSENSUS, Scenario.ADVERSARY);
 
     /** Every bug that the simulator looks for. */
     static List<Bug> planted() {
         List<Bug> planted = new ArrayList<>();
-        for (String directory : List.of(
-                "replication",
-                "loop",
-                "receipts",
-                "consensus",
-                "authority",
-                "ring",
-                "copy",
-                "clock",
-                "scan",
-                "discard",
-                "agreement",
-                "watch",
-                "leader")) {
+        for (String directory : DIRECTORIES) {
             Patch.namesIn(directory).forEach(name -> planted.add(ofPatch(name)));
         }
         for (ShellFlaw flaw : ShellFlaw.values()) {

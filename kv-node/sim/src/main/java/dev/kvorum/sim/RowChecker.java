@@ -190,8 +190,8 @@ final class RowChecker {
         boolean isHeld = node.decided().loss(write.shard) != Loss.ACCEPTED
                 || node.disk().isDurable(write.first.key(), write.first.object())
                 || write.acknowledged.keySet().stream()
-                        .anyMatch(index -> node.idAt(index) instanceof NodeId holder
-                                && node.decided().isComplete(write.shard, holder));
+                        .map(node::idAt)
+                        .anyMatch(holder -> holder != null && node.decided().isComplete(write.shard, holder));
         if (!isHeld) {
             throw new Violation(
                     "rows: " + node + " answers a write of shard " + write.shard + " that no complete replica holds");

@@ -6,6 +6,7 @@ import dev.kvorum.core.wire.WireWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The full name of a value: the number of its bucket and the key within the bucket. The slot is computed once. The
@@ -88,7 +89,7 @@ public final class Key {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof Key that && bucket == that.bucket && Arrays.equals(bytes, that.bytes);
     }
 

@@ -24,6 +24,7 @@ class LateWritesTest {
     private final ThreeLanes nodes = new ThreeLanes(BucketSettings.led("default"));
 
     /** The simulator's tests call this on code with a planted bug. */
+    @SuppressWarnings("JUnitMethodInvoked") // the class loader of a mutant has no test runner
     static boolean findsABug() {
         try {
             new LateWritesTest().objectOfAnOldJournalStaysBehindTheHorizon();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -34,7 +35,7 @@ public final class Histories {
                         object.highestHlc(), new State(object, world.schedule().nowUs()));
     }
 
-    private TreeMap<Long, State> of(Key key) {
+    private NavigableMap<Long, State> of(Key key) {
         TreeMap<Long, State> states = byKey.computeIfAbsent(key, _ -> new TreeMap<>());
         states.putIfAbsent(0L, new State(KvObject.ABSENT, -1));
         return states;

@@ -8,6 +8,7 @@ import dev.kvorum.sim.engine.Violation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The keys as one watching client knows them, through all its connections. Checks each event. */
 final class Mirror {
@@ -63,7 +64,7 @@ final class Mirror {
     /** Clients write only short expiries, so in the end no such value is left. */
     boolean hasLastState(Key key) {
         KvObject last = histories.since(key, Long.MAX_VALUE).getFirst();
-        return last.newest(Long.MAX_VALUE) == null ? !values.containsKey(key) : last.equals(values.get(key));
+        return last.newest(Long.MAX_VALUE) == null ? !values.containsKey(key) : Objects.equals(last, values.get(key));
     }
 
     List<Key> keys() {

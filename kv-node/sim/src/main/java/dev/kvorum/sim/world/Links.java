@@ -237,7 +237,7 @@ final class Links {
             receiver.held.add(frame);
             return;
         }
-        deliver(connection, receiver, frame);
+        deliver(receiver, frame);
     }
 
     private static void release(Connection connection, End receiver) {
@@ -249,18 +249,18 @@ final class Links {
             world.schedule().after(world.network().delayUs() + 200_000, () -> release(connection, receiver));
         } else {
             for (byte[] frame = receiver.held.poll(); frame != null; frame = receiver.held.poll()) {
-                deliver(connection, receiver, frame);
+                deliver(receiver, frame);
             }
         }
     }
 
-    private static void deliver(Connection connection, End receiver, byte[] frame) {
+    private static void deliver(End receiver, byte[] frame) {
         if (receiver.isOfThisLife()) {
-            receiver.node.run(receiver.life, () -> receiver.node.links().take(connection, receiver, frame));
+            receiver.node.run(receiver.life, () -> receiver.node.links().take(receiver, frame));
         }
     }
 
-    private void take(Connection connection, End receiver, byte[] frame) {
+    private void take(End receiver, byte[] frame) {
         if (!receiver.open) {
             return;
         }
