@@ -87,10 +87,8 @@ class DotCheckerTest {
     }
 
     private void acknowledged(Attempt attempt, Version context, long atUs) {
-        checker.onWritten(
-                attempt,
-                new ClientReply.Written(context, 100 + attempt.number(), 0, KvObject.ABSENT, 0, byTwo()),
-                atUs);
+        var reply = new ClientReply.Written(context, 100 + attempt.number(), 0, KvObject.ABSENT, 0, byTwo());
+        checker.onWritten(attempt, (ClientReply.Written) OlderNodes.completed(attempt.request(), reply), atUs);
     }
 
     /** Tells the checker of an increment that its home stores on top of {@code base}. Returns the stored object. */
