@@ -99,7 +99,7 @@ final class StandNodes implements NodeAdmin, UserAdmin {
 
     @Override
     public RingAdmin resizing() {
-        throw new AssertionError("these nodes cannot change their ring");
+        return new FixedRing();
     }
 
     @Override
