@@ -18,6 +18,7 @@ import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Trail;
+import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.leader.LeaderRun;
 import dev.kvorum.sim.load.Clients;
 import dev.kvorum.sim.load.LoadSettings;
@@ -244,6 +245,12 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     public void onRebuilt(Node node, int shard, long epoch) {
         Row row = chaos.newest().rows().get(shard);
         if (row.epoch() == epoch) {
+            Violation.unless(
+                    !row.replicas().contains(node.id())
+                            || !chaos.newest().state().unsettled().contains(shard),
+                    "rows: %s has copied shard %d before its barrier",
+                    node,
+                    shard);
             new MoveChecker(world, checker, clients.keys()).onReported(node, row);
         }
         led.onRebuilt(node, shard, epoch);
