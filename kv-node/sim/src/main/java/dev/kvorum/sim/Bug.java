@@ -68,6 +68,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     private static List<Scenario> scenariosOf(ShellFlaw flaw) {
         return switch (flaw) {
             case AMNESIAC_VOTES -> List.of(Scenario.ROWS);
+            case ABSENCE_UNNOTICED -> List.of(Scenario.TAKEOVER);
             case OPENED_WITHOUT_SYNC -> List.of(Scenario.QUIET);
             default -> Scenario.ofData();
         };

@@ -29,9 +29,9 @@ class BugBenchTest {
             "replication.TORN_TAIL_VOTES",
             "replication.ACTOR_OUTLIVES_FAILED_STORE",
             "replication.HINT_NOTED_ONCE",
+            "replication.NO_FENCE_AFTER_APPLY",
             "ring.LOST_SOURCE_REPLACED_FROM_ONE",
             "shell.TORN_TAIL_VOTES",
-            "shell.ABSENCE_UNNOTICED",
             "consensus.COUNT_OLD_ACKS",
             "group.SNAPSHOT_NOT_ATOMIC");
 
