@@ -160,7 +160,7 @@ final class Recovery {
         if (chaos.decidesRows() || !areComplete()) {
             return; // quorums may need every replica, and a change needs the authority
         }
-        long spare = settings.factor() - Math.max(settings.read(), settings.write());
+        int spare = settings.factor() - Math.max(settings.read(), settings.write());
         boolean torn = world.nodes().stream().anyMatch(Node::isTorn);
         if (torn || dice.chance(500)) {
             return;
