@@ -50,6 +50,8 @@ class SeedsSimTest {
             SWARM, 16600, a home without backers stored an increment that later replaced acknowledged ones
             SWARM, 33007114, the judge did not excuse the first increment of a home whose clock led by a few seconds
             SWARM, 33019137, the judge did not excuse an increment that one replica had acknowledged
+            SWARM, 37007047, a late acknowledgement ended the probe of a new learner that then stayed behind
+            SWARM, 37007403, the judge wanted keys removed sooner than the clock of a retired node had been ahead
             RING, 35100356, a home that had resigned sent an increment again under a newer epoch
             PARTITION, 270, two homes that both reached a third node gave one number to two increments
             PARTITION, 483, the same

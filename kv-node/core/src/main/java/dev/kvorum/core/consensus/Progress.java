@@ -47,8 +47,9 @@ final class Progress {
         return unanswered.size() < (streams ? mostInFlight : 1);
     }
 
+    /** A late answer to an earlier message ends a probe too, and leaves a gap below {@link #next}. */
     boolean awaits() {
-        return !unanswered.isEmpty();
+        return !unanswered.isEmpty() || (streams && next > match + 1);
     }
 
     /** Called when an append message with the entries up to {@code lastIndex} was sent. */
