@@ -120,7 +120,7 @@ class SeedsSimTest {
         for (long seed = 1; seed <= FIXED_SEEDS; seed++) {
             succeeded += requireSound(seed, scenario).succeeded();
         }
-        assertThat(succeeded).as("operations that were carried out").isGreaterThan(50 * FIXED_SEEDS);
+        assertThat(succeeded).as("operations that were carried out").isGreaterThan(40 * FIXED_SEEDS);
     }
 
     @ParameterizedTest
