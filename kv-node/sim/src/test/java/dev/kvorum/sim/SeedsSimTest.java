@@ -52,6 +52,7 @@ class SeedsSimTest {
             SWARM, 33019137, the judge did not excuse an increment that one replica had acknowledged
             SWARM, 37007047, a late acknowledgement ended the probe of a new learner that then stayed behind
             SWARM, 37007403, the judge wanted keys removed sooner than the clock of a retired node had been ahead
+            SWARM, 37015445, a fault wiped a voter while three became one and so took one of the last two
             RING, 35100356, a home that had resigned sent an increment again under a newer epoch
             PARTITION, 270, two homes that both reached a third node gave one number to two increments
             PARTITION, 483, the same
