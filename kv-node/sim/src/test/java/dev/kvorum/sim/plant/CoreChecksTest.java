@@ -28,7 +28,10 @@ class CoreChecksTest {
             "authority.INDEX_AHEAD_OF_STATE");
 
     /** These bugs need whole nodes, so only the simulator finds them. */
-    private static final List<String> OF_THE_NODE = List.of("authority.GREETING_WITHOUT_WITNESS", "authority.NEW_VOLUME_UNDER_OLD_ROWS", "authority.RETIREMENT_IGNORED");
+    private static final List<String> OF_THE_NODE = List.of(
+            "authority.GREETING_WITHOUT_WITNESS",
+            "authority.NEW_VOLUME_UNDER_OLD_ROWS",
+            "authority.RETIREMENT_IGNORED");
 
     /** The seeds of {@code RulesPropertyTest} that last found the bugs for which a search from 0 takes seconds. */
     private static final Map<String, Long> LAST_FOUND_BY = Map.of(
@@ -37,7 +40,9 @@ class CoreChecksTest {
             "authority.OLD_COPY_COUNTS", 57L);
 
     static List<String> ofAuthority() {
-        return Patch.namesIn("authority").stream().filter(bug -> !OF_THE_NODE.contains(bug)).toList();
+        return Patch.namesIn("authority").stream()
+                .filter(bug -> !OF_THE_NODE.contains(bug))
+                .toList();
     }
 
     static List<String> ofMembership() {
