@@ -41,6 +41,8 @@ public final class Greetings {
         void forget(VolumeId volume);
     }
 
+    private static final long REJECTION_MS = 4_000;
+
     private final Start self;
     private final Bootstrap document;
     private final Commits commits;
@@ -136,6 +138,14 @@ public final class Greetings {
     /** Judges the greeting of an open link by the present state. */
     public GreetingVerdict judgeAgain(Greeting other) {
         return greeting(null, null).judgeAgain(other, known);
+    }
+
+    /**
+     * Whether to close a link on which a rejected node sends Raft packets. It may have registered since it greeted, and
+     * a node that has missed that learns it only from the higher epoch in a new greeting.
+     */
+    public static boolean isDueAgain(long sinceGreetingMs) {
+        return sinceGreetingMs >= REJECTION_MS;
     }
 
     /** Why lanes with this ring may have no link with the node whose greeting got this verdict; null if they may. */

@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.node.link.Frames;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.thread.Clock;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 
@@ -14,6 +15,7 @@ final class ControlLink {
     private static final int MOST_WAITING_BYTES = 8 << 20;
 
     final Greeting greeting;
+    final long greetedMs = Clock.nowMs();
     final NetSocket socket;
 
     /** Whether this node has opened the connection. Only that side replaces it, so that two never take turns. */

@@ -5,6 +5,7 @@ import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.authority.GreetingVerdict;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
+import dev.kvorum.core.node.Greetings;
 import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.node.link.Frames;
 import dev.kvorum.core.node.link.ScanMessage;
@@ -282,12 +283,7 @@ public final class ControlLinks {
                 case ControlMessage.Hello(Greeting greeting) -> open(greeting);
                 case ControlMessage.TurnedAway(String why) ->
                     LOG.warn("turned away by {}: {}", socket.remoteAddress(), why);
-                case ControlMessage.LogPacket(ConsensusPacket packet) ->
-                    ifTrusted(from -> {
-                        if (packet.from().node().equals(from)) {
-                            listener.onPacket(packet);
-                        }
-                    });
+                case ControlMessage.LogPacket(ConsensusPacket packet) -> onPacket(packet);
                 case ControlMessage.Scan(var scan) -> ifTrusted(from -> listener.onScan(from, scan));
                 case ControlMessage.Command(AuthorityMessage command) -> {
                     if (link != null) {
@@ -296,6 +292,17 @@ public final class ControlLinks {
                 }
                 case ControlMessage.Retired(NodeId node) -> ifTrusted(from -> listener.onRetired(node));
                 case ControlMessage.Neighbours(var nodes) -> ifTrusted(from -> listener.onNeighbours(nodes));
+            }
+        }
+
+        private void onPacket(ConsensusPacket packet) {
+            if (link == null || !packet.from().node().equals(link.peer())) {
+                return;
+            }
+            if (link.isTrusted()) {
+                listener.onPacket(packet);
+            } else if (Greetings.isDueAgain(Clock.nowMs() - link.greetedMs)) {
+                link.close();
             }
         }
 

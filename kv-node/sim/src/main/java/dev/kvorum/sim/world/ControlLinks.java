@@ -41,6 +41,7 @@ final class ControlLinks {
         @Nullable
         Greeting greeting;
 
+        long greetedUs;
         boolean trusted;
         long endsUs = world.schedule().nowUs() + REDIAL_US;
 
@@ -129,6 +130,7 @@ final class ControlLinks {
             link.waiting.clear();
         }
         link.greeting = greeting;
+        link.greetedUs = world.schedule().nowUs();
         link.endsUs = world.schedule().nowUs() + SILENT_US;
         links.put(greeting.node(), link);
         flush(link);
@@ -192,6 +194,9 @@ final class ControlLinks {
         link.endsUs = world.schedule().nowUs() + SILENT_US;
         if (link.trusted || message instanceof ControlMessage.Command) {
             take(Objects.requireNonNull(link.greeting).node(), message, node.authority());
+        } else if (message instanceof ControlMessage.LogPacket
+                && Greetings.isDueAgain((world.schedule().nowUs() - link.greetedUs) / 1_000)) {
+            link.endsUs = 0;
         }
     }
 
