@@ -55,6 +55,7 @@ final class JournalChecker {
         final Map<NodeId, Long> synced = new HashMap<>();
         final Set<NodeId> promisers = new HashSet<>();
         long decided;
+        long decidedTime = Long.MAX_VALUE;
     }
 
     private final World world;
@@ -129,7 +130,8 @@ final class JournalChecker {
                 Objects.requireNonNull(reign.undecided.pollFirstEntry()).getValue();
         reign.decided = journal.round();
         decided.addAll(journal.objects());
-        journal.objects().forEach(stored -> histories.onDecided(stored.key(), stored.object()));
+        journal.objects().forEach(stored -> histories.onDecided(stored.key(), stored.object(), reign.decidedTime));
+        reign.decidedTime = journal.time();
         tell(group.slots(), slot -> slot.onDecided(journal, world.schedule().nowUs()));
     }
 
@@ -256,7 +258,7 @@ final class JournalChecker {
     void onStore(Node node, Key key, KvObject object) {
         Violation.unless(object.siblingCount() == 1, "L2: %s stores %s with siblings: %s", node, key, object);
         requireDecided(key, object);
-        histories.onDecided(key, object);
+        histories.onDecided(key, object, Long.MAX_VALUE);
         tell(
                 SlotRange.ofSlot(key.slot()),
                 slot -> slot.onStored(key, object.siblings().getFirst()));

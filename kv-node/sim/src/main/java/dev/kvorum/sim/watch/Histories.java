@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /** The decided states of each key of the leader bucket. */
 public final class Histories {
-    private record State(KvObject object, long decidedUs) {}
+    private record State(KvObject object, long decidedUs, long formerRoundTime) {}
 
     private final World world;
     private final Supplier<List<Key>> promised;
@@ -30,14 +30,15 @@ public final class Histories {
         return promised.get();
     }
 
-    public void onDecided(Key key, KvObject object) {
+    /** @param formerRoundTime the time of the round before, in the same term; the largest long if unknown */
+    public void onDecided(Key key, KvObject object, long formerRoundTime) {
         of(key).putIfAbsent(
-                        object.highestHlc(), new State(object, world.schedule().nowUs()));
+                        object.highestHlc(), new State(object, world.schedule().nowUs(), formerRoundTime));
     }
 
     private NavigableMap<Long, State> of(Key key) {
         TreeMap<Long, State> states = byKey.computeIfAbsent(key, _ -> new TreeMap<>());
-        states.putIfAbsent(0L, new State(KvObject.ABSENT, -1));
+        states.putIfAbsent(0L, new State(KvObject.ABSENT, -1, Long.MAX_VALUE));
         return states;
     }
 
@@ -58,9 +59,15 @@ public final class Histories {
         return world.settings().factor() > 1;
     }
 
+    /** A read may also see a state that a later request of the same round replaces, so that no journal shows it. */
     boolean has(StoredObject stored) {
-        State state = of(stored.key()).get(stored.object().highestHlc());
-        return state != null && state.object.equals(stored.object());
+        long revision = stored.object().highestHlc();
+        Map.Entry<Long, State> next = of(stored.key()).ceilingEntry(revision);
+        if (next == null) {
+            return false;
+        }
+        State state = next.getValue();
+        return next.getKey() == revision ? state.object.equals(stored.object()) : state.formerRoundTime < revision;
     }
 
     /** Clocks jump, so a value with an expiry counts as both live and dead. */
