@@ -33,7 +33,7 @@ final class Election {
     }
 
     void onTick() {
-        if (!isWon() && retry.fires(leader.here.nowMs())) {
+        if (leader.rounds.sent() == 0 && retry.fires(leader.here.nowMs())) {
             ask();
         }
     }

@@ -29,7 +29,6 @@ import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.version.KvObject;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +50,7 @@ public final class Leaders implements Leading {
     private final Shared shared;
     private final Promises promises;
     private final Handovers handovers = new Handovers();
-    private final Map<Integer, Leader> byShard = new LinkedHashMap<>();
+    private final ByShard<Leader> byShard = new ByShard<>();
     private long highestNumber;
 
     public Leaders(LaneState here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged) {
@@ -67,7 +66,7 @@ public final class Leaders implements Leading {
 
     @Override
     public boolean leads(int shard) {
-        return byShard.containsKey(shard);
+        return byShard.get(shard) != null;
     }
 
     /** Whether this node leads the shard, and has got the adopted journal decided. */
@@ -78,7 +77,7 @@ public final class Leaders implements Leading {
 
     /** How many shards this lane leads, or stands for. May be called from any thread. */
     public int shards() {
-        return byShard.size();
+        return byShard.values().size();
     }
 
     /** The size of the objects that this lane's leaders have yet to publish. */

@@ -6,10 +6,10 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.LaneState;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which replicas are enough in one term. A set of replicas is an int with a bit for each place in the row. */
 final class Majority {
@@ -17,24 +17,36 @@ final class Majority {
 
     private final LaneState here;
     private final Row row;
-    private final Map<Integer, Optional<Achieved>> judged = new HashMap<>();
+    private final NodeId[] replicas;
+
+    /** For each set that was found to be enough, what a client is told. */
+    private final @Nullable Achieved[] enough;
+
+    /** The sets that were found not to be enough. */
+    private final BitSet tooFew = new BitSet();
 
     Majority(LaneState here, Row row) {
         this.here = here;
         this.row = row;
+        this.replicas = row.replicas().toArray(NodeId[]::new);
+        this.enough = new @Nullable Achieved[1 << replicas.length];
     }
 
     /** The set with only this node; empty if it is no replica. */
     int of(NodeId node) {
-        int place = row.replicas().indexOf(node);
-        return place < 0 ? 0 : 1 << place;
+        for (int place = 0; place < replicas.length; place++) {
+            if (replicas[place].equals(node)) {
+                return 1 << place;
+            }
+        }
+        return 0;
     }
 
     List<NodeId> nodes(int set) {
-        List<NodeId> nodes = new ArrayList<>(row.replicas().size());
-        for (int place = 0; place < row.replicas().size(); place++) {
+        List<NodeId> nodes = new ArrayList<>(replicas.length);
+        for (int place = 0; place < replicas.length; place++) {
             if ((set >> place & 1) != 0) {
-                nodes.add(row.replicas().get(place));
+                nodes.add(replicas[place]);
             }
         }
         return nodes;
@@ -44,7 +56,7 @@ final class Majority {
     int advance(long[] reached, NodeId replica, long number) {
         int set = 0;
         for (int place = 0; place < reached.length; place++) {
-            if (row.replicas().get(place).equals(replica)) {
+            if (replicas[place].equals(replica)) {
                 reached[place] = Math.max(reached[place], number);
             }
             set |= reached[place] >= number ? 1 << place : 0;
@@ -53,24 +65,24 @@ final class Majority {
     }
 
     boolean isEnough(int set) {
-        return judge(set).isPresent();
+        return judge(set) != null;
     }
 
     /** What a client is told about a set that is enough. */
     Achieved achieved(int set) {
-        return judge(set).orElseThrow();
+        return Objects.requireNonNull(judge(set));
     }
 
-    private Optional<Achieved> judge(int set) {
-        Optional<Achieved> verdict = judged.get(set);
-        if (verdict == null) {
+    private @Nullable Achieved judge(int set) {
+        if (enough[set] == null && !tooFew.get(set)) {
             List<NodeId> nodes = nodes(set);
-            verdict = isEnough(nodes)
-                    ? Optional.of(here.achieved(nodes, Durability.FSYNC, row.entry(), Achieved.Repair.NONE_NEEDED))
-                    : Optional.empty();
-            judged.put(set, verdict);
+            if (isEnough(nodes)) {
+                enough[set] = here.achieved(nodes, Durability.FSYNC, row.entry(), Achieved.Repair.NONE_NEEDED);
+            } else {
+                tooFew.set(set);
+            }
         }
-        return verdict;
+        return enough[set];
     }
 
     /** Rule 5. After an accepted loss a majority may lack a voter, and the next leader would not find the write. */

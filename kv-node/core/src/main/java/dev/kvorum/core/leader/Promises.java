@@ -25,9 +25,7 @@ import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +78,7 @@ public final class Promises {
     private final LaneState here;
     private final Shared shared;
     private final Replica replica;
-    private final Map<Integer, Kept> byShard = new LinkedHashMap<>();
+    private final ByShard<Kept> byShard = new ByShard<>();
     private final LongMap<Writing> writing = new LongMap<>();
 
     /** New shards whose inherited notes are not synced. They join each write of their parent's note. */
@@ -114,7 +112,12 @@ public final class Promises {
     }
 
     private Kept kept(int shard) {
-        return byShard.computeIfAbsent(shard, Kept::new);
+        Kept kept = byShard.get(shard);
+        if (kept == null) {
+            kept = new Kept(shard);
+            byShard.put(shard, kept);
+        }
+        return kept;
     }
 
     Term promised(int shard) {

@@ -42,6 +42,7 @@ final class Rounds {
     private long time;
     private long timedMs;
     private long bytes;
+    private int followers;
     private boolean isWanted;
 
     Rounds(Leader leader) {
@@ -66,8 +67,7 @@ final class Rounds {
 
     /** Whether the node is a replica that has accepted a round of this term, and so has its ring. */
     boolean isFollowedBy(NodeId node) {
-        int place = leader.row.replicas().indexOf(node);
-        return place >= 0 && accepted[place] > 0;
+        return (followers & leader.majority.of(node)) != 0;
     }
 
     boolean hasRoom() {
@@ -140,6 +140,7 @@ final class Rounds {
     }
 
     void onAccepted(NodeId from, long round) {
+        followers |= leader.majority.of(from);
         int holders = leader.majority.advance(accepted, from, round);
         while (!inFlight.isEmpty() && inFlight.element().round() <= round && leader.majority.isEnough(holders)) {
             Journal journal = inFlight.remove();

@@ -97,7 +97,7 @@ final class Forwards {
     private void begin(ForwardOperation forward) {
         here.explanations.of(forward.origin).follow(forward.id);
         operations.put(forward.id, forward);
-        here.timers.at(forward.deadlineMs + GRACE_MS, forward.id, Timers.Cause.DEADLINE);
+        here.timers.at(forward.deadlineMs + GRACE_MS, forward.id, Timers.Cause.GRACE);
         send(forward);
     }
 

@@ -13,6 +13,8 @@ public final class Timers {
     /** Why a timer was set for an operation. */
     public enum Cause {
         DEADLINE,
+        /** The deadline of a forwarded request. It is later than the others, which would be strays in its queue. */
+        GRACE,
         HEDGE,
         HOLD,
         RETRY

@@ -312,7 +312,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
 
     private void onDue(Timers.Cause cause, long id) {
         switch (cause) {
-            case DEADLINE -> coordinator.onDeadline(id);
+            case DEADLINE, GRACE -> coordinator.onDeadline(id);
             case HEDGE -> coordinator.onHedge(id);
             case HOLD -> coordinator.onHeldLongEnough(id);
             case RETRY -> coordinator.onRetry(id);
