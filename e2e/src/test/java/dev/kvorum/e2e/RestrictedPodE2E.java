@@ -73,12 +73,12 @@ class RestrictedPodE2E {
 
     /**
      * The image's class data sharing (CDS) archive is built from a committed list of classes, which can go stale. That
-     * only slows a node's start, so no other test would notice.
+     * only slows a node's start, so no other test would notice. The nodes of the shared cluster would not do here:
+     * what they have loaded depends on the tests that ran before.
      */
     @Test
     void theClassListNamesNearlyAllOfOurClassesThatANodeLoads() throws IOException {
-        String node = ground.nodes("demo").getFirst().name();
-        List<String> loaded = ground.kubectl("exec", node, "--", "jcmd", "1", "VM.classes")
+        List<String> loaded = ground.kubectl("-n", NAMESPACE, "exec", "alone", "--", "jcmd", "1", "VM.classes")
                 .mustSucceed()
                 .out()
                 .lines()
@@ -89,6 +89,7 @@ class RestrictedPodE2E {
         Set<String> listed = new HashSet<>(Files.readAllLines(
                 ground.home().resolve("tools/images/src/main/resources/dev/kvorum/images/kv-node.classes")));
 
+                + loaded.stream().filter(listed::contains).count());
         assertThat(loaded).hasSizeGreaterThan(200);
         assertThat(loaded.stream().filter(listed::contains).count())
                 .as("./kvorum up, then ./kvorum images --learn, renews the list")
