@@ -89,7 +89,6 @@ class RestrictedPodE2E {
         Set<String> listed = new HashSet<>(Files.readAllLines(
                 ground.home().resolve("tools/images/src/main/resources/dev/kvorum/images/kv-node.classes")));
 
-                + loaded.stream().filter(listed::contains).count());
         assertThat(loaded).hasSizeGreaterThan(200);
         assertThat(loaded.stream().filter(listed::contains).count())
                 .as("./kvorum up, then ./kvorum images --learn, renews the list")
