@@ -30,7 +30,11 @@ public final class Histories {
         return promised.get();
     }
 
-    /** @param formerRoundTime the time of the round before, in the same term; the largest long if unknown */
+    /**
+     * Notes a state of the key.
+     *
+     * @param formerRoundTime the time of the round before, in the same term; the largest long if unknown
+     */
     public void onDecided(Key key, KvObject object, long formerRoundTime) {
         of(key).putIfAbsent(
                         object.highestHlc(), new State(object, world.schedule().nowUs(), formerRoundTime));
