@@ -118,8 +118,11 @@ public final class LeaderDuties {
 
     /** Says why a node with an older build could not decode this command from the Raft log; null if all can. */
     private static @Nullable String tooNew(Command command, int level) {
-        if (command.needsLeadersLevel() && level < Feature.LEADERS.level()) {
-            return "mode leader, database and moving a home need feature level 9";
+        Feature needed = command.neededFeature();
+        if (needed != null && level < needed.level()) {
+            return needed == Feature.LEADERS
+                    ? "mode leader, database and moving a home need feature level 9"
+                    : "oneSlot, splitTransactions, maxPairBytes and scripts need feature level 10";
         }
         boolean changesRing = command instanceof Command.ChangeRing || command instanceof Command.SplitShards;
         return changesRing && level < Feature.RING_CHANGES.level() ? "ring changes need feature level 5" : null;

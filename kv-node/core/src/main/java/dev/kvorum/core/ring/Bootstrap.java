@@ -99,6 +99,15 @@ public record Bootstrap(
         buckets.forEach(bucket -> bucket.write(out));
     }
 
+    /** The feature level that a build must know to read this document; 0 if every build can. */
+    public int neededLevel() {
+        return buckets.stream()
+                .map(BucketSettings::neededFeature)
+                .mapToInt(needed -> needed == null ? 0 : needed.level())
+                .max()
+                .orElse(0);
+    }
+
     /** The first 64 bits of SHA-256 over the binary form: equal for equal documents, in every process. */
     public long contentHash() {
         WireWriter out = new WireWriter();

@@ -2,7 +2,9 @@ package dev.kvorum.core.ring;
 
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A bucket: a named key space with settings of its own.
@@ -15,7 +17,14 @@ import java.util.List;
  * @param database the number by which {@code SELECT} chooses the bucket, or {@link #NO_DATABASE}
  */
 public record BucketSettings(
-        String name, Mode mode, Conflict conflict, Level read, Level write, boolean sloppy, int database) {
+        String name,
+        Mode mode,
+        Conflict conflict,
+        Level read,
+        Level write,
+        boolean sloppy,
+        int database,
+        BucketTraits traits) {
 
     public static final int NO_DATABASE = -1;
 
@@ -24,6 +33,9 @@ public record BucketSettings(
 
     /** Ends the mode field of the binary form if a database number follows the other fields. */
     private static final String WITH_DATABASE = " with database";
+
+    /** Ends the mode field, after {@link #WITH_DATABASE}, if traits end the binary form. */
+    private static final String WITH_TRAITS = " with traits";
     /**
      * Written into the mode field of the binary form to mark a bucket that uses sloppy quorums. A separate field for
      * this flag would make all buckets unreadable for older builds.
@@ -93,6 +105,7 @@ public record BucketSettings(
         if (database != NO_DATABASE) {
             Checks.requireRange("database of bucket " + name, database, 0, DATABASES - 1);
         }
+        Checks.require(mode == Mode.LEADER || !traits.oneSlot(), "oneSlot of bucket " + name, true, "use mode leader");
         if (mode == Mode.LEADER) {
             String of = " of leader bucket " + name;
             Checks.require(conflict != Conflict.LWW, "conflict" + of, conflict, "use siblings, none will arise");
@@ -102,9 +115,9 @@ public record BucketSettings(
         }
     }
 
-    /** A bucket without a database number. */
+    /** A bucket without a database number, and with the standard traits. */
     public BucketSettings(String name, Mode mode, Conflict conflict, Level read, Level write, boolean sloppy) {
-        this(name, mode, conflict, read, write, sloppy, NO_DATABASE);
+        this(name, mode, conflict, read, write, sloppy, NO_DATABASE, BucketTraits.STANDARD);
     }
 
     /** A leader bucket of this name. */
@@ -114,7 +127,37 @@ public record BucketSettings(
 
     public BucketSettings withDatabase(int number) {
         Checks.requireRange("database of bucket " + name, number, 0, DATABASES - 1);
-        return new BucketSettings(name, mode, conflict, read, write, sloppy, number);
+        return new BucketSettings(name, mode, conflict, read, write, sloppy, number, traits);
+    }
+
+    public BucketSettings with(BucketTraits others) {
+        return new BucketSettings(name, mode, conflict, read, write, sloppy, database, others);
+    }
+
+    public boolean oneSlot() {
+        return traits.oneSlot();
+    }
+
+    public boolean splitTransactions() {
+        return traits.splitTransactions();
+    }
+
+    public int maxPairBytes() {
+        return traits.maxPairBytes();
+    }
+
+    public boolean scripts() {
+        return traits.scripts();
+    }
+
+    /** The slots that can hold its keys. With {@code oneSlot}, that is the slot which its name would have as a key. */
+    public SlotRange slots() {
+        return oneSlot() ? SlotRange.ofSlot(Slots.slotOf(name.getBytes(StandardCharsets.US_ASCII))) : SlotRange.ALL;
+    }
+
+    /** What {@link Key#bucket} is for the keys of clients, given the bucket's place in the list of buckets. */
+    public int keyNumber(int number) {
+        return oneSlot() ? Key.inSlot(number, slots().first()) : number;
     }
 
     public boolean isLed() {
@@ -125,9 +168,16 @@ public record BucketSettings(
         return database != NO_DATABASE;
     }
 
-    /** Whether only builds that know {@link Feature#LEADERS} can read the binary form. */
-    public boolean needsLeadersLevel() {
-        return isLed() || hasDatabase();
+    private boolean hasTraits() {
+        return !traits.equals(BucketTraits.STANDARD);
+    }
+
+    /** The feature that a build must know to read the binary form; null if every build can. */
+    public @Nullable Feature neededFeature() {
+        if (hasTraits()) {
+            return Feature.REDIS;
+        }
+        return isLed() || hasDatabase() ? Feature.LEADERS : null;
     }
 
     /**
@@ -140,7 +190,9 @@ public record BucketSettings(
 
     public static BucketSettings read(WireReader in) {
         String name = in.getText();
-        String field = in.getText();
+        String marked = in.getText();
+        boolean hasTraits = marked.endsWith(WITH_TRAITS);
+        String field = hasTraits ? marked.substring(0, marked.length() - WITH_TRAITS.length()) : marked;
         boolean hasDatabase = field.endsWith(WITH_DATABASE);
         String mode = hasDatabase ? field.substring(0, field.length() - WITH_DATABASE.length()) : field;
         boolean sloppy = mode.equals(SLOPPY_QUORUM);
@@ -151,15 +203,19 @@ public record BucketSettings(
                 Level.parse(in.getText()),
                 Level.parse(in.getText()),
                 sloppy);
-        return hasDatabase ? settings.withDatabase(in.getByte()) : settings;
+        BucketSettings numbered = hasDatabase ? settings.withDatabase(in.getByte()) : settings;
+        return hasTraits ? numbered.with(BucketTraits.read(in)) : numbered;
     }
 
     public void write(WireWriter out) {
         String field = (sloppy ? SLOPPY_QUORUM : mode.toString()) + (hasDatabase() ? WITH_DATABASE : "");
-        out.putText(name).putText(field).putText(conflict.toString());
+        out.putText(name).putText(hasTraits() ? field + WITH_TRAITS : field).putText(conflict.toString());
         out.putText(read.toString()).putText(write.toString());
         if (hasDatabase()) {
             out.putByte(database);
+        }
+        if (hasTraits()) {
+            traits.write(out);
         }
     }
 

@@ -34,7 +34,7 @@ public final class Key {
     private final int hash;
 
     /**
-     * @param bucket the bucket's number, which is its place in the cluster's list of buckets
+     * @param bucket the bucket's {@link BucketSettings#keyNumber}
      * @param bytes 1..{@link #MAX_BYTES} bytes; requests with another length are refused earlier, with an error for the
      *     client
      */
@@ -61,9 +61,19 @@ public final class Key {
         out.putVar(bucket).putBytes(bytes);
     }
 
+    /** The bucket number of keys that lie in this slot, whatever their bytes. */
+    static int inSlot(int number, int slot) {
+        return HAS_SLOT | (slot << SLOT_SHIFT) | number;
+    }
+
+    /** Another key that a client could name in the bucket of this one, which is not hidden. */
+    public Key beside(byte[] name) {
+        return new Key(bucket, name);
+    }
+
     /** A key in the same bucket and slot that no client can name or list, such as that of a receipt. */
     public Key hidden(byte[] name) {
-        return new Key(HAS_SLOT | (slot << SLOT_SHIFT) | HIDDEN | baseBucket(), name);
+        return new Key(inSlot(HIDDEN | baseBucket(), slot), name);
     }
 
     public boolean isHidden() {
@@ -75,7 +85,7 @@ public final class Key {
         return (bucket & HAS_SLOT) == 0 ? bucket : bucket & (HIDDEN - 1);
     }
 
-    /** The bucket number as it is stored and sent. That of a hidden key also holds its slot. */
+    /** The bucket number as it is stored and sent. With a hidden key or {@code oneSlot}, it holds the slot. */
     public int bucket() {
         return bucket;
     }

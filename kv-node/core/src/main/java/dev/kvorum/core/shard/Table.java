@@ -100,6 +100,11 @@ public final class Table {
                 && buckets.get(key.baseBucket()).isLed();
     }
 
+    /** The settings of the key's bucket, which must be {@linkplain #knowsBucket known}. */
+    public BucketSettings settings(Key key) {
+        return buckets.get(key.baseBucket());
+    }
+
     public boolean isSloppy(Key key) {
         return knowsBucket(key) && buckets.get(key.baseBucket()).sloppy();
     }

@@ -57,8 +57,9 @@ record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
         long session = session(request);
         NodeRequests.readJson(request, BODY_MOST_BYTES, body -> {
             Command command = reader.apply(body);
-            if (command.needsLeadersLevel()) {
-                RingRequests.answer(request, atLeadersLevel(new Decisions(vertx, authority, session), command));
+            Feature needed = command.neededFeature();
+            if (needed != null) {
+                RingRequests.answer(request, atLevelOf(needed, new Decisions(vertx, authority, session), command));
                 return;
             }
             authority
@@ -69,26 +70,26 @@ record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
     }
 
     /** The command leaves this node only at its feature level, because an older Raft leader could not read it. */
-    private static Future<byte[]> atLeadersLevel(Decisions decisions, Command command) {
+    private static Future<byte[]> atLevelOf(Feature needed, Decisions decisions, Command command) {
         return decisions
                 .present()
-                .compose(now -> now.state().features().contains(Feature.LEADERS)
+                .compose(now -> now.state().features().contains(needed)
                         ? Future.succeededFuture()
-                        : raiseFor(command, now, decisions))
+                        : raiseFor(command, needed, now, decisions))
                 .compose(ready -> decisions.decide(command))
                 .map(RingOrder::done);
     }
 
     /** A raise ends the way back to an older release. A valid bucket is worth that, and another home is not. */
-    private static Future<Void> raiseFor(Command command, AuthorityView now, Decisions decisions) {
+    private static Future<Void> raiseFor(Command command, Feature needed, AuthorityView now, Decisions decisions) {
         if (command instanceof Command.MoveHome) {
             throw new Refused(Problem.of(
                     409, "nodes_too_old", "homes move from feature level 9, an hour after all nodes were updated"));
         }
         Draft raised = new Draft(now.state());
-        raised.featureLevel = Feature.LEADERS.level();
+        raised.featureLevel = needed.level();
         Decisions.rehearse(raised.toState(), now.applied(), command);
-        return decisions.raise(Feature.LEADERS).mapEmpty();
+        return decisions.raise(needed).mapEmpty();
     }
 
     static long session(HttpServerRequest request) {

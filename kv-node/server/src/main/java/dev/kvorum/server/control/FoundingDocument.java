@@ -2,7 +2,7 @@ package dev.kvorum.server.control;
 
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.Bootstrap;
-import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
@@ -155,7 +155,9 @@ final class FoundingDocument {
 
     /** An older release would take a document with the newer fields of buckets for damage. */
     private void raiseFormatFor(Bootstrap document) throws IOException {
-        if (document.buckets().stream().anyMatch(BucketSettings::needsLeadersLevel)) {
+        if (document.neededLevel() >= Feature.REDIS.level()) {
+            storage.upkeep().raiseFormat(IdentityFile.REDIS);
+        } else if (document.neededLevel() >= Feature.LEADERS.level()) {
             storage.upkeep().raiseFormat(IdentityFile.LEADERS);
         }
     }

@@ -7,6 +7,7 @@ import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.change.Row;
 import java.util.HashMap;
@@ -30,10 +31,36 @@ public final class CurrentRing {
     /**
      * A bucket, with the defaults that the HTTP and RESP doors apply to its requests.
      *
-     * @param number identifies the bucket in a {@link dev.kvorum.core.ring.Key}: its position among all buckets
+     * @param number its position among all buckets
+     * @param keyNumber what {@link Key#bucket} is for its keys
      * @param levels the read and write quorums and the durability for requests that do not choose their own
      */
-    public record Bucket(int number, BucketSettings settings, Levels levels) {
+    public record Bucket(int number, int keyNumber, BucketSettings settings, Levels levels) {
+
+        public Bucket(int number, BucketSettings settings, Levels levels) {
+            this(number, settings.keyNumber(number), settings, levels);
+        }
+
+        /** The key that a client means by these 1 to 1,024 bytes. */
+        public Key key(byte[] name) {
+            return new Key(keyNumber, name);
+        }
+
+        public boolean oneSlot() {
+            return settings.oneSlot();
+        }
+
+        public boolean splitTransactions() {
+            return settings.splitTransactions();
+        }
+
+        public int maxPairBytes() {
+            return settings.maxPairBytes();
+        }
+
+        public boolean scripts() {
+            return settings.scripts();
+        }
 
         public String name() {
             return settings.name();

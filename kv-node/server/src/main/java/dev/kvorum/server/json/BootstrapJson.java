@@ -3,6 +3,7 @@ package dev.kvorum.server.json;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
@@ -80,13 +81,22 @@ public final class BootstrapJson {
     /** Reads the fields of a bucket. */
     static BucketSettings bucketFields(JsonFields fields) {
         var bucket = new BucketSettings(
-                fields.text("name"),
-                fields.parsed("mode", BucketSettings.Mode::parse),
-                fields.parsed("conflict", BucketSettings.Conflict::parse),
-                fields.parsed("read", Level::parse),
-                fields.parsed("write", Level::parse),
-                fields.bool("sloppy"));
+                        fields.text("name"),
+                        fields.parsed("mode", BucketSettings.Mode::parse),
+                        fields.parsed("conflict", BucketSettings.Conflict::parse),
+                        fields.parsed("read", Level::parse),
+                        fields.parsed("write", Level::parse),
+                        fields.bool("sloppy"))
+                .with(traits(fields));
         return fields.has("database") ? bucket.withDatabase(fields.integer("database")) : bucket;
+    }
+
+    private static BucketTraits traits(JsonFields fields) {
+        return new BucketTraits(
+                fields.has("oneSlot") && fields.bool("oneSlot"),
+                fields.has("splitTransactions") && fields.bool("splitTransactions"),
+                fields.has("maxPairBytes") ? fields.integer("maxPairBytes") : BucketTraits.PAIR_STANDARD_BYTES,
+                fields.has("scripts") && fields.bool("scripts"));
     }
 
     /** Writes a bootstrap document as the JSON that {@link #read} parses. */

@@ -1,6 +1,7 @@
 package dev.kvorum.server.json;
 
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
@@ -64,9 +65,26 @@ public final class RingJson {
             if (bucket.hasDatabase()) {
                 json.field("database", bucket.database());
             }
+            traits(bucket.traits(), json);
             json.endObject();
         }
         json.endArray();
+    }
+
+    /** Leaves out the defaults, because older nodes refuse a bootstrap document with fields that they do not know. */
+    private static void traits(BucketTraits traits, JsonText json) {
+        if (traits.oneSlot()) {
+            json.name("oneSlot").value(true);
+        }
+        if (traits.splitTransactions()) {
+            json.name("splitTransactions").value(true);
+        }
+        if (traits.maxPairBytes() != BucketTraits.PAIR_STANDARD_BYTES) {
+            json.field("maxPairBytes", traits.maxPairBytes());
+        }
+        if (traits.scripts()) {
+            json.name("scripts").value(true);
+        }
     }
 
     /** Appends the array of nodes. */

@@ -30,7 +30,7 @@ public record Target(CurrentRing.Bucket bucket, byte[] key, boolean isReadable) 
             (left, right) -> left.isNewerThan(right) ? -1 : right.isNewerThan(left) ? 1 : 0;
 
     public Key named() {
-        return new Key(bucket.number(), key);
+        return bucket.key(key);
     }
 
     /** Parses a context, which must be of this key. Null if none was sent, and in a leader bucket. */

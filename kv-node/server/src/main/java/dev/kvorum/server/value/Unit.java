@@ -72,12 +72,13 @@ public final class Unit {
     }
 
     private String remedy(Key stranger) {
-        if (stranger.bucket() != bucket.number()) {
+        if (stranger.baseBucket() != bucket.number()) {
             return "the keys of a transaction must be in one bucket; send a transaction for each";
         }
         return bucket.isLed()
-                ? "the keys of a transaction must be in one slot; give them the same {hash tag}"
+                ? "the keys of a transaction must be in one slot; give them the same {hash tag},"
+                        + " or use a bucket with oneSlot: true"
                 : "a transaction in quorum bucket " + bucket.name() + " has one key; do without a transaction,"
-                        + " or use a bucket with mode: leader and keys with the same {hash tag}";
+                        + " or use a bucket with mode: leader and keys with the same {hash tag}, or with oneSlot: true";
     }
 }

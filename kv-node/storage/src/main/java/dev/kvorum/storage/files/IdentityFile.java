@@ -24,8 +24,11 @@ public final class IdentityFile {
     /** The format that may hold leader buckets with their promises and journals, and objects with receipts. */
     public static final int LEADERS = 5;
 
+    /** The format that may hold collections with their pages, and buckets with traits such as one slot. */
+    public static final int REDIS = 6;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = LEADERS;
+    public static final int FORMAT = REDIS;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;

@@ -4,10 +4,12 @@ import dev.kvorum.core.access.User;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Checks;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.RingTarget;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to change the authority's state. {@code Rules} says what each one does.
@@ -48,11 +50,15 @@ public sealed interface Command {
         };
     }
 
-    /** Whether only builds of feature level 9 or higher can read this command. */
-    default boolean needsLeadersLevel() {
-        return this instanceof MoveHome
-                || (this instanceof DeclareBucket(BucketSettings fresh) && fresh.needsLeadersLevel())
-                || (this instanceof AlterBucket(BucketSettings altered) && altered.needsLeadersLevel());
+    /** The feature that a build must know to read this command, if it is about a bucket or a home; otherwise null. */
+    default @Nullable Feature neededFeature() {
+        if (this instanceof DeclareBucket(BucketSettings fresh)) {
+            return fresh.neededFeature();
+        }
+        if (this instanceof AlterBucket(BucketSettings altered)) {
+            return altered.neededFeature();
+        }
+        return this instanceof MoveHome ? Feature.LEADERS : null;
     }
 
     /** Founds a cluster from its bootstrap document. If the same document was applied before, nothing changes. */

@@ -6,12 +6,13 @@ import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Feature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for creating and altering buckets. A bucket keeps its number, name, mode and conflict handling for ever.
+ * The rules for creating and altering buckets. A bucket keeps its number, name, mode, conflict and slots for ever.
  * Its read quorum may change freely, but its write quorum may only fall. If that rose, reads and the detection of data
  * loss would assume more copies than earlier writes have.
  */
@@ -67,7 +68,19 @@ final class Buckets {
                     "write of bucket " + settings.name() + " is " + before.write() + " and may only fall, not rise to "
                             + settings.write() + ": earlier writes are on fewer replicas; declare another bucket");
         }
-        return keep(draft, known, settings);
+        String fixed = fixedTrait(before, settings);
+        return fixed == null ? keep(draft, known, settings) : refuse(RefusalCode.BUCKET_FIXED, fixed);
+    }
+
+    private static @Nullable String fixedTrait(BucketSettings before, BucketSettings after) {
+        if (before.oneSlot() != after.oneSlot()) {
+            return "oneSlot of bucket " + before.name() + " stays " + before.oneSlot()
+                    + " as declared; declare another bucket and copy";
+        }
+        return after.maxPairBytes() < before.maxPairBytes()
+                ? "maxPairBytes of bucket " + before.name() + " is " + before.maxPairBytes()
+                        + " and may only rise: larger values may be stored already"
+                : null;
     }
 
     private static @Nullable Answer refusal(Draft draft, BucketSettings settings) {
@@ -83,10 +96,12 @@ final class Buckets {
                     "sloppy of bucket " + settings.name() + " needs feature level " + Feature.FALLBACKS.level()
                             + ", which begins an hour after all nodes were updated; ask again then");
         }
-        if (settings.needsLeadersLevel() && draft.featureLevel < Feature.LEADERS.level()) {
+        Feature needed = settings.neededFeature();
+        if (needed != null && draft.featureLevel < needed.level()) {
             return refuse(
                     RefusalCode.BUILD_TOO_OLD,
-                    "mode leader and database need feature level " + Feature.LEADERS.level() + "; update all nodes");
+                    "bucket " + settings.name() + " with " + shown(settings) + " needs feature level " + needed.level()
+                            + "; update all nodes");
         }
         return null;
     }
@@ -123,7 +138,14 @@ final class Buckets {
         String rules = bucket.isLed()
                 ? "mode leader"
                 : "conflict " + bucket.conflict() + ", read " + bucket.read() + ", write " + bucket.write();
-        return rules + (bucket.hasDatabase() ? ", database " + bucket.database() : "");
+        return rules
+                + (bucket.hasDatabase() ? ", database " + bucket.database() : "")
+                + (bucket.oneSlot() ? ", oneSlot" : "")
+                + (bucket.splitTransactions() ? ", splitTransactions" : "")
+                + (bucket.maxPairBytes() > BucketTraits.PAIR_STANDARD_BYTES
+                        ? ", maxPairBytes " + bucket.maxPairBytes()
+                        : "")
+                + (bucket.scripts() ? ", scripts" : "");
     }
 
     private static Answer refuse(RefusalCode code, String detail) {

@@ -41,7 +41,6 @@ import dev.kvorum.core.authority.state.Recents;
 import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import java.util.List;
@@ -196,10 +195,8 @@ public final class Rules {
         draft.voters = document.voters();
         draft.buckets.addAll(document.buckets());
         draft.weakestWrite = Buckets.weakestWrite(document.factor(), document.buckets());
-        if (document.buckets().stream().anyMatch(BucketSettings::needsLeadersLevel)) {
-            // No older build can read this document, so the level shuts none out.
-            draft.featureLevel = Feature.LEADERS.level();
-        }
+        // No older build can read this document, so the level shuts none out.
+        draft.featureLevel = Math.max(draft.featureLevel, document.neededLevel());
         return draft.done();
     }
 

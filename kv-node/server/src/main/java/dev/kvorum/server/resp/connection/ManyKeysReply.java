@@ -194,7 +194,7 @@ public final class ManyKeysReply extends PendingReply {
     }
 
     private void beginOne(int place) {
-        Key key = new Key(bucket.number(), keys[place]);
+        Key key = bucket.key(keys[place]);
         Operation operation = hand(place);
         connection.pipeline().submit(request(key, operation), reply -> {
             if (watching != null) {
@@ -208,7 +208,7 @@ public final class ManyKeysReply extends PendingReply {
     private void beginProgram(int from, int to) {
         List<Step> steps = new ArrayList<>();
         for (int place = from; place < to; place++) {
-            steps.add(new Step(new Key(bucket.number(), keys[place]), hand(place)));
+            steps.add(new Step(bucket.key(keys[place]), hand(place)));
         }
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
         Requests store = connection.loop().requests().admitted();

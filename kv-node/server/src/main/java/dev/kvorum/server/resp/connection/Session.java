@@ -137,7 +137,7 @@ public final class Session {
         if (!admit(bucket, operation)) {
             return;
         }
-        Key named = new Key(bucket.number(), key);
+        Key named = bucket.key(key);
         if (isQueueing()) {
             transaction().queue(bucket, List.of(new Step(named, operation)), answers -> shape.of(answers.getFirst()));
             return;
@@ -175,7 +175,7 @@ public final class Session {
     static List<Step> steps(CurrentRing.Bucket bucket, byte[][] keys, Operation[] operations) {
         List<Step> steps = new ArrayList<>(keys.length);
         for (int place = 0; place < keys.length; place++) {
-            steps.add(new Step(new Key(bucket.number(), keys[place]), operations[place]));
+            steps.add(new Step(bucket.key(keys[place]), operations[place]));
         }
         return steps;
     }
