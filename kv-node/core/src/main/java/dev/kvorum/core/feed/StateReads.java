@@ -91,6 +91,11 @@ final class StateReads {
                 }
             }
         }
-        return new States(read.id(), keys, page.cursor(), horizonMs);
+        // In a bucket with one slot, the pages of its collections follow its keys, and may be most of the slot.
+        Key reached = page.cursor();
+        boolean isPast = reached != null
+                && poll.slots().size() == 1
+                && reached.bucket() > poll.selection().bucket();
+        return new States(read.id(), keys, isPast ? null : reached, horizonMs);
     }
 }

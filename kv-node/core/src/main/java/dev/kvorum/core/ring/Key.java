@@ -66,6 +66,16 @@ public final class Key {
         return HAS_SLOT | (slot << SLOT_SHIFT) | number;
     }
 
+    /** The slots in which keys with this {@link #bucket} number can lie. */
+    public static SlotRange slotsOf(int bucket) {
+        return (bucket & HAS_SLOT) == 0 ? SlotRange.ALL : SlotRange.ofSlot((bucket >>> SLOT_SHIFT) % Slots.COUNT);
+    }
+
+    /** The {@link #baseBucket} of keys with this {@link #bucket} number. */
+    public static int baseOf(int bucket) {
+        return (bucket & HAS_SLOT) == 0 ? bucket : bucket & (HIDDEN - 1);
+    }
+
     /** Another key that a client could name in the bucket of this one, which is not hidden. */
     public Key beside(byte[] name) {
         return new Key(bucket, name);
@@ -82,7 +92,7 @@ public final class Key {
 
     /** The number of the bucket whose settings apply to this key. */
     public int baseBucket() {
-        return (bucket & HAS_SLOT) == 0 ? bucket : bucket & (HIDDEN - 1);
+        return baseOf(bucket);
     }
 
     /** The bucket number as it is stored and sent. With a hidden key or {@code oneSlot}, it holds the slot. */

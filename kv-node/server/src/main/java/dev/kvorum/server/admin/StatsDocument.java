@@ -134,8 +134,8 @@ final class StatsDocument {
         json.name("topKeys").beginArray();
         for (Recent.KeyRate rate : recent.topKeys()) {
             Key key = rate.key();
-            if (founded != null && key.bucket() < founded.buckets().size()) {
-                String bucket = founded.buckets().get(key.bucket()).name();
+            if (founded != null && key.baseBucket() < founded.buckets().size()) {
+                String bucket = founded.buckets().get(key.baseBucket()).name();
                 json.beginObject().field("bucket", bucket);
                 if (maySee(reader, bucket, key)) {
                     ValueText.key(key.bytes(), json);

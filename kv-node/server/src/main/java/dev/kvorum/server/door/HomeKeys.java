@@ -9,7 +9,8 @@ import java.util.function.Predicate;
 /**
  * Lists and counts the keys of the slots whose home this node is, for {@code DBSIZE}, {@code INFO} and the Java
  * client's {@code SCAN}. Deleted and expired keys are left out. Called on an event loop, on which the futures also
- * complete. Another thread reads the local store, so other requests are not delayed.
+ * complete. Another thread reads the local store, so other requests are not delayed. Of a bucket with one slot it
+ * gives only estimates.
  */
 public interface HomeKeys {
 

@@ -37,7 +37,7 @@ record BatchItem(Target target, Operation operation, Options options) {
         Operation operation = new Operation.Read();
         if (route != HttpRoute.GET_KEY) {
             Condition condition = condition(fields, permit, key);
-            operation = route == HttpRoute.PUT_KEY ? put(fields, key, condition) : new Operation.Delete(condition);
+            operation = route == HttpRoute.PUT_KEY ? put(fields, target, condition) : new Operation.Delete(condition);
             options = options.withId(permit.principal().user(), fields.utf8("idempotencyKey"));
         }
         fields.end("a " + op);
@@ -66,12 +66,12 @@ record BatchItem(Target target, Operation operation, Options options) {
         return etag == null ? new Condition.Absent() : Etag.condition(etag, "field ifMatch");
     }
 
-    private static Operation put(BatchFields fields, byte[] key, Condition condition) {
+    private static Operation put(BatchFields fields, Target target, Condition condition) {
         String given = fields.text("contentType");
         String type = given != null ? ContentTypes.toStore(List.of(given)) : ContentTypes.OCTETS;
         byte[] value =
                 fields.orBase64("value", ContentTypes.isJson(type) ? fields.json("value") : fields.utf8("value"));
-        KeyRequests.checkSize(key, value);
+        KeyRequests.checkSize(target, value);
         String ttl = fields.text("ttl");
         Expiry expiry =
                 ttl != null ? new Expiry.After(Duration.parseMs(ttl, "field ttl", Expiry.MOST_MS)) : Expiry.NEVER;

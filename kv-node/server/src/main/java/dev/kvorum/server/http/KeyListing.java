@@ -59,7 +59,7 @@ record KeyListing(HttpServerRequest request, Permit permit, Requests requests, C
     void answer(Query query) {
         byte[] prefix = Objects.requireNonNullElse(query.bytes("prefix"), new byte[0]);
         Permit.Part part = permit.part(prefix);
-        ListCursor cursor = ListCursor.parse(query.text("cursor"));
+        ListCursor cursor = ListCursor.parse(query.text("cursor"), part.bucket());
         int limit = limit(query.text("limit"));
         query.end("use prefix, cursor or limit");
         if (prefix.length > Key.MAX_BYTES) {
@@ -73,7 +73,7 @@ record KeyListing(HttpServerRequest request, Permit permit, Requests requests, C
             throw Refused.badRequest("parameter cursor is invalid under the present rights; begin again");
         }
         Turn turn = new Turn(part, at, permit.allows(Access.READ, prefix));
-        ask(turn, new ScanMessage.Wanted(part.bucket().number(), turn.prefix(), cursor.position(), limit));
+        ask(turn, new ScanMessage.Wanted(part.bucket().keyNumber(), turn.prefix(), cursor.position(), limit));
     }
 
     private void ask(Turn turn, ScanMessage.Wanted wanted) {

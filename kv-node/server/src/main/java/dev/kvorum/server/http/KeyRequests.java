@@ -66,7 +66,7 @@ final class KeyRequests {
         String contentType = KeyHeaders.contentType(request);
         BodyReader.read(
                 request,
-                Limits.ENTRY_MOST_BYTES - target.key().length,
+                target.bucket().maxPairBytes() - target.key().length,
                 body -> {
                     try {
                         checkWhole(request.getHeader("Content-Range"), body.length);
@@ -132,12 +132,13 @@ final class KeyRequests {
     }
 
     /** Refuses a value that does not fit beside its key. */
-    static void checkSize(byte[] key, byte[] value) {
-        int together = key.length + value.length;
-        if (together > Limits.ENTRY_MOST_BYTES) {
+    static void checkSize(Target target, byte[] value) {
+        int together = target.key().length + value.length;
+        int most = target.bucket().maxPairBytes();
+        if (together > most) {
             throw Refused.tooLarge(
                     ErrorCode.VALUE_TOO_LARGE,
-                    "key and value have " + together + " bytes; together they have at most " + Limits.ENTRY_MOST_BYTES);
+                    "key and value have " + together + " bytes; together they have at most " + most);
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.web.Refused;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
 record ListCursor(ScanPosition position, byte[] prefix) {
 
-    static ListCursor parse(@Nullable String text) {
+    static ListCursor parse(@Nullable String text, CurrentRing.Bucket bucket) {
         if (text == null || text.isEmpty()) {
             return new ListCursor(ScanPosition.before(0), new byte[0]);
         }
@@ -25,6 +26,10 @@ record ListCursor(ScanPosition position, byte[] prefix) {
             WireReader in = new WireReader(Base64.getUrlDecoder().decode(text));
             var cursor = new ListCursor(ScanPosition.read(in), in.remaining() == 0 ? new byte[0] : in.getBytes());
             in.end();
+            byte[] key = cursor.position.key();
+            if (key.length > 0 && bucket.key(key).slot() != cursor.position.slot()) {
+                throw new MalformedException("the key is not of the slot");
+            }
             return cursor;
         } catch (IllegalArgumentException | MalformedException invalid) {
             throw Refused.badRequest("parameter cursor is invalid; send what the last page has answered");

@@ -7,7 +7,6 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.version.Kind;
-import dev.kvorum.core.version.Limits;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.Requests;
@@ -36,12 +35,6 @@ import org.jspecify.annotations.Nullable;
  * the newest.
  */
 final class PlainApi {
-
-    /**
-     * The largest request body. It is six times the limit for key and value, because JSON may write each of their bytes
-     * as a six-character escape.
-     */
-    private static final int BODY_MOST_BYTES = 6 * Limits.ENTRY_MOST_BYTES + 1_024;
 
     private static final Operation READ = new Operation.Read();
 
@@ -74,10 +67,11 @@ final class PlainApi {
         Options options = KeyQuery.explained(query).withId(permit.principal().user(), id);
         query.end();
         // The key is in the body, which is not read for a user who may write none.
-        var _ = permit.part(new byte[0]);
+        int pairBytes = permit.part(new byte[0]).bucket().maxPairBytes();
+        // JSON may write each byte of key and value as an escape of six characters.
         BodyReader.read(
                 request,
-                BODY_MOST_BYTES,
+                6 * pairBytes + 1_024,
                 body -> {
                     try {
                         write(request, permit, options, body);
@@ -100,9 +94,10 @@ final class PlainApi {
         if (!fields.isEmpty()) {
             throw Refused.badRequest("field " + fields.keySet().iterator().next() + " is unknown; use key and value");
         }
-        checkValue(key, value);
+        Target target = permit.target(key);
+        checkValue(target, value);
         Operation put = new Operation.Put(Kind.JSON, "application/json", value, Expiry.NEVER, Condition.NONE);
-        submit(request, permit.target(key), options, put, reply -> written(request, key));
+        submit(request, target, options, put, reply -> written(request, key));
     }
 
     private static byte[] key(byte @Nullable [] json) {
@@ -115,12 +110,12 @@ final class PlainApi {
         return key;
     }
 
-    private static void checkValue(byte[] key, byte[] value) {
+    private static void checkValue(Target target, byte[] value) {
         byte first = value[0];
         if (first == 't' || first == 'f' || first == 'n') {
             throw Refused.badRequest("field value must be a string, a number, a list or an object");
         }
-        KeyRequests.checkSize(key, value);
+        KeyRequests.checkSize(target, value);
     }
 
     private void submit(

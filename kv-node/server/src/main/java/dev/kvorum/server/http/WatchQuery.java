@@ -48,6 +48,6 @@ final class WatchQuery {
         if (bytes.length > Key.MAX_BYTES || (key != null && key.length == 0)) {
             throw Refused.badRequest("a key has 1 to " + Key.MAX_BYTES + " bytes, not " + bytes.length);
         }
-        return key == null ? Selection.ofPrefix(bucket.number(), bytes) : Selection.ofKey(bucket.key(key));
+        return key == null ? Selection.ofPrefix(bucket.keyNumber(), bytes) : Selection.ofKey(bucket.key(key));
     }
 }

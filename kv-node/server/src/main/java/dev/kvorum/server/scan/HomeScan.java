@@ -4,6 +4,8 @@ import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.node.link.ScanMessage.Wanted;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.HomeKeys;
@@ -115,6 +117,14 @@ public final class HomeScan implements HomeKeys {
     /** Counts the first objects of the sampled slots, and scales the result to so many slots. */
     private Counted estimate(int bucket, Predicate<byte[]> counted, IntPredicate isSampled, long slots)
             throws IOException {
+        int keyNumber =
+                Objects.requireNonNull(node.founded()).buckets().get(bucket).keyNumber(bucket);
+        if (keyNumber != bucket) {
+            // A part of one slot says nothing of the rest, so each of its replicas counts all.
+            SlotRange slot = Key.slotsOf(keyNumber);
+            var all = new HomeEntries(HomeEntries.Source.of(storage), isHeld, slot.first(), slot.end());
+            return count(all, keyNumber, counted, Long.MAX_VALUE);
+        }
         HomeEntries entries = new HomeEntries(HomeEntries.Source.of(storage), isSampled, 0, Slots.COUNT);
         Counted sample = count(entries, bucket, counted, SAMPLE_MOST);
         Scan.Entry unread = entries.peek();

@@ -26,7 +26,7 @@ public record Selection(int bucket, Match match, byte[] bytes, SlotRange slots) 
     }
 
     public static Selection ofPrefix(int bucket, byte[] prefix) {
-        return new Selection(bucket, Match.PREFIX, prefix, SlotRange.ALL);
+        return new Selection(bucket, Match.PREFIX, prefix, Key.slotsOf(bucket));
     }
 
     public Selection within(SlotRange part) {

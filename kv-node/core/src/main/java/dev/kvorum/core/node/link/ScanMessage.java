@@ -3,6 +3,7 @@ package dev.kvorum.core.node.link;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Slots;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -23,6 +24,8 @@ public sealed interface ScanMessage {
     /**
      * Selects the keys of one page: at most {@code limit} keys of the bucket that begin with {@code prefix} and follow
      * the position {@code after}.
+     *
+     * @param bucket as in {@link Key#bucket}
      */
     @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     record Wanted(int bucket, byte[] prefix, ScanPosition after, int limit) {
@@ -32,6 +35,25 @@ public sealed interface ScanMessage {
          */
         public Wanted rest(ScanPosition reached, int found) {
             return new Wanted(bucket, prefix, reached, limit - found);
+        }
+
+        public boolean isOfOneSlot() {
+            return Key.baseOf(bucket) != bucket;
+        }
+
+        /** Moves a position past what cannot be wanted. In one slot, the keys with the prefix lie together. */
+        public ScanPosition skip(ScanPosition position) {
+            if (!isOfOneSlot()) {
+                return position;
+            }
+            int slot = Key.slotsOf(bucket).first();
+            if (position.compareTo(new ScanPosition(slot, prefix)) >= 0) {
+                boolean isWithin = position.slot() == slot && matches(position.key());
+                return isWithin ? position : ScanPosition.before(Slots.COUNT);
+            }
+            // A position lies behind its key, so the prefix itself would leave out the key that equals it.
+            var start = new ScanPosition(slot, Arrays.copyOf(prefix, Math.max(0, prefix.length - 1)));
+            return position.compareTo(start) < 0 ? start : position;
         }
 
         public boolean matches(byte[] key) {
@@ -76,12 +98,12 @@ public sealed interface ScanMessage {
     default void write(WireWriter out) {
         switch (this) {
             case Ask(long id, long epoch, Wanted wanted) -> {
-                out.putByte(0)
-                        .putLong(id)
-                        .putVar(epoch)
-                        .putShort(wanted.bucket())
-                        .putBytes(wanted.prefix());
-                wanted.after().write(out);
+                if (wanted.isOfOneSlot()) {
+                    out.putByte(3).putLong(id).putVar(epoch).putInt(wanted.bucket());
+                } else {
+                    out.putByte(0).putLong(id).putVar(epoch).putShort(wanted.bucket());
+                }
+                wanted.after().write(out.putBytes(wanted.prefix()));
                 out.putShort(wanted.limit());
             }
             case Listed(long id, ScanPosition reached, List<Key> keys) -> {
@@ -97,11 +119,15 @@ public sealed interface ScanMessage {
         int kind = in.getByte();
         long id = in.getLong();
         return switch (kind) {
-            case 0 ->
+            case 0, 3 ->
                 new Ask(
                         id,
                         in.getVar(),
-                        new Wanted(in.getShort(), in.getBytes(), ScanPosition.read(in), in.getShort()));
+                        new Wanted(
+                                kind == 0 ? in.getShort() : in.getInt(),
+                                in.getBytes(),
+                                ScanPosition.read(in),
+                                in.getShort()));
             case 1 ->
                 new Listed(
                         id,

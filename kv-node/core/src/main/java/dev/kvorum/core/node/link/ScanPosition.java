@@ -34,7 +34,7 @@ public record ScanPosition(int slot, byte[] key) implements Comparable<ScanPosit
     public static ScanPosition read(WireReader in) {
         int slot = in.getShort();
         byte[] key = in.getBytes();
-        if (slot > Slots.COUNT || key.length > Key.MAX_BYTES || (key.length > 0 && Slots.slotOf(key) != slot)) {
+        if (slot > Slots.COUNT || key.length > Key.MAX_BYTES || (key.length > 0 && slot == Slots.COUNT)) {
             throw new MalformedException("no position of a scan");
         }
         return new ScanPosition(slot, key);

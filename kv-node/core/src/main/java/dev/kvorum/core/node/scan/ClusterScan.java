@@ -11,6 +11,8 @@ import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.node.scan.ScanInput.Observed;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
@@ -122,7 +124,8 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
         }
         reads++;
         Ring ring = observed().ring();
-        int endSlot = ring.lastSlot(ring.shardOf(ask.wanted().after().slot())) + 1;
+        int slot = ask.wanted().after().slot();
+        int endSlot = (ask.wanted().isOfOneSlot() ? slot : ring.lastSlot(ring.shardOf(slot))) + 1;
         out.accept(new ScanEffect.ReadStore(new StoreRead(from, ask, endSlot, config)));
     }
 
@@ -157,7 +160,7 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
         Failed refusal = refusal(row, page.ageMs(nowMs));
         if (refusal != null) {
             end(page, new Listing.Unavailable(refusal), out);
-        } else if (observed().state().buckets().get(page.rest().bucket()).isLed() && !page.isFlushed()) {
+        } else if (settings(page.rest().bucket()).isLed() && !page.isFlushed()) {
             flush(nowMs, page, row, out);
         } else {
             ask(nowMs, page, row, out);
@@ -197,13 +200,12 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
     }
 
     private int needed(Row row, int bucket) {
-        int level = observed()
-                .state()
-                .buckets()
-                .get(bucket)
-                .read()
-                .of(observed().ring().factor());
+        int level = settings(bucket).read().of(observed().ring().factor());
         return row.loss() == Loss.ACCEPTED ? Math.min(level, row.voters().size()) : level;
+    }
+
+    private BucketSettings settings(int bucket) {
+        return observed().state().buckets().get(Key.baseOf(bucket));
     }
 
     private Optional<Page> pageAwaiting(long id) {

@@ -28,7 +28,7 @@ final class Page {
         this.requestId = requestId;
         this.wanted = wanted;
         this.begunMs = begunMs;
-        this.reached = wanted.after();
+        this.reached = wanted.skip(wanted.after());
     }
 
     long requestId() {
@@ -44,7 +44,7 @@ final class Page {
     }
 
     boolean hasAdvanced() {
-        return reached.compareTo(wanted.after()) > 0;
+        return reached.compareTo(wanted.skip(wanted.after())) > 0;
     }
 
     boolean isWhole() {
@@ -90,6 +90,7 @@ final class Page {
         asked.onListed(from, listed);
         if (asked.hasEnough()) {
             merge(asked.answers());
+            reached = wanted.skip(reached);
         }
         return asked.hasEnough();
     }

@@ -115,7 +115,11 @@ public final class Commands implements Interpreter {
     private static List<Command> ofKeyspace(KeyspaceCommands keyspace) {
         return List.of(
                 walk("dbsize", 1, "Counts the keys of the slots that this node shows as its own.", keyspace::dbsize),
-                walk("scan", -2, "Walks over the keys of the whole cluster.", keyspace::scan));
+                walk("scan", -2, "Walks over the keys of the whole cluster.", keyspace::scan),
+                walk("keys", 2, "Lists the keys of the bucket that match a pattern.", keyspace::keys),
+                walk("randomkey", 1, "Names some key of the bucket.", keyspace::randomKey),
+                clear("flushdb", "Deletes the keys of the bucket.", keyspace::flush),
+                clear("flushall", "Deletes the keys of the bucket, and of no other.", keyspace::flush));
     }
 
     private static List<Command> reads(KeyCommands keys, ExpiryCommands expiry) {
@@ -284,6 +288,10 @@ public final class Commands implements Interpreter {
 
     private static Command walk(String name, int arity, String summary, Handler handler) {
         return new Command(name, arity, WALK, Keys.NONE, Needs.of(Need.LIST), "generic", summary, handler);
+    }
+
+    private static Command clear(String name, String summary, Handler handler) {
+        return new Command(name, -1, List.of("write"), Keys.NONE, Needs.of(Need.CLEAR), "generic", summary, handler);
     }
 
     private static Command read(String name, int arity, Keys keys, String summary, Handler handler) {

@@ -1,7 +1,10 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.core.access.Access;
 import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.HomeKeys.Answer;
@@ -22,11 +25,16 @@ import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * Commands that list or count keys. {@code SCAN} covers the whole cluster, because a node cannot know which other nodes
  * its client will ask (decision 0011). Counts cover the whole cluster at the single endpoint, and elsewhere the node's
- * home slots, because cluster clients add them up.
+ * home slots, because cluster clients add them up. A bucket with one slot is counted whole everywhere, because it is
+ * meant for plain clients.
  */
 final class KeyspaceCommands {
 
@@ -36,6 +44,10 @@ final class KeyspaceCommands {
     private final KeyCommands keys;
     private final ByVisibleKeys<ScanPages> pages = new ByVisibleKeys<>(SCANNING_PRINCIPALS, any -> new ScanPages());
 
+    /** Where the keys end among which {@code RANDOMKEY} has last chosen. The store cannot seek to a random key. */
+    private final ByVisibleKeys<AtomicReference<ScanPosition>> drawn =
+            new ByVisibleKeys<>(SCANNING_PRINCIPALS, any -> new AtomicReference<>(ScanPosition.before(0)));
+
     KeyspaceCommands(NodeView node, KeyCommands keys) {
         this.node = node;
         this.keys = keys;
@@ -43,6 +55,47 @@ final class KeyspaceCommands {
 
     void dbsize(RespConnection connection, Arguments arguments) {
         count(connection, 0, Slots.COUNT - 1);
+    }
+
+    void keys(RespConnection connection, Arguments arguments) {
+        ClusterWalk walk = walk(connection);
+        byte[] pattern = arguments.bytes(1);
+        answerAlone(connection, () -> walk.matching(pattern).map(KeyspaceCommands::names));
+    }
+
+    void randomKey(RespConnection connection, Arguments arguments) {
+        ClusterWalk walk = walk(connection);
+        AtomicReference<ScanPosition> position = drawn.of(walk.visible());
+        answerAlone(
+                connection,
+                () -> walk.nextKeys(Objects.requireNonNull(position.get())).map(found -> {
+                    position.set(found.reached());
+                    return anyOf(found.keys());
+                }));
+    }
+
+    private static Reply anyOf(List<Key> keys) {
+        return keys.isEmpty()
+                ? Reply.NOTHING
+                : Reply.bulk(keys.get(ThreadLocalRandom.current().nextInt(keys.size()))
+                        .bytes());
+    }
+
+    /** {@code ASYNC} waits too, because in Redis it only defers the freeing of memory. */
+    void flush(RespConnection connection, Arguments arguments) {
+        if (arguments.count() > 2
+                || (arguments.count() == 2 && !arguments.word(1).matches("a?sync"))) {
+            throw new Refusal("ERR syntax error");
+        }
+        if (connection.session().options().id() != null) {
+            throw new Refusal("ERR bad_request KV.ONCE takes a write that names its keys, or EXEC");
+        }
+        var writable = VisibleKeys.of(
+                keys.bucket(connection), Access.WRITE, connection.visitor().user());
+        if (connection.session().admit(writable.bucket(), KeyCommands.DELETE)) {
+            var walk = new ClusterWalk(connection, node.clusterKeys(), writable);
+            answerAlone(connection, () -> walk.clear().map(Reply.OK));
+        }
     }
 
     void countKeysInSlot(RespConnection connection, Arguments arguments) {
@@ -55,6 +108,11 @@ final class KeyspaceCommands {
 
     private void count(RespConnection connection, int first, int last) {
         VisibleKeys visible = visible(connection);
+        if (visible.bucket().oneSlot()) {
+            ClusterWalk walk = walk(connection);
+            answerAlone(connection, () -> walk.count(first, last).map(Reply::number));
+            return;
+        }
         answer(
                 connection,
                 connection.client().endpoint() == null
@@ -102,6 +160,10 @@ final class KeyspaceCommands {
 
     private void scanHome(RespConnection connection, long cursor, ScanOptions options) {
         VisibleKeys visible = visible(connection);
+        if (visible.bucket().oneSlot()) {
+            scanIfHome(connection, visible.bucket().settings().slots().first(), options);
+            return;
+        }
         int bucket = visible.bucket().number();
         HomeKeys.Wanted wanted =
                 (key, newest) -> visible.contains(key) && options.wantsKey(key) && options.wantsValue(newest);
@@ -110,13 +172,26 @@ final class KeyspaceCommands {
                 node.homeKeys().page(bucket, cursor, options.count(), wanted).map(KeyspaceCommands::reply));
     }
 
+    /** A walk over the home slots would read the whole bucket for each page. */
+    private void scanIfHome(RespConnection connection, int slot, ScanOptions options) {
+        NodeId home = node.home(keys.founded().ring().shardOf(slot));
+        if (home.equals(Objects.requireNonNull(node.identity()).id())) {
+            scanCluster(connection, ScanCursor.before(slot), options);
+        } else {
+            connection.reply(page(HomeKeys.START, List.of()));
+        }
+    }
+
     private void scanCluster(RespConnection connection, ScanCursor cursor, ScanOptions options) {
         ClusterWalk walk = walk(connection);
+        int firstSlot = walk.visible().bucket().settings().slots().first();
+        ScanCursor from = cursor.slot() < firstSlot ? ScanCursor.before(firstSlot) : cursor;
+        Supplier<Future<Reply>> scan = () -> pages.of(walk.visible())
+                .page(walk, from, options.listed())
+                .compose(page -> chosen(page, options, walk));
         answer(
                 connection,
-                pages.of(walk.visible())
-                        .page(walk, cursor, options.listed())
-                        .compose(page -> chosen(page, options, walk)));
+                walk.visible().bucket().oneSlot() ? connection.pipeline().alone(scan) : scan.get());
     }
 
     private ClusterWalk walk(RespConnection connection) {
@@ -143,6 +218,10 @@ final class KeyspaceCommands {
                                 .filter(key -> !unwanted.contains(key))
                                 .map(Key::bytes)
                                 .toList()));
+    }
+
+    private void answerAlone(RespConnection connection, Supplier<Future<Reply>> command) {
+        answer(connection, connection.pipeline().alone(command));
     }
 
     private void answer(RespConnection connection, Future<Reply> asked) {
@@ -172,9 +251,11 @@ final class KeyspaceCommands {
     }
 
     private static Reply page(long cursor, List<byte[]> keys) {
+        return Reply.array(List.of(Reply.bulk(Long.toString(cursor)), names(keys)));
+    }
+
+    private static Reply names(List<byte[]> keys) {
         return new Reply.Sized(keys.stream().mapToInt(key -> key.length).sum(), out -> {
-            out.array(2);
-            out.bulk(Long.toString(cursor));
             out.array(keys.size());
             keys.forEach(out::bulk);
         });

@@ -27,6 +27,7 @@ final class Permissions {
         boolean isAllowed = switch (need) {
             case NOTHING, LOGIN -> true;
             case LIST -> !rights.prefixes(Access.READ, bucket).isEmpty();
+            case CLEAR -> !rights.prefixes(Access.WRITE, bucket).isEmpty();
             case READ -> allowsEach(Access.READ, rights, bucket, keys, arguments);
             case WRITE -> allowsEach(Access.WRITE, rights, bucket, keys, arguments);
             case READ_AND_WRITE ->
@@ -34,8 +35,8 @@ final class Permissions {
                         && allowsEach(Access.WRITE, rights, bucket, keys, arguments);
         };
         if (!isAllowed) {
-            String what = need == Need.LIST
-                    ? "read any key"
+            String what = need == Need.LIST || need == Need.CLEAR
+                    ? (need == Need.LIST ? "read" : "write") + " any key"
                     : need.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " a key of this command";
             throw forbidden(connection, arguments.word(0), bucket, what + " in bucket " + bucket);
         }

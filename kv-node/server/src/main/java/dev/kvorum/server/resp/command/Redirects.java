@@ -48,6 +48,7 @@ public final class Redirects {
         if (founded == null || identity == null) {
             return false;
         }
+        // Also in a bucket with one slot: clients route by the slot that they compute, and its home forwards.
         int slot = Slots.slotOf(arguments.bytes(1));
         if (isWatched) {
             watch(routing, founded.ring(), founded.ring().shardOf(slot), identity.id());

@@ -8,6 +8,8 @@ public enum Need {
     LOGIN,
     /** The right to read some keys. The command shows only those. */
     LIST,
+    /** The right to write some keys. The command deletes only those. */
+    CLEAR,
     /** The right to read each of the command's keys. */
     READ,
     /** The right to write each of the command's keys. */

@@ -12,7 +12,10 @@ import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.resp.connection.KeyOrder.Former;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,10 @@ public final class Pipeline {
     /** The read that holds {@link #hotKey} now, if it began without waiting. */
     private @Nullable WaitingRead hotRead;
 
+    /** Begins the command that runs {@linkplain #alone alone}, while that waits for earlier requests. */
+    private @Nullable Promise<Void> emptied;
+
+    private boolean runsAlone;
     private long arrivals;
     private int open;
     private boolean closed;
@@ -49,9 +56,9 @@ public final class Pipeline {
         this.caller = new Caller(loop.requests().gate());
     }
 
-    /** Whether the pipeline is at its maximum depth, or a multi-key command still has keys to submit. */
+    /** Whether the pipeline is at its maximum depth, or a command still has keys to submit. */
     boolean isFull() {
-        return unfinished != null || open >= loop.config().respPipelineDepth();
+        return unfinished != null || runsAlone || open >= loop.config().respPipelineDepth();
     }
 
     /**
@@ -70,6 +77,34 @@ public final class Pipeline {
         loop.meter().finished(first, Gate.REFUSAL, connection.turnNs(), System.nanoTime());
         connection.reply(BUSY);
         return false;
+    }
+
+    /** Runs a command on the whole bucket after the connection's earlier requests, and before its later commands. */
+    public <T> Future<T> alone(Supplier<Future<T>> command) {
+        runsAlone = true;
+        Promise<Void> turn = Promise.promise();
+        emptied = turn;
+        beginAlone();
+        return turn.future().compose(empty -> command.get()).andThen(ended -> runsAlone = false);
+    }
+
+    private void beginAlone() {
+        Promise<Void> turn = emptied;
+        if (turn != null && open == 0) {
+            emptied = null;
+            turn.complete();
+        }
+    }
+
+    /** Submits one of the requests of an admitted command that runs {@linkplain #alone alone}. */
+    public Future<ClientReply> ask(ClientRequest request) {
+        long startNs = System.nanoTime();
+        Promise<ClientReply> answer = Promise.promise();
+        submit(request, reply -> {
+            answered(request.key(), request.operation(), reply, startNs);
+            answer.complete(reply);
+        });
+        return answer.future();
     }
 
     void submitAll(ManyKeysReply pending) {
@@ -160,6 +195,7 @@ public final class Pipeline {
         try {
             order.pass(key, endOf(reply));
             beginUnfinished();
+            beginAlone();
             loop.meter().finished(operation, reply, startNs, nowNs);
         } catch (Throwable bug) {
             abandonUnfinished();

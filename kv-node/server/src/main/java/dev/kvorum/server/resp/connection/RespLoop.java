@@ -69,7 +69,7 @@ public final class RespLoop {
         return config.now();
     }
 
-    Budget budget() {
+    public Budget budget() {
         return config.budget();
     }
 

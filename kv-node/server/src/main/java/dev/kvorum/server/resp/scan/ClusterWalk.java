@@ -5,38 +5,59 @@ import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.node.scan.Listing;
 import dev.kvorum.core.node.scan.Listing.Found;
 import dev.kvorum.core.node.scan.Recheck;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Condition;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.RecheckShell;
+import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.value.Options;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Lists and counts the keys of the whole cluster for one command. Its futures complete on the connection's loop, and
+ * Walks over the keys of the whole cluster for one command. Its futures complete on the connection's loop, and
  * fail with a {@link Refusal} if some keys cannot be listed. Unreadable keys are dropped before pages are cut, so that
  * no cursor holds the hash of one.
  */
 public record ClusterWalk(RespConnection connection, ClusterKeys cluster, VisibleKeys visible)
         implements ScanPages.Lister {
 
+    /** A reply to {@code KEYS} is held whole, because it begins with the number of keys. */
+    static final int NAMES_MOST_BYTES = 16 << 20;
+
+    private static final int NAME_OVERHEAD_BYTES = 32;
+    private static final int DELETIONS_AT_ONCE = 128;
+    private static final ScanPosition START = ScanPosition.before(0);
+
     @Override
     public Future<Found> after(ScanPosition position, int limit) {
+        return after(position, limit, visible.commonPrefix());
+    }
+
+    private Future<Found> after(ScanPosition position, int limit, byte[] prefix) {
         if (!connection.loop().connections().contains(connection)) {
             return Future.failedFuture(new Refusal("ERR the connection is closed"));
         }
         Context loop = Objects.requireNonNull(Vertx.currentContext());
         Promise<Found> listed = Promise.promise();
-        cluster.page(new ScanMessage.Wanted(visible.bucket().number(), visible.commonPrefix(), position, limit))
+        cluster.page(new ScanMessage.Wanted(visible.bucket().keyNumber(), prefix, position, limit))
                 .onFailure(failure -> loop.runOnContext(here -> listed.fail(failure)))
                 .onSuccess(listing -> loop.runOnContext(here -> {
                     switch (listing) {
@@ -51,24 +72,121 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
 
     /** Counts the keys of the slots {@code first} to {@code last}. */
     public Future<Long> count(int first, int last) {
-        Promise<Long> counted = Promise.promise();
-        countOn(ScanPosition.before(first), last, 0, counted);
-        return counted.future();
+        AtomicLong counted = new AtomicLong();
+        return each(
+                        ScanPosition.before(first),
+                        visible.commonPrefix(),
+                        found -> live(found).map(keys -> {
+                            counted.addAndGet(keys.stream()
+                                    .filter(key -> key.slot() <= last)
+                                    .count());
+                            return found.reached().slot() <= last;
+                        }))
+                .map(reached -> counted.get());
     }
 
-    private void countOn(ScanPosition position, int last, long before, Promise<Long> counted) {
-        if (position.slot() > last) {
-            counted.complete(before);
-            return;
+    /** All keys that match a pattern. They count towards the node's budget until the walk ends. */
+    public Future<List<byte[]>> matching(byte[] pattern) {
+        Glob glob = new Glob(pattern);
+        Holding holding = new Holding(connection.loop().budget().clients());
+        List<byte[]> names = new ArrayList<>();
+        return each(
+                        START,
+                        prefixOf(pattern),
+                        found -> live(found).map(keys -> {
+                            keys.stream()
+                                    .map(Key::bytes)
+                                    .filter(glob::matches)
+                                    .forEach(name -> keep(name, names, holding));
+                            return true;
+                        }))
+                .andThen(ended -> holding.release())
+                .map(names);
+    }
+
+    /** What all visible keys that match begin with. */
+    private byte[] prefixOf(byte[] pattern) {
+        int plain = 0;
+        while (plain < Math.min(pattern.length, Key.MAX_BYTES) && "*?[\\".indexOf(pattern[plain]) < 0) {
+            plain++;
         }
-        after(position, ScanMessage.MOST_KEYS)
-                .compose(found -> without(found.disputed(), any -> true).onSuccess(dead -> {
-                    long live = found.keys().stream()
-                            .filter(key -> key.slot() <= last && !dead.contains(key))
-                            .count();
-                    countOn(found.reached(), last, before + live, counted);
+        byte[] common = visible.commonPrefix();
+        return plain > common.length ? Arrays.copyOf(pattern, plain) : common;
+    }
+
+    private static void keep(byte[] name, List<byte[]> names, Holding holding) {
+        long bytes = holding.bytes() + name.length + NAME_OVERHEAD_BYTES;
+        if (bytes > NAMES_MOST_BYTES) {
+            throw new Refusal("ERR value_too_large the keys take more than " + NAMES_MOST_BYTES + " bytes; use SCAN");
+        }
+        if (!holding.tryResize(bytes)) {
+            throw new Refusal(RespConnection.NO_ROOM);
+        }
+        names.add(name);
+    }
+
+    /** The next page with live keys, going on at the start after the end. It is empty only if the bucket is. */
+    public Future<Found> nextKeys(ScanPosition from) {
+        List<Key> keys = new ArrayList<>();
+        return each(from, visible.commonPrefix(), found -> live(found).map(more -> !keys.addAll(more)))
+                .compose(reached -> keys.isEmpty() && from.compareTo(START) > 0
+                        ? nextKeys(START)
+                        : Future.succeededFuture(new Found(keys, List.of(), reached)));
+    }
+
+    /** Deletes the keys page by page. After a failure, some of them may be gone. */
+    public Future<Void> clear() {
+        return each(START, visible.commonPrefix(), found -> delete(found.keys()).map(true))
+                .mapEmpty();
+    }
+
+    private Future<Void> delete(List<Key> keys) {
+        if (keys.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        int now = Math.min(keys.size(), DELETIONS_AT_ONCE);
+        return Future.join(keys.subList(0, now).stream().map(this::delete).toList())
+                .compose(deleted -> delete(keys.subList(now, keys.size())));
+    }
+
+    private Future<Void> delete(Key key) {
+        int timeoutMs = connection.loop().config().requestTimeoutMs();
+        ClientRequest request = Options.NONE
+                .with(connection.session().options().chosen())
+                .request(visible.bucket(), key, new Operation.Delete(Condition.NONE), timeoutMs);
+        return connection
+                .pipeline()
+                .ask(request)
+                .compose(reply -> reply instanceof ClientReply.Failed failed
+                        ? Future.failedFuture(new Refusal(ErrorLines.of(failed)))
+                        : Future.succeededFuture());
+    }
+
+    /** Gives {@code goesOn} one page after another, until it says false or the keys end. Returns how far it came. */
+    private Future<ScanPosition> each(ScanPosition from, byte[] prefix, Function<Found, Future<Boolean>> goesOn) {
+        Promise<ScanPosition> ended = Promise.promise();
+        walkOn(from, prefix, goesOn, ended);
+        return ended.future();
+    }
+
+    /** One promise serves all pages, because a chain of futures would grow with the bucket. */
+    private void walkOn(
+            ScanPosition from, byte[] prefix, Function<Found, Future<Boolean>> goesOn, Promise<ScanPosition> ended) {
+        after(from, ScanMessage.MOST_KEYS, prefix)
+                .compose(found -> goesOn.apply(found).onSuccess(wantsMore -> {
+                    if (wantsMore && !found.reached().isEnd()) {
+                        walkOn(found.reached(), prefix, goesOn, ended);
+                    } else {
+                        ended.complete(found.reached());
+                    }
                 }))
-                .onFailure(counted::tryFail);
+                .onFailure(ended::tryFail);
+    }
+
+    private Future<List<Key>> live(Found found) {
+        return without(found.disputed(), any -> true)
+                .map(dead ->
+                        found.keys().stream().filter(key -> !dead.contains(key)).toList());
     }
 
     /** Reads the keys, and gives those that have no value, or one that is not wanted. */

@@ -10,26 +10,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that scans and counts show to a principal. Principals with equal values see the same keys.
+ * The keys that a principal may list and count, or clear. Principals with equal values see the same keys.
  *
- * @param rights null if the principal may read the whole bucket
+ * @param rights null if the principal has this access to the whole bucket
  */
 public record VisibleKeys(
-        CurrentRing.Bucket bucket, @Nullable Rights rights) {
+        CurrentRing.Bucket bucket, Access access, @Nullable Rights rights) {
 
     /** What this user may read of the bucket. A null user is an anonymous client. */
     public static VisibleKeys of(CurrentRing.Bucket bucket, @Nullable User user) {
+        return of(bucket, Access.READ, user);
+    }
+
+    public static VisibleKeys of(CurrentRing.Bucket bucket, Access access, @Nullable User user) {
         return new VisibleKeys(
-                bucket, user == null || user.rights().allowsAll(Access.READ, bucket.name()) ? null : user.rights());
+                bucket, access, user == null || user.rights().allowsAll(access, bucket.name()) ? null : user.rights());
     }
 
     public boolean contains(byte[] key) {
-        return rights == null || rights.allows(Access.READ, bucket.name(), key);
+        return rights == null || rights.allows(access, bucket.name(), key);
     }
 
     /** What all these keys begin with, so that other nodes need not send the rest of the bucket. */
     byte[] commonPrefix() {
-        List<byte[]> sorted = rights == null ? List.of() : rights.prefixes(Access.READ, bucket.name());
+        List<byte[]> sorted = rights == null ? List.of() : rights.prefixes(access, bucket.name());
         if (sorted.isEmpty()) {
             return new byte[0];
         }

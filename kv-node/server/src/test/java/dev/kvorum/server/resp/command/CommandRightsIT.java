@@ -39,7 +39,8 @@ class CommandRightsIT {
             command docs, command info, command list, info, config get save, time, cluster slots, cluster shards,
             cluster nodes, cluster info, cluster myid, cluster keyslot x, multi, exec, discard, unwatch, kv.level r 1,
             eval, evalsha, eval_ro, evalsha_ro, script, fcall, fcall_ro, function""",
-            Need.LIST, "scan 0, dbsize, cluster countkeysinslot 1",
+            Need.LIST, "scan 0, dbsize, cluster countkeysinslot 1, keys *, randomkey",
+            Need.CLEAR, "flushdb, flushall async",
             Need.READ, """
             get eu:1, mget eu:1 eu:2 eu:3, exists eu:1 eu:2, strlen eu:1, type eu:1, ttl eu:1, pttl eu:1, kv.get eu:1,
             watch eu:1, kv.explain get eu:1""",
@@ -95,12 +96,12 @@ class CommandRightsIT {
     void eachRightAllowsItsCommandsAndNoOthers() {
         for (String prefix : List.of("", "eu:")) {
             allows(List.of(right(prefix, READ)), Need.LIST, Need.READ);
-            allows(List.of(right(prefix, WRITE)), Need.WRITE);
+            allows(List.of(right(prefix, WRITE)), Need.CLEAR, Need.WRITE);
             allows(List.of(right(prefix, READ, WRITE)), Need.values());
         }
         allows(List.of(right("e", READ), right("eu", WRITE)), Need.values());
-        allows(List.of(right("us:", READ, WRITE)), Need.LIST);
-        allows(List.of(right("eu:1 ", READ, WRITE)), Need.LIST);
+        allows(List.of(right("us:", READ, WRITE)), Need.LIST, Need.CLEAR);
+        allows(List.of(right("eu:1 ", READ, WRITE)), Need.LIST, Need.CLEAR);
         allows(Rights.on("default").onKeys());
         allows(List.of());
     }
