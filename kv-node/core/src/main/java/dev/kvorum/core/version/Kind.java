@@ -12,7 +12,9 @@ public enum Kind {
     LIST(3),
     MAP(4),
     COUNTER(5),
-    SET(6);
+    SET(6),
+    SORTED_SET(7),
+    STREAM(8);
 
     private static final Kind[] BY_CODE = values();
 

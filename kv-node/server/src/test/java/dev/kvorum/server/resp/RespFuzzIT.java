@@ -2,8 +2,8 @@ package dev.kvorum.server.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.redis.Glob;
 import dev.kvorum.server.fuzz.Fuzzer;
-import dev.kvorum.server.resp.scan.Glob;
 import dev.kvorum.server.resp.wire.ParserFeed;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.access.Users;
+import dev.kvorum.core.redis.Glob;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.door.CurrentRing;
@@ -15,7 +16,6 @@ import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.PendingReply;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.scan.ByVisibleKeys;
-import dev.kvorum.server.resp.scan.Glob;
 import dev.kvorum.server.resp.scan.VisibleKeys;
 import dev.kvorum.server.resp.wire.Endpoint;
 import dev.kvorum.server.resp.wire.Refusal;

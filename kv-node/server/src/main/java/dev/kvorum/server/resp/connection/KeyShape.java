@@ -81,7 +81,7 @@ public interface KeyShape extends Shape {
     static boolean isText(Sibling sibling) {
         return switch (sibling.kind()) {
             case BYTES, JSON -> true;
-            case TOMBSTONE, LIST, MAP, COUNTER, SET -> false;
+            case TOMBSTONE, LIST, MAP, COUNTER, SET, SORTED_SET, STREAM -> false;
         };
     }
 
@@ -92,6 +92,8 @@ public interface KeyShape extends Shape {
             case LIST -> "list";
             case MAP -> "hash";
             case SET -> "set";
+            case SORTED_SET -> "zset";
+            case STREAM -> "stream";
             case TOMBSTONE -> "none";
         };
     }

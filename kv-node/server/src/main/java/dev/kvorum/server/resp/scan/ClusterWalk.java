@@ -5,6 +5,7 @@ import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.node.scan.Listing;
 import dev.kvorum.core.node.scan.Listing.Found;
 import dev.kvorum.core.node.scan.Recheck;
+import dev.kvorum.core.redis.Glob;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;

@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp.scan;
 
 import dev.kvorum.core.node.link.ScanMessage;
+import dev.kvorum.core.redis.Glob;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.KeyShape;

@@ -1,4 +1,4 @@
-package dev.kvorum.server.resp.scan;
+package dev.kvorum.core.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.kvorum.server.resp.scan;
+package dev.kvorum.core.redis;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ public final class Glob {
         this(pattern.getBytes(StandardCharsets.UTF_8));
     }
 
-    Glob(byte[] pattern) {
+    public Glob(byte[] pattern) {
         this.pattern = pattern;
         int at = 0;
         while (at < pattern.length) {
@@ -42,7 +42,7 @@ public final class Glob {
         return matches(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    boolean matches(byte[] text) {
+    public boolean matches(byte[] text) {
         int at = 0;
         int place = 0;
         int star = -1;

@@ -1,0 +1,69 @@
+package dev.kvorum.core.redis;
+
+import dev.kvorum.core.version.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of one bucket as a running program sees them, with its own changes. An expired key is absent. Nobody changes
+ * the arrays that go in or come out. Any method may throw {@link CommandError}, {@link NotLoaded} or {@link LimitPassed}.
+ */
+public interface Keyspace {
+
+    /** The steps that a program may {@link #spend}. A step takes a few nanoseconds, like comparing or copying a byte. */
+    long MOST_STEPS = 16L << 20;
+
+    /** The time, which stands still during a program. */
+    long nowMs();
+
+    /** A number from 0 to just below {@code bound}. A program that is run again draws the same numbers. */
+    long random(long bound);
+
+    /** The kind of the key's value; {@link Kind#TOMBSTONE} if it is absent. */
+    Kind kind(byte[] key);
+
+    default boolean exists(byte[] key) {
+        return kind(key) != Kind.TOMBSTONE;
+    }
+
+    /** The key's string, or null if it is absent. Fails with WRONGTYPE for a collection. */
+    byte @Nullable [] get(byte[] key);
+
+    /** Replaces a value of any kind by a string, and keeps its expiry. Fails if the string is too large. */
+    void put(byte[] key, byte[] value);
+
+    /** When the key expires; 0 for never, or if it is absent. */
+    long expiresAtMs(byte[] key);
+
+    /** Sets the expiry of a key that exists: a time after now, or 0 for never. */
+    void expireAt(byte[] key, long atMs);
+
+    /** Returns whether the key existed. Its tree must be asked for anew afterwards. */
+    boolean delete(byte[] key);
+
+    /** Moves the value and expiry of a key that exists to another key, whose value is dropped. */
+    void move(byte[] from, byte[] to);
+
+    /** Like {@link #move}, but keeps the source. */
+    void copy(byte[] from, byte[] to);
+
+    /** About the bytes of the key's value. */
+    long sizeBytes(byte[] key);
+
+    /** The size of the largest string that this key can hold. */
+    int mostValueBytes(byte[] key);
+
+    /** The key's collection, which is empty if the key is absent. Fails with WRONGTYPE for another kind. */
+    Tree tree(byte[] key, Kind kind);
+
+    /** Notes a keyspace event. The group is its letter in {@code notify-keyspace-events}. */
+    void notify(char group, String event, byte[] key);
+
+    /** Sends a message once the program's changes are acknowledged, and returns the number of known receivers. */
+    long publish(byte[] channel, byte[] message);
+
+    /** Runs a command for a script, after checking its arity and the user's rights. An error is an answer. */
+    Answer call(Words words);
+
+    /** Counts work before it is done, and throws {@link LimitPassed} beyond {@link #MOST_STEPS}. */
+    void spend(long steps);
+}

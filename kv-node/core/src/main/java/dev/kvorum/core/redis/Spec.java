@@ -1,0 +1,84 @@
+package dev.kvorum.core.redis;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The declaration of a command.
+ *
+ * @param name in upper case
+ * @param arity the number of words with the name; if negative, the least number
+ */
+public record Spec(
+        String name,
+        int arity,
+        Group group,
+        Use use,
+        KeyPlaces places,
+        String summary,
+        Body body,
+        @Nullable Blocking blocking) {
+
+    /** What a command does, given words of the right arity. */
+    @FunctionalInterface
+    public interface Body {
+        Answer run(Keyspace keyspace, Words words);
+    }
+
+    /** The rights that a command needs on its keys. */
+    public enum Use {
+        READ,
+        WRITE,
+        /** It writes, and shows or copies what was stored. */
+        BOTH
+    }
+
+    /** Redis's groups of commands. Their methods declare a command whose only key is word 1. */
+    public enum Group {
+        STRING,
+        BITMAP,
+        GENERIC,
+        HASH,
+        SET,
+        LIST,
+        SORTED_SET,
+        STREAM,
+        SCRIPTING,
+        PUBSUB,
+        CONNECTION,
+        SERVER;
+
+        public Spec read(String name, int arity, String summary, Body body) {
+            return new Spec(name, arity, this, Use.READ, KeyPlaces.ONE, summary, body, null);
+        }
+
+        public Spec write(String name, int arity, String summary, Body body) {
+            return new Spec(name, arity, this, Use.WRITE, KeyPlaces.ONE, summary, body, null);
+        }
+
+        public Spec both(String name, int arity, String summary, Body body) {
+            return new Spec(name, arity, this, Use.BOTH, KeyPlaces.ONE, summary, body, null);
+        }
+    }
+
+    public Spec on(KeyPlaces keys) {
+        return new Spec(name, arity, group, use, keys, summary, body, blocking);
+    }
+
+    public Spec waiting(Blocking how) {
+        return new Spec(name, arity, group, use, places, summary, body, how);
+    }
+
+    public boolean onlyReads() {
+        return use == Use.READ;
+    }
+
+    public boolean accepts(Words words) {
+        return arity < 0 ? words.size() >= -arity : words.size() == arity;
+    }
+
+    public List<byte[]> keys(Words words) {
+        return IntStream.of(places.in(words)).mapToObj(words::get).toList();
+    }
+}

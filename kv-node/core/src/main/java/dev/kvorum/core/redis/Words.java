@@ -1,0 +1,121 @@
+package dev.kvorum.core.redis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command as the client sent it. Word 0 is its name. Asking for a word beyond the last is a syntax error.
+ *
+ * @param protocol 2 or 3: some answers have another shape in RESP3
+ */
+public record Words(List<byte[]> all, int protocol) {
+
+    private static final int MOST_TEXT_BYTES = 128;
+
+    /** A command in RESP2. */
+    public static Words of(String... words) {
+        return new Words(Stream.of(words).map(word -> word.getBytes(UTF_8)).toList(), 2);
+    }
+
+    public int size() {
+        return all.size();
+    }
+
+    public byte[] get(int at) {
+        if (at >= all.size()) {
+            throw CommandError.syntax();
+        }
+        return all.get(at);
+    }
+
+    public List<byte[]> from(int at) {
+        return all.subList(at, all.size());
+    }
+
+    /** The command's name in upper case. */
+    public String name() {
+        return option(0);
+    }
+
+    /** The word in upper case. */
+    public String option(int at) {
+        return text(at).toUpperCase(Locale.ROOT);
+    }
+
+    /** The first 128 bytes of the word, for options and error lines. */
+    public String text(int at) {
+        byte[] word = get(at);
+        return new String(word, 0, Math.min(word.length, MOST_TEXT_BYTES), UTF_8);
+    }
+
+    /** Whether there is such a word and it is this option, in any case. */
+    public boolean is(int at, String option) {
+        return at < size() && text(at).equalsIgnoreCase(option);
+    }
+
+    public long integer(int at) {
+        return Numbers.integer(get(at), Numbers.NO_INTEGER);
+    }
+
+    /** An integer within both bounds. Anything else fails with the line {@code error}. */
+    public long integer(int at, long least, long most, String error) {
+        long value = Numbers.integer(get(at), error);
+        if (value < least || value > most) {
+            throw new CommandError(error);
+        }
+        return value;
+    }
+
+    /** An integer that is not negative. */
+    public long count(int at) {
+        return integer(at, 0, Long.MAX_VALUE, "ERR value is out of range, must be positive");
+    }
+
+    public double real(int at) {
+        return Numbers.real(get(at), Numbers.NO_FLOAT);
+    }
+
+    public long sizeBytes() {
+        return all.stream().mapToLong(word -> word.length + 4L).sum();
+    }
+
+    public void write(WireWriter out) {
+        out.putByte(protocol).putVar(size());
+        all.forEach(out::putBytes);
+    }
+
+    public static Words read(WireReader in) {
+        int protocol = in.getByte();
+        List<byte[]> all = new ArrayList<>();
+        for (int left = in.getCount(1); left > 0; left--) {
+            all.add(in.getBytes());
+        }
+        return new Words(all, protocol);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Words that
+                && protocol == that.protocol
+                && Arrays.deepEquals(all.toArray(), that.all.toArray());
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.deepHashCode(all.toArray());
+    }
+
+    /** Only the name, because the arguments are users' data. */
+    @Override
+    public String toString() {
+        return all.isEmpty() ? "" : name().replaceAll("\\W", "?");
+    }
+}

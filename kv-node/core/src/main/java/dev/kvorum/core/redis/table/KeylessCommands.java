@@ -1,0 +1,44 @@
+package dev.kvorum.core.redis.table;
+
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.Numbers;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Spec.Group;
+import dev.kvorum.core.redis.Words;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The commands without a key that scripts and transactions use. */
+final class KeylessCommands {
+
+    private KeylessCommands() {}
+
+    static List<Spec> specs() {
+        return Stream.of(
+                        Group.CONNECTION.read("PING", -1, "Answers PONG, or the message.", (_, words) -> ping(words)),
+                        Group.CONNECTION.read(
+                                "ECHO", 2, "Answers the message.", (_, words) -> Answer.bulk(words.get(1))),
+                        Group.SERVER.read("TIME", 1, "Returns the time.", (keyspace, _) -> time(keyspace.nowMs())),
+                        Group.PUBSUB.write("PUBLISH", 3, "Sends a message to a channel.", KeylessCommands::publish))
+                .map(spec -> spec.on(KeyPlaces.NONE))
+                .toList();
+    }
+
+    private static Answer ping(Words words) {
+        if (words.size() > 2) {
+            throw CommandError.arity("ping");
+        }
+        return words.size() == 2 ? Answer.bulk(words.get(1)) : new Answer.Status("PONG");
+    }
+
+    private static Answer time(long nowMs) {
+        return Answer.array(Answer.bulk(Numbers.bytes(nowMs / 1000)), Answer.bulk(Numbers.bytes(nowMs % 1000 * 1000)));
+    }
+
+    private static Answer publish(Keyspace keyspace, Words words) {
+        return Answer.integer(keyspace.publish(words.get(1), words.get(2)));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.kvorum.core.redis.table;
+
+import dev.kvorum.core.redis.Spec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Every command that a home can run. The door and the reference derive their entries from this table. */
+public final class Specs {
+
+    private static final Map<String, Spec> BY_NAME = new LinkedHashMap<>();
+
+    static {
+        add(KeylessCommands.specs());
+    }
+
+    private Specs() {}
+
+    public static List<Spec> all() {
+        return new ArrayList<>(BY_NAME.values());
+    }
+
+    /** The command with this name in upper case, or null. */
+    public static @Nullable Spec named(String name) {
+        return BY_NAME.get(name);
+    }
+
+    private static void add(List<Spec> family) {
+        family.forEach(spec -> BY_NAME.put(spec.name(), spec));
+    }
+}
