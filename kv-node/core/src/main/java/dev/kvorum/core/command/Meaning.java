@@ -28,7 +28,7 @@ public final class Meaning {
             case Operation.Expire expire -> current == null ? null : expire(expire, current, nowMs);
             case Operation.Modify modify -> modify(modify, key, current);
             case Operation.WithPrevious(Operation.Write plain) -> of(plain, key, object, nowMs);
-            case Operation.Program _ -> throw new IllegalArgumentException("a program is run step by step");
+            case Operation.Program _, Operation.Call _ -> throw new IllegalArgumentException("only a draft runs this");
         };
     }
 
@@ -46,7 +46,7 @@ public final class Meaning {
                     case Operation.Put put -> !(put.expiry() instanceof Expiry.Keep);
                     case Operation.Delete _ -> true;
                     case Operation.WithPrevious(Operation.Write plain) -> isUnconditional(plain);
-                    case Operation.Expire _, Operation.Modify _, Operation.Program _ -> false;
+                    case Operation.Expire _, Operation.Modify _, Operation.Call _, Operation.Program _ -> false;
                 };
     }
 

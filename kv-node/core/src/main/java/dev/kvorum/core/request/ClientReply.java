@@ -1,5 +1,6 @@
 package dev.kvorum.core.request;
 
+import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
 import java.util.List;
@@ -68,6 +69,14 @@ public sealed interface ClientReply {
     }
 
     /**
+     * The answer to a {@link Operation.Call}, which may be an error of Redis.
+     *
+     * @param notices only at the home: they are neither forwarded nor kept in a receipt
+     * @param revision the highest timestamp of the keys that the command has read or written
+     */
+    record Answered(Answer answer, List<Notice> notices, long revision, Achieved achieved) implements ClientReply {}
+
+    /**
      * The condition did not hold, or the value cannot be changed in this way (see {@link Change}). Nothing was written.
      *
      * @param object the object that the home found
@@ -126,11 +135,17 @@ public sealed interface ClientReply {
             case ConditionFailed unmet -> unmet.object.highestHlc();
             case Ran ran ->
                 ran.steps.stream().mapToLong(ClientReply::revision).max().orElse(0);
-            case Failed _ -> 0;
+            case Answered answered -> answered.revision;
+case Failed _ -> 0;
         };
     }
 
-    /** This answer with the replicas that were counted for it. */
+    /** What the commands of this request have to tell other clients, in their order. */
+default List<Notice> notices() {
+ return this instanceof Ran ran ? ran.steps.stream().flatMap(step -> step.notices().stream()).toList() : List.of();
+}
+
+/** This answer with the replicas that were counted for it. */
     default ClientReply with(Achieved reached) {
         return switch (this) {
             case Value it -> new Value(it.object, it.nowHlcMs, reached, it.decidedHlc);
@@ -143,7 +158,8 @@ public sealed interface ClientReply {
                         it.steps.stream().map(step -> step.with(reached)).toList(),
                         it.failedStep,
                         reached);
-            case Failed it -> it;
+            case Answered it -> new Answered(it.answer, it.notices, it.revision, reached);
+case Failed it -> it;
         };
     }
 
@@ -158,7 +174,7 @@ public sealed interface ClientReply {
         return switch (this) {
             case Failed it -> new Failed(it.code, it.outcome, it.detail, it.retryAfterMs, given);
             case Ran it -> new Ran(it.end, it.steps, it.failedStep, explained);
-            case Value _, Written _, ConditionFailed _ -> with(explained);
+            case Value _, Written _, Answered _, ConditionFailed _ -> with(explained);
         };
     }
 
@@ -168,6 +184,7 @@ public sealed interface ClientReply {
             case Written it -> it.achieved;
             case ConditionFailed it -> it.achieved;
             case Ran it -> it.achieved;
+case Answered it -> it.achieved;
             case Failed _ -> Achieved.NOTHING;
         };
     }

@@ -1,5 +1,6 @@
 package dev.kvorum.core.request;
 
+import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import java.util.LinkedHashSet;
@@ -20,7 +21,8 @@ public sealed interface Operation {
             case Read _, Delete _, Expire _, Add _ -> 0;
             case Put put -> put.value.length;
             case Append append -> append.tail.length;
-            case WithPrevious asking -> asking.write.sizeBytes();
+            case Call call -> call.words.sizeBytes() + call.grant.sizeBytes();
+case WithPrevious asking -> asking.write.sizeBytes();
             case Program program ->
                 program.steps.stream()
                                 .mapToLong(step -> step.key().bytes().length
@@ -34,8 +36,18 @@ public sealed interface Operation {
 
     /** For how many single requests the operation counts where load is measured. */
     default int weight() {
-        return this instanceof Program program ? Math.max(1, program.steps.size() + program.watched.size()) : 1;
-    }
+        if (this instanceof Program program) {
+ int steps = program.steps.stream().mapToInt(step -> step.operation().weight()).sum();
+ return Math.max(1, steps + program.watched.size());
+}
+return this instanceof Call call ? Math.max(1, call.keys.size()) : 1;
+}
+
+/** Whether it is known beforehand that no key will change. */
+default boolean onlyReads() { return this instanceof Read; }
+
+/** Whether this is a single read, which needs no receipt and may be sent again when its coordinator is gone. */
+default boolean isRead() { return this instanceof Read || (this instanceof Call call && call.onlyReads); }
 
     /** Reads all siblings of the key and their version. */
     record Read() implements Operation {}
@@ -96,7 +108,7 @@ public sealed interface Operation {
     record WithPrevious(Write write) implements Write {
 
         public WithPrevious {
-            if (write instanceof WithPrevious || write instanceof Program) {
+            if (write instanceof WithPrevious || write instanceof Program || write instanceof Call) {
                 throw new IllegalArgumentException("only a plain write has a previous value");
             }
         }
@@ -109,6 +121,21 @@ public sealed interface Operation {
         @Override
         public Operation plain() {
             return write;
+        }
+    }
+
+    /**
+     * A Redis command, which is answered with {@link ClientReply.Answered}. The key of its request or step says in which
+     * slot it runs, or in a quorum bucket on which key.
+     *
+     * @param keys those that the words name, if any. They are loaded first
+     * @param onlyReads if true, an attempt to write is an error
+     */
+    record Call(Words words, List<Key> keys, boolean onlyReads, Grant grant) implements Write {
+
+        @Override
+        public Condition condition() {
+            return Condition.NONE;
         }
     }
 
@@ -132,14 +159,16 @@ public sealed interface Operation {
             return Condition.NONE;
         }
 
-        public boolean onlyReads() {
-            return steps.stream().allMatch(step -> step.operation() instanceof Read);
+        @Override
+public boolean onlyReads() {
+            return steps.stream().allMatch(step -> step.operation().onlyReads());
         }
 
         /** The keys of the steps, then the watched keys, each once. */
         public Set<Key> keys() {
             Set<Key> keys = new LinkedHashSet<>();
-            steps.forEach(step -> keys.add(step.key()));
+            for (Step step : steps) { keys.add(step.key());
+if (step.operation() instanceof Call call) { keys.addAll(call.keys); } }
             watched.forEach(each -> keys.add(each.key()));
             return keys;
         }

@@ -44,7 +44,8 @@ public final class RequestMeter {
                 case Operation.Delete delete -> DELETE;
                 case Operation.Expire expire -> EXPIRE;
                 case Operation.Modify _, Operation.Program _ -> PUT;
-                case Operation.WithPrevious asking -> of(asking.write());
+                case Operation.Call call -> call.onlyReads() ? GET : PUT;
+case Operation.WithPrevious asking -> of(asking.write());
             };
         }
     }
@@ -72,7 +73,8 @@ public final class RequestMeter {
             return switch (reply) {
                 case ClientReply.Value value -> OK;
                 case ClientReply.Written written -> OK;
-                case ClientReply.Ran ran -> ran.end() == ClientReply.Ran.End.DONE ? OK : CONDITION_FAILED;
+                case ClientReply.Answered _ -> OK;
+case ClientReply.Ran ran -> ran.end() == ClientReply.Ran.End.DONE ? OK : CONDITION_FAILED;
                 case ClientReply.ConditionFailed failed -> CONDITION_FAILED;
                 case ClientReply.Failed failed -> failed.outcome() == Outcome.UNKNOWN ? UNKNOWN : NOT_APPLIED;
             };
@@ -152,7 +154,10 @@ public final class RequestMeter {
         } else if (reply instanceof ClientReply.Value value) {
             add(bytes, READ, value.object().valueBytes());
             add(counts, value.object().newest(value.nowHlcMs()) == null ? MISSES : HITS, 1);
-        }
+        } else if (reply instanceof ClientReply.Answered answered) {
+add(bytes, READ, answered.answer().sizeBytes());
+add(bytes, WRITTEN, operation.onlyReads() ? 0 : operation.sizeBytes());
+}
     }
 
     /**

@@ -30,7 +30,7 @@ public interface KeyShape extends Shape {
             case ClientReply.Written written -> of(written.result().previous(), written.nowHlcMs(), written.result());
             case ClientReply.ConditionFailed unmet ->
                 of(unmet.object().newest(unmet.nowHlcMs()), unmet.nowHlcMs(), null);
-            case ClientReply.Ran _, ClientReply.Failed _ -> throw new IllegalArgumentException("no answer for a key");
+            case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Failed _ -> throw new IllegalArgumentException("no answer for a key");
         };
     }
 

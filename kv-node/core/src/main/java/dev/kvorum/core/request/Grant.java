@@ -1,0 +1,42 @@
+package dev.kvorum.core.request;
+
+import java.util.List;
+import java.util.Arrays;
+
+/**
+ * The prefixes of the keys that a user may read and write in one bucket. The door checks the keys that a command
+ * names. The home checks those that it reaches only while it runs, as a script does.
+ */
+public record Grant(List<byte[]> readable, List<byte[]> writable) {
+
+    public static final Grant ALL = new Grant(List.of(new byte[0]), List.of(new byte[0]));
+
+    public boolean mayRead(byte[] key) {
+        return covers(readable, key);
+    }
+
+    public boolean mayWrite(byte[] key) {
+        return covers(writable, key);
+    }
+
+    long sizeBytes() {
+        return sizeBytes(readable) + sizeBytes(writable);
+    }
+
+    private static long sizeBytes(List<byte[]> prefixes) {
+        long bytes = 0;
+        for (byte[] prefix : prefixes) {
+            bytes += prefix.length;
+        }
+        return bytes;
+    }
+
+    private static boolean covers(List<byte[]> prefixes, byte[] key) {
+        for (byte[] prefix : prefixes) {
+            if (Arrays.equals(prefix, 0, prefix.length, key, 0, Math.min(key.length, prefix.length))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
