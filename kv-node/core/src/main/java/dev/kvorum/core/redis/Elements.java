@@ -1,0 +1,47 @@
+package dev.kvorum.core.redis;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.zip.CRC32;
+
+/**
+ * How fields and members are named in a {@link Tree}: four bytes of their hash, then they themselves. So a hash marks a
+ * place in the tree that stays valid while elements come and go, and can be the cursor of a scan. The names are stored
+ * on disks, so the hash never changes.
+ */
+public final class Elements {
+
+    private Elements() {}
+
+    public static byte[] name(byte[] member) {
+        CRC32 hash = new CRC32();
+        hash.update(member);
+        return ByteBuffer.allocate(Integer.BYTES + member.length)
+                .putInt((int) hash.getValue())
+                .put(member)
+                .array();
+    }
+
+    public static byte[] member(byte[] name) {
+        return member(name, 0);
+    }
+
+    /** The member of a name that has a prefix before its hash. */
+    public static byte[] member(byte[] name, int prefixBytes) {
+        return Arrays.copyOfRange(name, prefixBytes + Integer.BYTES, name.length);
+    }
+
+    /** The entries of a hash or set under their plain names, sorted by those. */
+    public static List<Tree.Entry> all(Tree tree) {
+        return plain(tree.range(0, tree.size()), 0);
+    }
+
+    static List<Tree.Entry> plain(List<Tree.Entry> entries, int prefixBytes) {
+        return entries.stream()
+                .map(entry -> new Tree.Entry(member(entry.name(), prefixBytes), entry.value()))
+                .sorted(Comparator.comparing(Tree.Entry::name, Arrays::compareUnsigned))
+                .toList();
+    }
+}

@@ -1,0 +1,54 @@
+package dev.kvorum.core.redis;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Random elements of a collection, for {@code SRANDMEMBER} and its like. */
+public final class Samples {
+
+    private static final int STEPS_OF_DRAW = 256;
+
+    private Samples() {}
+
+    /** Reads a count. If another word follows, which asks for values too, twice the count must not overflow. */
+    public static long count(Words words, int at) {
+        long count = words.integer(at);
+        if (count == Long.MIN_VALUE) {
+            throw new CommandError(
+                    "ERR value is out of range, value must between " + -Long.MAX_VALUE + " and " + Long.MAX_VALUE);
+        }
+        if (at + 1 < words.size() && Math.abs(count) > Long.MAX_VALUE / 2) {
+            throw new CommandError("ERR value is out of range");
+        }
+        return count;
+    }
+
+    /** Up to {@code count} distinct entries between two ranks; for a negative count exactly so many, with repeats. */
+    public static List<Tree.Entry> draw(Keyspace keyspace, Tree tree, long fromRank, long toRank, long count) {
+        long size = toRank - fromRank;
+        if (size == 0 || count >= size) {
+            return tree.range(fromRank, toRank);
+        }
+        long draws = Math.min(Math.abs(count), Keyspace.MOST_STEPS);
+        keyspace.spend(draws * STEPS_OF_DRAW);
+        List<Tree.Entry> drawn = new ArrayList<>();
+        Map<Long, Long> swapped = new HashMap<>();
+        for (long i = 0; i < draws; i++) {
+            long rank = fromRank + (count < 0 ? keyspace.random(size) : unused(keyspace, swapped, size - i));
+            Tree.Entry entry = tree.range(rank, rank + 1).getFirst();
+            keyspace.spend((long) entry.name().length + entry.value().length);
+            drawn.add(entry);
+        }
+        return drawn;
+    }
+
+    /** One step of a Fisher-Yates shuffle that keeps only the places that it has changed. */
+    private static long unused(Keyspace keyspace, Map<Long, Long> swapped, long left) {
+        long place = keyspace.random(left);
+        long rank = swapped.getOrDefault(place, place);
+        swapped.put(place, swapped.getOrDefault(left - 1, left - 1));
+        return rank;
+    }
+}
