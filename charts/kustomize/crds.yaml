@@ -178,6 +178,12 @@ spec:
                       maximum: 15
                       minimum: 0
                       type: "integer"
+                    maxPairBytes:
+                      description: "The most bytes of a key and its value together.\
+                        \ It can only rise. Absent: 10240."
+                      maximum: 131072
+                      minimum: 10240
+                      type: "integer"
                     mode:
                       description: "quorum, also if absent: leaderless replication.\
                         \ leader: linearizable, with levels of quorum whatever the\
@@ -196,6 +202,11 @@ spec:
                           \ self + '\"; use only lower-case letters, digits and \"\
                           -\"'"
                         rule: "self.matches('^[a-z0-9-]+$')"
+                    oneSlot:
+                      description: "All keys share one slot, as in a single Redis,\
+                        \ so a transaction or script may use any of them. For about\
+                        \ 1 GB. Needs mode: leader. A bucket keeps it. Absent: false."
+                      type: "boolean"
                     read:
                       anyOf:
                       - type: "integer"
@@ -212,11 +223,20 @@ spec:
                           \ the factor'"
                         rule: "type(self) == int ? int(self) >= 1 && int(self) <=\
                           \ 7 : self in {'one': 0, 'quorum': 0, 'all': 0}"
+                    scripts:
+                      description: "Allows Lua scripts, which run in native code inside\
+                        \ the nodes. Absent: false."
+                      type: "boolean"
                     sloppy:
                       description: "While a replica is away, a hint on a node outside\
                         \ the replica set counts towards W. Reads may miss such a\
                         \ write until it is handed over. Not with conflict: lww. Absent:\
                         \ false."
+                      type: "boolean"
+                    splitTransactions:
+                      description: "A MULTI without WATCH that cannot be atomic runs\
+                        \ in parts, instead of being refused. A failure can leave\
+                        \ some of them. Absent: false."
                       type: "boolean"
                     write:
                       anyOf:
@@ -252,6 +272,11 @@ spec:
                       \ || !self.sloppy) && (!has(self.conflict) || self.conflict\
                       \ != 'lww') && (!has(self.read) || self.read == 'quorum') &&\
                       \ (!has(self.write) || self.write == 'quorum'))"
+                  - fieldPath: ".oneSlot"
+                    messageExpression: "'spec.buckets has oneSlot: true for bucket\
+                      \ ' + self.name + '; add mode: leader'"
+                    rule: "!has(self.oneSlot) || !self.oneSlot || (has(self.mode)\
+                      \ && self.mode == 'leader')"
                 maxItems: 30
                 minItems: 1
                 type: "array"

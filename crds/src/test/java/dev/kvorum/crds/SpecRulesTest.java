@@ -60,6 +60,14 @@ class SpecRulesTest {
                 .hasSize(1);
     }
 
+    @Test
+    void oneSlotNeedsALeaderAndPairsHaveBounds() {
+        assertThat(broken("buckets: [{name: default, oneSlot: true, maxPairBytes: 131073}]"))
+                .hasSize(2);
+        assertThat(broken("buckets: [{name: default, mode: leader, oneSlot: true, maxPairBytes: 131072}]"))
+                .isEmpty();
+    }
+
     private static List<String> broken(String field) {
         return SpecRules.broken(
                 Serialization.unmarshal("replicas: 3\nzones: [{name: zone-a}]\n" + field, KVClusterSpec.class));

@@ -104,7 +104,7 @@ public final class Bucket {
     public Future<List<KeyState>> commit(Transaction transaction) {
         KvorumException refusal = transaction.refusal();
         return refusal == null
-                ? loop.call(transaction.command(path("batch")), timeoutMs, transaction::results)
+                ? loop.call(transaction.command(name, path("batch")), timeoutMs, transaction::results)
                 : Future.failedFuture(refusal);
     }
 
@@ -128,7 +128,7 @@ public final class Bucket {
         Request request = parameters.fitsResp(method)
                 ? parameters.overResp(method, key, body).inBucket(name)
                 : overHttp.get();
-        return loop.call(new Command(key.home(), request, overHttp, once), timeoutMs, decoder);
+        return loop.call(new Command(key.home(name), request, overHttp, once), timeoutMs, decoder);
     }
 
     private String path(String rest) {

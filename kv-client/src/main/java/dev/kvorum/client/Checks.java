@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 final class Checks {
 
     private static final int KEY_MOST_BYTES = 1_024;
-    private static final int ENTRY_MOST_BYTES = 10_240;
+
+    /** The most that any bucket allows. Nodes check the bucket's own limit, which may rise at any time. */
+    private static final int ENTRY_MOST_BYTES = 131_072;
+
     private static final Duration LONGEST = Duration.ofMillis(1L << 47);
 
     private Checks() {}
@@ -60,7 +63,7 @@ final class Checks {
     }
 
     /**
-     * The error with which a node would refuse a key or value of this size, or null if both are allowed. Checking in
+     * The error with which any bucket would refuse a key or value of this size, or else null. Checking in
      * the client keeps oversized requests out of its queue, and so bounds the queue's memory.
      */
     static @Nullable KvorumException refusal(Key key, int valueBytes) {

@@ -40,8 +40,8 @@ public final class Key {
         return bytes;
     }
 
-    Target home() {
-        return new Target.HomeOf(Slots.of(bytes));
+    Target home(String bucket) {
+        return new Target.HomeOf(Slots.of(bytes), bucket);
     }
 
     Once numbered() {

@@ -157,7 +157,8 @@ public final class PlainBucket {
 
     private <T> Future<T> call(Key key, int valueBytes, Request.Resp request, Once once, Function<Reply, T> decoder) {
         KvorumException refusal = Checks.refusal(key, valueBytes);
-        Command command = new Command(key.home(), inBucket(request), name == null ? () -> request : null, once);
+        Command command = new Command(
+                key.home(name == null ? "" : name), inBucket(request), name == null ? () -> request : null, once);
         return refusal == null ? loop.call(command, timeoutMs, decoder) : Future.failedFuture(refusal);
     }
 

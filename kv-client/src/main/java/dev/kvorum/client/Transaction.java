@@ -76,7 +76,7 @@ public final class Transaction {
         return steps.isEmpty() ? KvorumException.notApplied(ErrorCode.BAD_REQUEST, "the transaction is empty") : null;
     }
 
-    Command command(String path) {
+    Command command(String bucket, String path) {
         JsonArray operations = new JsonArray(steps.stream().map(Step::operation).toList());
         boolean onlyReads =
                 steps.stream().allMatch(step -> step.operation.getString("op").equals("get"));
@@ -90,7 +90,7 @@ public final class Transaction {
                         .getBytes());
         Key first = steps.getFirst().key;
         Once once = ownId == null ? first.numbered() : ownId;
-        return new Command(first.home(), request, null, onlyReads ? Once.NONE : once);
+        return new Command(first.home(bucket), request, null, onlyReads ? Once.NONE : once);
     }
 
     List<KeyState> results(Reply reply) {

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes with their content type. Immutable. A key and its value have at most 10,240 bytes together. */
+/** Bytes with their content type. Immutable. With its key, it must fit into the bucket's {@code maxPairBytes}. */
 public final class Value {
 
     private final String contentType;

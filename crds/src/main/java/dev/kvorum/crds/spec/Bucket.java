@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".mode",
         messageExpression = "'spec.buckets has mode: leader for bucket ' + self.name + ', which excludes conflict: lww,"
                 + " sloppy: true and levels other than quorum; remove them'")
+@ValidationRule(
+        value = "!has(self.oneSlot) || !self.oneSlot || (has(self.mode) && self.mode == 'leader')",
+        fieldPath = ".oneSlot",
+        messageExpression = "'spec.buckets has oneSlot: true for bucket ' + self.name + '; add mode: leader'")
 public record Bucket(
         @JsonPropertyDescription("The bucket's name in requests.")
         @Required
@@ -69,7 +73,29 @@ public record Bucket(
         @Min(0)
         @Max(15)
         @Nullable
-        Integer database) {
+        Integer database,
+
+        @JsonPropertyDescription("All keys share one slot, as in a single Redis, so a transaction or script may use"
+                + " any of them. For about 1 GB. Needs mode: leader. A bucket keeps it. Absent: false.")
+        @Nullable
+        Boolean oneSlot,
+
+        @JsonPropertyDescription("A MULTI without WATCH that cannot be atomic runs in parts, instead of being refused."
+                + " A failure can leave some of them. Absent: false.")
+        @Nullable
+        Boolean splitTransactions,
+
+        @JsonPropertyDescription("The most bytes of a key and its value together. It can only rise. Absent: 10240.")
+        @Min(Bucket.PAIR_STANDARD_BYTES)
+        @Max(131_072)
+        @Nullable
+        Integer maxPairBytes,
+
+        @JsonPropertyDescription("Allows Lua scripts, which run in native code inside the nodes. Absent: false.")
+        @Nullable
+        Boolean scripts) {
+
+    public static final int PAIR_STANDARD_BYTES = 10_240;
 
     static final Bucket DEFAULT = new Bucket("default", Mode.QUORUM, Conflict.SIBLINGS, null, null, false);
 
@@ -77,6 +103,18 @@ public record Bucket(
         mode = Objects.requireNonNullElse(mode, Mode.QUORUM);
         conflict = Objects.requireNonNullElse(conflict, Conflict.SIBLINGS);
         sloppy = Objects.requireNonNullElse(sloppy, false);
+    }
+
+    /** A bucket without the settings for applications that were written for Redis. */
+    public Bucket(
+            String name,
+            Mode mode,
+            Conflict conflict,
+            @Nullable IntOrString read,
+            @Nullable IntOrString write,
+            Boolean sloppy,
+            @Nullable Integer database) {
+        this(name, mode, conflict, read, write, sloppy, database, null, null, null, null);
     }
 
     /** A bucket without a database number. */

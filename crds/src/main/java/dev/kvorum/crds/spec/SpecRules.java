@@ -95,9 +95,16 @@ public final class SpecRules {
                         .toList()),
                 "spec.buckets has a database number twice; give every bucket a number of its own, or none");
         spec.buckets().forEach(this::judgeBucket);
+        spec.buckets().forEach(this::judgeOneSlot);
         spec.buckets().stream()
                 .filter(bucket -> bucket.mode() == Bucket.Mode.LEADER)
                 .forEach(this::judgeLeaderBucket);
+    }
+
+    private void judgeOneSlot(Bucket bucket) {
+        unless(
+                bucket.mode() == Bucket.Mode.LEADER || !Boolean.TRUE.equals(bucket.oneSlot()),
+                "bucket " + bucket.name() + " has oneSlot: true; add mode: leader");
     }
 
     private void judgeLeaderBucket(Bucket bucket) {

@@ -179,8 +179,10 @@ final class Calls {
 
         private @Nullable Address choose() {
             return switch (command.target()) {
-                case Target.HomeOf(int slot) ->
-                    olderForm() == null ? router.chooseWithCommands(slot) : router.choose(slot);
+                case Target.HomeOf home ->
+                    olderForm() == null
+                            ? router.chooseWithCommands(router.slotOf(home))
+                            : router.choose(router.slotOf(home));
                 case Target.Only(Address only) -> only;
             };
         }
@@ -226,11 +228,11 @@ final class Calls {
 
         /** A paused node keeps its connections open, and the cluster replaces it long before they fall silent. */
         private void onOverdue(Attempt attempt, long nowMs) {
-            if (command.target() instanceof Target.HomeOf(int slot)) {
+            if (command.target() instanceof Target.HomeOf home) {
                 router.onOverdue(attempt.node);
                 boolean isHarmless = !attempt.sent || !command.writes();
                 boolean mayRepeat = isHarmless || (hasId() && nowMs < attempt.begunMs + REPEAT_MOST_MS);
-                if (mayRepeat && router.hasReplaced(attempt.node, slot)) {
+                if (mayRepeat && router.hasReplaced(attempt.node, router.slotOf(home))) {
                     if (!isHarmless) {
                         becomeDoubtful(attempt);
                     }

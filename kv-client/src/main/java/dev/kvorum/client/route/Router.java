@@ -8,6 +8,7 @@ import dev.kvorum.client.wire.Network;
 import dev.kvorum.client.wire.Reply;
 import dev.kvorum.client.wire.Request;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,10 @@ final class Router {
 
     private static final Request STATE = Request.Resp.of(Request.Purpose.PROBE, "CLUSTER", "INFO");
 
+    private static final Pattern ONE_SLOT = Pattern.compile("kvorum_slot_([a-z0-9-]*):(\\d{1,5})");
+
     private final Network network;
+    private final Map<String, Integer> slotOfBucket = new HashMap<>();
     private final List<Address> seeds;
     private final Map<Address, Node> nodes = new LinkedHashMap<>();
     private final @Nullable Node[] homeOfSlot = new Node[Slots.COUNT];
@@ -76,6 +81,11 @@ final class Router {
         this.network = network;
         this.seeds = seeds;
         seeds.forEach(seed -> nodes.put(seed, new Node(seed)));
+    }
+
+    int slotOf(Target.HomeOf target) {
+        Integer only = target.bucket() == null ? null : slotOfBucket.get(target.bucket());
+        return only == null ? target.slot() : only;
     }
 
     /** The slot's home, unless another node is in better health. Null if none is reachable. */
@@ -232,12 +242,20 @@ final class Router {
         takesIds |= state.contains("kvorum_idempotency:1");
         // A partitioned node thinks the others are dead, so use its topology only if no healthy node is known.
         if (node.health == Health.SERVING || nodesThatAre(Health.SERVING).isEmpty()) {
+            learnSlots(state);
             try {
                 adopt(Homes.parse(lines));
             } catch (IllegalArgumentException malformed) {
                 becomeUnreachable(node, node.address + ": " + malformed.getMessage());
             }
         }
+    }
+
+    private void learnSlots(String state) {
+        slotOfBucket.clear();
+        ONE_SLOT.matcher(state)
+                .results()
+                .forEach(line -> slotOfBucket.put(line.group(1), Integer.parseInt(line.group(2)) % Slots.COUNT));
     }
 
     private void adopt(Homes next) {

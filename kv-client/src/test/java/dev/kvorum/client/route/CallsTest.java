@@ -76,6 +76,16 @@ class CallsTest {
     }
 
     @Test
+    void allKeysOfABucketWithOneSlotGoToItsHome() {
+        states.replaceAll((node, old) -> "ok kvorum_slot_redis-1:9000 kvorum_slot_:9000");
+        pass(Router.PROBE_MS);
+        for (String bucket : List.of("redis-1", "", "redis")) {
+            calls.begin(Command.of(new Target.HomeOf(0, bucket), READ), nowMs + TIMEOUT_MS, results::add);
+        }
+        assertThat(attempts).map(Attempt::node).containsExactly(B, B, A);
+    }
+
+    @Test
     void aNewHomeIsLearnedWithoutAnyFailure() {
         views.replaceAll((node, old) -> view(" 0-16383", ""));
         pass(Router.PROBE_MS);

@@ -78,7 +78,8 @@ public record BootstrapDocument(
 
     /**
      * A bucket with its settings. {@code read} and {@code write} say how many replicas a request waits for:
-     * {@code one}, {@code quorum}, {@code all} or a number.
+     * {@code one}, {@code quorum}, {@code all} or a number. The last five fields are null at their defaults, because
+     * older nodes refuse fields that they do not know.
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -89,10 +90,26 @@ public record BootstrapDocument(
             Object read,
             Object write,
             boolean sloppy,
-            @Nullable Integer database) {
+            @Nullable Integer database,
+            @Nullable Boolean oneSlot,
+            @Nullable Boolean splitTransactions,
+            @Nullable Integer maxPairBytes,
+            @Nullable Boolean scripts) {
+
+        public Bucket(
+                String name,
+                String mode,
+                String conflict,
+                Object read,
+                Object write,
+                boolean sloppy,
+                @Nullable Integer database) {
+            this(name, mode, conflict, read, write, sloppy, database, null, null, null, null);
+        }
 
         public Bucket withoutDatabase() {
-            return new Bucket(name, mode, conflict, read, write, sloppy, null);
+            return new Bucket(
+                    name, mode, conflict, read, write, sloppy, null, oneSlot, splitTransactions, maxPairBytes, scripts);
         }
     }
 }

@@ -30,6 +30,35 @@ class LeadersAndHomesTest {
     }
 
     @Test
+    void traitsAtTheirDefaultsAreNotSentToTheNodes() {
+        ground.change("buckets: [{name: default}, {name: a, oneSlot: false, scripts: false, maxPairBytes: 10240}]");
+        ground.runUntilIdle();
+        assertThat(Serialization.asJson(ground.nodes.authority().buckets()))
+                .contains("\"a\"")
+                .doesNotContain("oneSlot", "splitTransactions", "maxPairBytes", "scripts");
+    }
+
+    @Test
+    void traitsChangeExceptThatOneSlotStaysAndPairsDoNotShrink() {
+        askFor("oneSlot: true, scripts: true");
+        var held = new Bucket("redis", "leader", "siblings", "quorum", "quorum", false, null, true, true, 20_000, null);
+        for (String traits : List.of(
+                "oneSlot: true, splitTransactions: true, maxPairBytes: 20000",
+                "oneSlot: true",
+                "maxPairBytes: 20000")) {
+            askFor(traits);
+            assertThat(ground.nodes.authority().buckets()).as(traits).contains(held);
+        }
+        assertThat(Serialization.unmarshal(Serialization.asJson(held), Bucket.class))
+                .isEqualTo(held);
+    }
+
+    private void askFor(String traits) {
+        ground.change("buckets: [{name: default}, {name: redis, mode: leader, " + traits + "}]");
+        ground.runUntilIdle();
+    }
+
+    @Test
     void aBusyNodeGivesAHomeAwayAndAnEventSaysWhy() {
         assertThat(loadFirstNode()).singleElement().isInstanceOf(RingOrder.MoveHome.class);
         assertThat(ground.api.all(Event.class).filter(event -> event.getReason().equals("HomeMoved")))

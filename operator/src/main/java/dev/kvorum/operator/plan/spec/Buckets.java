@@ -1,5 +1,7 @@
 package dev.kvorum.operator.plan.spec;
 
+import static dev.kvorum.crds.spec.Bucket.PAIR_STANDARD_BYTES;
+
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.observe.Observed;
@@ -29,6 +31,10 @@ public final class Buckets {
         SETTINGS.put("write", Bucket::write);
         SETTINGS.put("sloppy", Bucket::sloppy);
         SETTINGS.put("database", bucket -> bucket.database() == null ? "none" : bucket.database());
+        SETTINGS.put("oneSlot", Buckets::hasOneSlot);
+        SETTINGS.put("splitTransactions", bucket -> Boolean.TRUE.equals(bucket.splitTransactions()));
+        SETTINGS.put("maxPairBytes", Buckets::pairBytes);
+        SETTINGS.put("scripts", bucket -> Boolean.TRUE.equals(bucket.scripts()));
     }
 
     private Buckets() {}
@@ -47,9 +53,8 @@ public final class Buckets {
     }
 
     /**
-     * Existing buckets for which the spec changes a quorum, the database number or the flag {@code sloppy}, if the
-     * change is allowed. A write quorum can only be lowered, because values that were written before are on too few
-     * replicas for a higher one.
+     * Existing buckets for which the spec changes a setting, if the change is allowed. A write quorum can only be
+     * lowered, because values that were written before are on too few replicas for a higher one.
      */
     public static List<Bucket> altered(Observed seen) {
         Map<String, Bucket> held = held(seen);
@@ -75,7 +80,17 @@ public final class Buckets {
         return isOther
                 && !isOther(Bucket::mode, held, asked)
                 && !isOther(Bucket::conflict, held, asked)
+                && hasOneSlot(held) == hasOneSlot(asked)
+                && pairBytes(held) <= pairBytes(asked)
                 && isAtMost(asked.write(), held.write(), factor);
+    }
+
+    private static boolean hasOneSlot(Bucket bucket) {
+        return Boolean.TRUE.equals(bucket.oneSlot());
+    }
+
+    private static int pairBytes(Bucket bucket) {
+        return Objects.requireNonNullElse(bucket.maxPairBytes(), PAIR_STANDARD_BYTES);
     }
 
     private static boolean isOther(Function<Bucket, Object> setting, Bucket held, Bucket asked) {

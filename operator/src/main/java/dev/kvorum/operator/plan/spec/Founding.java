@@ -114,7 +114,15 @@ public final class Founding {
                 isLed ? "quorum" : level(bucket.read(), spec.replication().read()),
                 isLed ? "quorum" : level(bucket.write(), spec.replication().write()),
                 bucket.sloppy(),
-                bucket.database());
+                bucket.database(),
+                unless(false, bucket.oneSlot()),
+                unless(false, bucket.splitTransactions()),
+                unless(Bucket.PAIR_STANDARD_BYTES, bucket.maxPairBytes()),
+                unless(false, bucket.scripts()));
+    }
+
+    private static <T> @Nullable T unless(T standard, @Nullable T value) {
+        return standard.equals(value) ? null : value;
     }
 
     private static Object level(@Nullable IntOrString own, IntOrString standard) {

@@ -50,13 +50,13 @@ final class ApiClient {
         return get(path).map(list -> Json.items(list, "items")).orElse(List.of());
     }
 
-    /** Creates an object. Returns the error message of the API server, or an empty text if the object was created. */
-    String create(String path, ObjectNode object) throws IOException, InterruptedException {
-        HttpResponse<String> response = send(request(path)
-                .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(object.toString()))
+    /** Creates or changes an object. Returns the error message of the API server, or an empty text if it has none. */
+    String apply(String path, ObjectNode object) throws IOException, InterruptedException {
+        HttpResponse<String> response = send(request(path + "?fieldManager=kvorum&force=true")
+                .header("Content-Type", "application/apply-patch+yaml")
+                .method("PATCH", BodyPublishers.ofString(object.toString()))
                 .build());
-        return response.statusCode() == 201 ? "" : Json.text(Json.parseObject(response.body()), "message");
+        return response.statusCode() < 300 ? "" : Json.text(Json.parseObject(response.body()), "message");
     }
 
     /** Whether the readiness check of the process at this address succeeds. */

@@ -23,7 +23,7 @@ final class Greeting {
                   kubeconfig  %s
 
                 Try:
-                  curl -X PUT -d world http://%s:%d/v1/buckets/default/keys/hello
+                  curl -X PUT -d world http://%s:%d/v1/buckets/%s/keys/hello
                   redis-cli -h %s -p %d GET hello
                   ./kvorum kubectl get kvclusters,pods -o wide
                 """,
@@ -35,8 +35,18 @@ final class Greeting {
                 home.kubeconfig(),
                 addresses.getFirst(),
                 HTTP,
+                firstDatabase(cluster),
                 addresses.getFirst(),
                 RESP);
+    }
+
+    private static String firstDatabase(JsonNode cluster) {
+        for (JsonNode bucket : cluster.at("/spec/buckets")) {
+            if (bucket.path("database").asInt(-1) == 0) {
+                return bucket.path("name").asText();
+            }
+        }
+        return "default";
     }
 
     private static String each(List<String> addresses, String form) {

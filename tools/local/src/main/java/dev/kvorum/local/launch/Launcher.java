@@ -6,6 +6,7 @@ import dev.kvorum.local.launch.command.FailedException;
 import dev.kvorum.local.launch.command.MisuseException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Runs one command of {@code ./kvorum} that concerns the local cluster. */
@@ -34,7 +35,7 @@ public final class Launcher {
 
     private static int run(Command command, Home home) throws FailedException, IOException, InterruptedException {
         return switch (command) {
-            case Command.Up() -> new Up(home).run();
+            case Command.Up(String file) -> new Up(home, file.isEmpty() ? null : Manifest.read(Path.of(file))).run();
             case Command.Down(Command.Volumes volumes) -> new Down(home).run(volumes);
             case Command.Status(Command.Output output) -> new Status(home).print(output);
             case Command.Ring(Command.Output output) -> new NodeDoor(home).print("ring", output, Tables::ring);

@@ -131,6 +131,15 @@ final class NodeDoor {
         throw new FailedException(last);
     }
 
+    /** What the node of this pod reports of itself; empty if it does not answer. */
+    Optional<JsonNode> report(JsonNode pod) throws InterruptedException {
+        try {
+            return Optional.of(Json.parseObject(ask(pod, "GET", "node", "").body()));
+        } catch (IOException | IllegalArgumentException silent) {
+            return Optional.empty();
+        }
+    }
+
     /** The numbers of plain and of anonymous clients, summed over all nodes; empty if one does not tell. */
     Optional<String> clients() throws InterruptedException {
         int plain = 0;

@@ -29,11 +29,13 @@ final class Up {
     private static final String CLUSTERS = "/apis/kvorum.dev/v1alpha1/kvclusters";
 
     private final Home home;
+    private final @Nullable Manifest given;
     private final ApiClient api;
     private final Progress progress = new Progress();
     private final Endings endings = new Endings();
 
-    Up(Home home) {
+    Up(Home home, @Nullable Manifest given) {
+        this.given = given;
         this.home = home;
         this.api = new ApiClient(home);
     }
@@ -49,7 +51,7 @@ final class Up {
         }
         awaitApi(started);
         progress.done("API server at http://127.0.0.1:" + home.port());
-        applyExample();
+        apply();
         JsonNode cluster = awaitReady(started);
         progress.clear();
         Greeting.print(home, cluster, addresses(cluster), progress.elapsedText());
@@ -100,37 +102,32 @@ final class Up {
         }
     }
 
-    /** Creates the example KVCluster, unless some KVCluster exists already. */
-    private void applyExample() throws FailedException, IOException, InterruptedException {
-        if (!api.list(CLUSTERS).isEmpty()) {
+    /** Applies the given manifest. Without one, creates the example KVCluster unless some KVCluster exists. */
+    private void apply() throws FailedException, IOException, InterruptedException {
+        if (given == null && !api.list(CLUSTERS).isEmpty()) {
             return;
         }
+        Manifest manifest = given == null ? Manifest.read(home.example()) : given;
         if (isOnPath("kubectl")) {
-            kubectlApply();
+            kubectlApply(manifest.file());
         } else {
             progress.done("kubectl is missing, so you cannot look inside: install 1.28 or newer"
                     + " (https://kubernetes.io/docs/tasks/tools)");
-            String example = Files.readString(home.example());
-            for (var object : Json.parseDocuments(example)) {
-                String wrong = api.create("/apis/kvorum.dev/v1alpha1/namespaces/default/kvclusters", object);
-                if (!wrong.isEmpty()) {
-                    throw new FailedException(home.example() + " is refused: " + wrong);
-                }
-            }
+            manifest.apply(api);
         }
-        progress.done("applied " + home.checkout().relativize(home.example()));
+        progress.done("applied " + (given == null ? home.checkout().relativize(manifest.file()) : manifest.file()));
     }
 
-    private void kubectlApply() throws FailedException, IOException, InterruptedException {
+    private void kubectlApply(Path file) throws FailedException, IOException, InterruptedException {
         ProcessBuilder builder =
-                new ProcessBuilder("kubectl", "apply", "-f", home.example().toString()).redirectErrorStream(true);
+                new ProcessBuilder("kubectl", "apply", "-f", file.toString()).redirectErrorStream(true);
         builder.environment().put("KUBECONFIG", home.kubeconfig().toString());
         builder.environment()
                 .put("KUBECACHEDIR", home.state().resolve("kubectl").toString());
         Process kubectl = builder.start();
         String said = new String(kubectl.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
         if (kubectl.waitFor() != 0) {
-            throw new FailedException("kubectl apply -f " + home.example() + " failed: " + said.strip());
+            throw new FailedException("kubectl apply -f " + file + " failed: " + said.strip());
         }
     }
 
@@ -140,16 +137,31 @@ final class Up {
             List<JsonNode> pods = api.list("/api/v1/pods");
             List<JsonNode> clusters = api.list(CLUSTERS);
             JsonNode cluster = clusters.stream()
-                    .filter(candidate -> Meta.name(candidate).equals("demo"))
+                    .filter(candidate ->
+                            Meta.name(candidate).equals(given == null ? "demo" : Meta.name(given.cluster())))
                     .findFirst()
                     .orElseGet(clusters::getFirst);
             boolean operatorReady = tellProgress(pods);
-            if (operatorReady && isReady(cluster, pods)) {
+            if (operatorReady && isReady(cluster, pods) && hasBuckets(cluster, pods)) {
                 return cluster;
             }
             requireHope(pods, cluster);
             pause("waiting for KVCluster " + Meta.name(cluster) + " to be Ready");
         }
+    }
+
+    private boolean hasBuckets(JsonNode cluster, List<JsonNode> pods) throws FailedException, InterruptedException {
+        if (given == null) {
+            return true;
+        }
+        NodeDoor door = new NodeDoor(home);
+        for (JsonNode pod : pods.stream().filter(each -> isOf(cluster, each)).toList()) {
+            Optional<JsonNode> report = door.report(pod);
+            if (report.isEmpty() || !given.isInForce(report.get())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean tellProgress(List<JsonNode> pods) throws InterruptedException {

@@ -11,6 +11,7 @@ import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketSettings.Conflict;
 import dev.kvorum.core.ring.BucketSettings.Mode;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.wire.WireWriter;
@@ -32,7 +33,7 @@ class LeaderBucketsTest {
 
     @Test
     void onlyTheFirstLeaderBucketRenewsAllEpochsAndNoModeChanges() {
-        raise();
+        raise(Feature.LEADERS);
         cluster.apply(new DeclareBucket(LOCKS));
         cluster.apply(new DeclareBucket(BucketSettings.led("more")));
         assertThat(cluster.state.shards()).allMatch(shard -> shard.epoch() == 2 && !shard.isSettled());
@@ -44,7 +45,7 @@ class LeaderBucketsTest {
 
     @Test
     void aDatabaseNumberHasOneBucketAtATimeAndIsStored() {
-        raise();
+        raise(Feature.LEADERS);
         cluster.apply(new DeclareBucket(LOCKS.withDatabase(0)));
         assertThat(cluster.refusal(new AlterBucket(DEFAULT.withDatabase(0)))).isEqualTo(RefusalCode.BAD_REQUEST);
         cluster.apply(new AlterBucket(LOCKS.withDatabase(15)));
@@ -70,14 +71,42 @@ class LeaderBucketsTest {
         assertExcluded("sloppy", Conflict.SIBLINGS, Level.QUORUM, Level.QUORUM, true);
     }
 
+    @Test
+    void eachTraitWaitsForLevelTen() {
+        raise(Feature.LEADERS);
+        for (BucketTraits traits : List.of(
+                new BucketTraits(true, false, 10_240, false),
+                new BucketTraits(false, true, 10_240, false),
+                new BucketTraits(false, false, 10_241, false),
+                new BucketTraits(false, false, 10_240, true))) {
+            assertThat(cluster.refusal(new DeclareBucket(LOCKS.with(traits)))).isEqualTo(RefusalCode.BUILD_TOO_OLD);
+        }
+    }
+
+    @Test
+    void traitsAreStoredAndChangeExceptThatOneSlotStaysAndPairsDoNotShrink() {
+        raise(Feature.REDIS);
+        cluster.apply(new DeclareBucket(LOCKS.with(new BucketTraits(true, true, 10_240, false))));
+        BucketSettings altered =
+                LOCKS.with(new BucketTraits(true, false, 20_000, true)).withDatabase(0);
+        cluster.apply(new AlterBucket(altered));
+        for (BucketTraits traits :
+                List.of(new BucketTraits(false, false, 20_000, true), new BucketTraits(true, false, 19_999, true))) {
+            assertThat(cluster.refusal(new AlterBucket(altered.with(traits)))).isEqualTo(RefusalCode.BUCKET_FIXED);
+        }
+        var stored = StateForm.decode(StateForm.encode(new StateForm.Snapshot(1, 1, cluster.state)));
+        assertThat(stored.state().buckets()).containsExactly(DEFAULT, altered);
+        assertThatThrownBy(() -> DEFAULT.with(altered.traits())).hasMessageStartingWith("oneSlot of bucket default");
+    }
+
     private static void assertExcluded(String field, Conflict conflict, Level read, Level write, boolean sloppy) {
         assertThatThrownBy(() -> new BucketSettings("a", Mode.LEADER, conflict, read, write, sloppy))
                 .hasMessageStartingWith(field + " of leader bucket a");
     }
 
-    private void raise() {
+    private void raise(Feature feature) {
         Draft draft = new Draft(cluster.state);
-        draft.featureLevel = Feature.LEADERS.level();
+        draft.featureLevel = feature.level();
         cluster.state = draft.toState();
     }
 }

@@ -1,6 +1,8 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
@@ -188,8 +190,24 @@ final class ClusterCommands {
                 + "cluster_known_nodes:" + Math.max(1, nodes) + "\r\n"
                 + "cluster_size:" + nodes + "\r\n"
                 + (ring == null ? "" : "cluster_id:" + ring.clusterId() + "\r\n")
-                + offers(founded) + "cluster_current_epoch:" + epoch + "\r\n"
+                + offers(founded) + (founded == null ? "" : oneSlots(connection, founded)) + "cluster_current_epoch:"
+                + epoch + "\r\n"
                 + "cluster_my_epoch:" + epoch + "\r\n";
+    }
+
+    /** Tells the Java client the slot of each bucket with one slot, and under the empty name that of its own bucket. */
+    private static String oneSlots(RespConnection connection, CurrentRing founded) {
+        User user = connection.visitor().user();
+        CurrentRing.Bucket own = KeyCommands.bucketOf(connection, founded);
+        StringBuilder lines = new StringBuilder();
+        for (BucketSettings bucket : founded.buckets()) {
+            if (bucket.oneSlot() && (user == null || user.rights().hasAnyOn(bucket.name()))) {
+                String slot = ":" + bucket.slots().first() + "\r\n";
+                lines.append("kvorum_slot_").append(bucket.name()).append(slot);
+                lines.append(own != null && own.name().equals(bucket.name()) ? "kvorum_slot_" + slot : "");
+            }
+        }
+        return lines.toString();
     }
 
     /** Tells the Java client what it may send. */

@@ -5,8 +5,8 @@ import java.util.List;
 /** A parsed command line of {@code ./kvorum}. */
 public sealed interface Command {
 
-    /** Start the local cluster if it does not run. */
-    record Up() implements Command {}
+    /** Start the local cluster if it does not run, and apply the manifest {@code file} unless that is empty. */
+    record Up(String file) implements Command {}
 
     /** Stop the local cluster, and keep or delete its data. */
     record Down(Volumes volumes) implements Command {}

@@ -13,7 +13,7 @@ public final class CommandLine {
     private static final List<List<String>> AS_JSON =
             List.of(List.of("--output", "json"), List.of("--output=json"), List.of("-o", "json"), List.of("-ojson"));
 
-    private static final String COMMANDS = "up, down [--purge], status [--output json], logs [NAME],"
+    private static final String COMMANDS = "up [--file MANIFEST], down [--purge], status [--output json], logs [NAME],"
             + " ring [--output json], members [--output json], recover [--yes],"
             + " plan, transitions, keys, get KEY, put KEY VALUE, del KEY";
 
@@ -25,7 +25,7 @@ public final class CommandLine {
         }
         List<String> rest = words.subList(1, words.size());
         return switch (words.getFirst()) {
-            case "up" -> alone("up", rest, new Command.Up());
+            case "up" -> up(rest);
             case "serve" -> alone("serve", rest, new Command.Serve());
             case "prepare" -> alone("prepare", rest, new Command.Prepare());
             case "down" -> down(rest);
@@ -47,6 +47,17 @@ public final class CommandLine {
     private static Command alone(String name, List<String> rest, Command command) throws MisuseException {
         expect(rest.isEmpty(), name + " (it takes no arguments)");
         return command;
+    }
+
+    private static Command up(List<String> rest) throws MisuseException {
+        if (rest.size() == 1 && rest.getFirst().startsWith("--file=")) {
+            return up(List.of(rest.getFirst().split("=", 2)));
+        }
+        boolean namesFile = rest.size() == 2
+                && rest.getFirst().matches("--file|-f")
+                && !rest.getLast().isEmpty();
+        expect(rest.isEmpty() || namesFile, "up [--file MANIFEST]");
+        return new Command.Up(namesFile ? rest.getLast() : "");
     }
 
     private static Command down(List<String> rest) throws MisuseException {

@@ -11,7 +11,9 @@ final class CommandLineTest {
 
     @Test
     void commandLinesAreUnderstood() throws MisuseException {
-        assertThat(CommandLine.parse(List.of("up"))).isEqualTo(new Command.Up());
+        assertThat(CommandLine.parse(List.of("up"))).isEqualTo(new Command.Up(""));
+        assertThat(CommandLine.parse(List.of("up", "--file", "a b.yaml"))).isEqualTo(new Command.Up("a b.yaml"));
+        assertThat(CommandLine.parse(List.of("up", "--file=a=b"))).isEqualTo(new Command.Up("a=b"));
         assertThat(CommandLine.parse(List.of("down", "--purge"))).isEqualTo(new Command.Down(Command.Volumes.PURGE));
         assertThat(CommandLine.parse(List.of("status", "--output", "json")))
                 .isEqualTo(new Command.Status(Command.Output.JSON));

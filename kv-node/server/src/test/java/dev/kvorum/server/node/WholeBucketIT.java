@@ -1,0 +1,151 @@
+package dev.kvorum.server.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.server.door.EventReader;
+import dev.kvorum.server.door.FakeUsers;
+import dev.kvorum.server.door.RawSocket;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests buckets with one slot and large values, and the commands on a whole bucket, on three real nodes. */
+class WholeBucketIT {
+
+    private static final String REDIS = ":8080/v1/buckets/redis/";
+
+    private final LoopbackNodes nodes;
+    private final Administrator admin;
+
+    WholeBucketIT(@TempDir Path directory) throws Exception {
+        nodes = new LoopbackNodes(directory, Map.of("KVORUM_LOOPS", "1", "KVORUM_REQUEST_TIMEOUT_MS", "9000"));
+        admin = new Administrator(nodes);
+    }
+
+    @AfterEach
+    void close() {
+        admin.close();
+        nodes.close();
+    }
+
+    @Test
+    void allDoorsObeyTheTraitsAndSeeTheWholeBucket() throws Exception {
+        var traits = new BucketTraits(true, false, BucketTraits.PAIR_MOST_BYTES, false);
+        nodes.buckets.add(BucketSettings.led("redis").with(traits));
+        nodes.foundAll();
+        nodes.awaitFirstHomes();
+        LoopbackNodes.awaitTrue(
+                "the slot has a leader", () -> ask(0, "redis", "DBSIZE").equals(List.of(":0")));
+        commandsKeepTheirPlaceInAPipeline("default");
+        commandsKeepTheirPlaceInAPipeline("redis");
+        pairsAreBoundedByTheirBucket();
+        watchAndBatchFindTheSlot();
+        listingsSpanPages();
+        flushKeepsToTheRightsAndTheBucket();
+        int slot = Slots.slotOf("redis".getBytes(UTF_8));
+        assertThat(ask(0, "redis", "CLUSTER INFO")).contains("kvorum_slot_redis:" + slot, "kvorum_slot_:" + slot);
+    }
+
+    private void commandsKeepTheirPlaceInAPipeline(String bucket) {
+        assertThat(ask(1, bucket, "MSET a 1 b 1", "FLUSHDB", "KV.ONCE id SET c 1", "KEYS *", "RANDOMKEY", "RANDOMKEY"))
+                .containsExactly("+OK", "+OK", "+OK", "*1", "c", "c", "c");
+        assertThat(ask(2, bucket, "FLUSHDB now", "KEYS c", "FLUSHALL ASYNC", "KEYS *", "RANDOMKEY"))
+                .containsExactly("-ERR syntax error", "*1", "c", "+OK", "*0", "$-1");
+    }
+
+    private void pairsAreBoundedByTheirBucket() {
+        String most = "v".repeat(BucketTraits.PAIR_MOST_BYTES - 3);
+        assertThat(admin.send(0, "PUT", REDIS + "keys/big", most).statusCode()).isEqualTo(201);
+        assertThat(admin.send(1, "GET", REDIS + "keys/big", "").body()).isEqualTo(most);
+        assertThat(ask(2, "redis", "GET big")).containsExactly(most);
+        assertThat(admin.send(0, "PUT", REDIS + "keys/big", most + 'v').statusCode())
+                .isEqualTo(413);
+        assertThat(admin.send(0, "PUT", ":8080/v1/buckets/default/keys/big", most)
+                        .statusCode())
+                .isEqualTo(413);
+    }
+
+    private void watchAndBatchFindTheSlot() throws Exception {
+        String batch = """
+                {"atomic":true,"operations":[{"op":"delete","key":"big"},{"op":"put","key":"b","value":"%s"}]}""";
+        String url = "http://" + nodes.host(1) + REDIS + "watch?prefix=b";
+        try (var watch = new EventReader(HttpClient.Version.HTTP_1_1, url)) {
+            assertThat(watch.until("progress")).anyMatch(event -> event.startsWith("put {\"key\":\"big\""));
+            assertThat(admin.send(2, "POST", REDIS + "batch", batch.formatted("v".repeat(20_000)))
+                            .statusCode())
+                    .isEqualTo(200);
+            watch.until("delete {\"key\":\"big\"");
+        }
+        assertThat(ask(0, "redis", "DEL b", "DBSIZE", "SCAN 0")).containsExactly(":1", ":0", "*2", "0", "*0");
+    }
+
+    private void listingsSpanPages() {
+        List<String> keys = IntStream.range(0, 1_200)
+                .mapToObj(number -> "k" + number)
+                .sorted()
+                .toList();
+        for (List<String> half : List.of(keys.subList(0, 600), keys.subList(600, 1_200))) {
+            assertThat(ask(0, "redis", "MSET " + String.join(" v ", half) + " v"))
+                    .containsExactly("+OK");
+        }
+        IntStream.range(0, 3)
+                .forEach(node -> assertThat(ask(node, "redis", "DBSIZE")).containsExactly(":1200"));
+        assertThat(ask(1, "redis", "KEYS *").stream().skip(1)).isEqualTo(keys);
+        assertThat(ask(1, "redis", "KEYS k99*")).startsWith("*11", "k99");
+        List<String> first = ask(1, "redis", "SCAN 0 COUNT 1000");
+        assertThat(first.stream().skip(3)).isEqualTo(keys.subList(0, 999));
+        assertThat(ask(2, "redis", "SCAN " + first.get(1) + " COUNT 1000"))
+                .startsWith("*2", "0", "*201", keys.get(999));
+        JsonObject page = list("");
+        assertThat(page.getJsonArray("keys")).hasSize(10).startsWith("k55");
+        assertThat(list(page.getString("cursor")).encode()).isEqualTo("{\"keys\":[\"k559\"],\"cursor\":null}");
+    }
+
+    private JsonObject list(String cursor) {
+        return new JsonObject(admin.send(2, "GET", REDIS + "keys?prefix=k55&limit=10&cursor=" + cursor, "")
+                .body());
+    }
+
+    private void flushKeepsToTheRightsAndTheBucket() {
+        String login = "AUTH " + FakeUsers.password("some");
+        admin.ask(0, "PUT", "users/some", """
+                {"defaultBucket":"redis","password":"%s","rights":[{"bucket":"redis","prefix":"k99","allow":["read"]},
+                {"bucket":"redis","prefix":"k2","allow":["write"]}]}""".formatted(FakeUsers.password("some")));
+        LoopbackNodes.awaitTrue("the node knows the user", () -> {
+            var users = nodes.server(0).process().users();
+            return users != null && users.account("some") != null;
+        });
+        assertThat(ask(0, "redis", login, "FLUSHDB", "KEYS *")).startsWith("+OK", "+OK", "*11");
+        assertThat(ask(0, "default", "SET stays 1")).containsExactly("+OK");
+        assertThat(ask(1, "redis", "DBSIZE", "FLUSHALL", "DBSIZE")).containsExactly(":1089", "+OK", ":0");
+        assertThat(ask(2, "default", "KEYS *")).containsExactly("*1", "stays");
+    }
+
+    /** Sends the commands at once. Returns the lines of the replies, without the lengths of strings. */
+    private List<String> ask(int node, String bucket, String... commands) {
+        try (var socket = new RawSocket(new Socket(nodes.host(node), 6379))) {
+            socket.send("KV.BUCKET " + bucket + "\r\n" + String.join("\r\n", commands) + "\r\n")
+                    .endSending();
+            return socket.readAll()
+                    .lines()
+                    .skip(1)
+                    .filter(line -> !line.matches("\\$\\d+"))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.kvorum.local.launch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.local.json.Json;
+import dev.kvorum.local.launch.command.FailedException;
+import dev.kvorum.local.objects.Meta;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** A file that {@code ./kvorum up} applies: a KVCluster, and perhaps other objects such as its users. */
+record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
+
+    private static final int PAIR_STANDARD_BYTES = 10_240;
+
+    static Manifest read(Path file) throws FailedException, IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new FailedException("there is no file " + file);
+        }
+        List<ObjectNode> objects;
+        try {
+            objects = Json.parseDocuments(Files.readString(file));
+        } catch (RuntimeException invalid) {
+            // Jackson's iterator wraps syntax errors in nothing more specific.
+            throw new FailedException(file + " is no manifest: " + invalid.getMessage());
+        }
+        JsonNode cluster = objects.stream()
+                .filter(object -> Json.text(object, "kind").equals("KVCluster"))
+                .findFirst()
+                .orElseThrow(() -> new FailedException(file + " has no KVCluster"));
+        return new Manifest(file, objects, cluster);
+    }
+
+    /** Applies the objects without kubectl. */
+    void apply(ApiClient api) throws FailedException, IOException, InterruptedException {
+        for (ObjectNode object : objects) {
+            String kind = Json.text(object, "kind");
+            String namespace = object.at("/metadata/namespace").asText("default");
+            String path = "/apis/kvorum.dev/v1alpha1/namespaces/" + namespace + '/' + kind.toLowerCase(Locale.ROOT)
+                    + "s/" + Meta.name(object);
+            String wrong = kind.matches("KVCluster|KVUser") ? api.apply(path, object) : "a " + kind + " needs kubectl";
+            if (!wrong.isEmpty()) {
+                throw new FailedException(file + " is refused: " + wrong);
+            }
+        }
+    }
+
+    /**
+     * Whether a node with this report serves the KVCluster's buckets. A running cluster stays Ready while it gets them,
+     * and until then a client's keys would go to another bucket.
+     *
+     * @throws FailedException if it never will
+     */
+    boolean isInForce(JsonNode report) throws FailedException {
+        boolean hasAll = true;
+        for (JsonNode asked : cluster.at("/spec/buckets")) {
+            Optional<JsonNode> held = Json.items(report, "buckets").stream()
+                    .filter(bucket -> bucket.path("name").equals(asked.path("name")))
+                    .findFirst();
+            hasAll &= held.isPresent() && isInForce(asked, held.get());
+        }
+        return hasAll;
+    }
+
+    private static boolean isInForce(JsonNode asked, JsonNode held) throws FailedException {
+        if (!asked.path("mode").asText("quorum").equals(Json.text(held, "mode"))
+                || !agree("oneSlot", asked, held)
+                || pairBytes(asked) < pairBytes(held)) {
+            throw new FailedException("bucket " + Json.text(held, "name") + " exists with another mode or oneSlot, or"
+                    + " a higher maxPairBytes; name another bucket, or delete all data with ./kvorum down --purge");
+        }
+        return pairBytes(asked) == pairBytes(held)
+                && asked.path("database").asInt(-1) == held.path("database").asInt(-1)
+                && agree("scripts", asked, held)
+                && agree("splitTransactions", asked, held);
+    }
+
+    private static boolean agree(String flag, JsonNode asked, JsonNode held) {
+        return asked.path(flag).asBoolean() == held.path(flag).asBoolean();
+    }
+
+    private static int pairBytes(JsonNode bucket) {
+        return bucket.path("maxPairBytes").asInt(PAIR_STANDARD_BYTES);
+    }
+}

@@ -1,0 +1,45 @@
+package dev.kvorum.local.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kvorum.local.json.Json;
+import dev.kvorum.local.launch.command.FailedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ManifestTest {
+
+    private static final String HELD = """
+            {"buckets":[{"name":"default","mode":"quorum"},
+            {"name":"redis","mode":"leader","oneSlot":true,"database":0,"scripts":true,"maxPairBytes":131072},
+            {"name":"redis-1","mode":"leader","oneSlot":true,"database":1,"scripts":true,"maxPairBytes":131072}]}""";
+
+    @Test
+    void theExampleIsInForceOnlyWithAllItsBucketsAndSettings() throws Exception {
+        Manifest manifest = Manifest.read(Path.of("../../examples/redis.yaml"));
+        assertThat(manifest.isInForce(Json.parseObject(HELD))).isTrue();
+        for (String lacking : List.of("redis-1", "database", "scripts", "maxPairBytes")) {
+            assertThat(manifest.isInForce(Json.parseObject(HELD.replace(lacking, "other"))))
+                    .as(lacking)
+                    .isFalse();
+        }
+        assertThatThrownBy(() -> manifest.isInForce(Json.parseObject(HELD.replace("oneSlot", "other"))))
+                .hasMessageStartingWith("bucket redis exists with another");
+    }
+
+    @Test
+    void aFileWithoutAClusterIsRefusedByName(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("some.yaml");
+        assertThatThrownBy(() -> Manifest.read(file)).hasMessage("there is no file " + file);
+        for (String text : List.of("", "kind: KVUser", "a: [", "text")) {
+            Files.writeString(file, text);
+            assertThatThrownBy(() -> Manifest.read(file))
+                    .isInstanceOf(FailedException.class)
+                    .hasMessageContaining("some.yaml");
+        }
+    }
+}
