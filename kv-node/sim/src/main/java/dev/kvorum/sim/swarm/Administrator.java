@@ -49,7 +49,7 @@ final class Administrator {
 
     /** Whether the cluster is founded, has all features, and takes this administrator's commands. */
     boolean isReady() {
-        return state().featureLevel() == Feature.KNOWN_LEVEL
+        return state().featureLevel() == world.featureLevel()
                 && state().session().number() > 0;
     }
 
@@ -67,7 +67,7 @@ final class Administrator {
     private void tend() {
         List<Command> due = new ArrayList<>(finishing ? acceptances() : List.of());
         if (state().canEnable(Feature.LEADERS)) {
-            due.add(new Command.RaiseFeatureLevel(Feature.KNOWN_LEVEL));
+            due.add(new Command.RaiseFeatureLevel(world.featureLevel()));
         }
         if (state().isFounded() && state().session().number() <= (finishing ? usedSession : 0)) {
             due.add(new Command.OpenSession("simulator"));

@@ -5,7 +5,6 @@ import dev.kvorum.core.node.Greetings;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.link.ControlMessage;
-import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.sim.authority.AuthorityShell;
@@ -73,7 +72,7 @@ final class Control implements AuthorityShell.Host {
             volume.accept(invitation);
         }
         var greetings = new Greetings(
-                shell.open(Feature.KNOWN_LEVEL),
+                shell.open(world.featureLevel()),
                 world.document(),
                 volume,
                 input -> node.later(0, () -> shell.hear(input)));

@@ -12,6 +12,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
@@ -104,6 +105,11 @@ public final class World {
             nodes.add(new RingNode(new NodeId(i * 0x1111L, 7, i), "node-" + i, zone, 100, "host-" + i, PORTS));
         }
         return nodes;
+    }
+
+    /** The level of the nodes' build. A higher one than the buckets need would only add a raise to each run. */
+    public int featureLevel() {
+        return Math.max(Feature.LEADERS.level(), document().neededLevel());
     }
 
     private static List<NodeId> voters(List<RingNode> nodes) {
