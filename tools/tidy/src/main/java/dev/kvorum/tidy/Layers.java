@@ -40,8 +40,8 @@ final class Layers {
      * implements one feature and must not depend on another feature. Only the package {@code node}, which wires the
      * features together, may use them all.
      */
-    private static final Set<String> FOUNDATION =
-            Set.of("access", "step", "wire", "ring", "version", "request", "command", "lane", "explain", "shard");
+    private static final Set<String> FOUNDATION = Set.of(
+            "access", "step", "wire", "ring", "version", "redis", "request", "command", "lane", "explain", "shard");
 
     /** The methods and constructors that open a socket, or make something that will, as {@code type#name}. */
     private static final Pattern OPENS_SOCKETS = Pattern.compile(String.join(

@@ -87,16 +87,7 @@ public final class Meaning {
         };
     }
 
-    /**
-     * When the new value expires, in milliseconds since 1970; 0 for never. A time that has passed already is kept, so
-     * that the value counts as deleted from the start.
-     */
     private static long expiresAtMs(Expiry expiry, @Nullable Sibling current, long nowMs) {
-        return switch (expiry) {
-            case Expiry.Never() -> 0;
-            case Expiry.After(long ttlMs) -> Math.max(1, nowMs + Math.min(ttlMs, Expiry.MOST_MS));
-            case Expiry.At(long epochMs) -> Math.max(1, epochMs);
-            case Expiry.Keep() -> current == null ? 0 : current.expiresAtMs();
-        };
+        return expiry.atMs(current == null ? 0 : current.expiresAtMs(), nowMs);
     }
 }

@@ -20,4 +20,17 @@ public sealed interface Expiry {
 
     /** The expiry of values that never expire. */
     Expiry NEVER = new Never();
+
+    /**
+     * When the new value expires, in milliseconds since 1970; 0 for never. A time that has passed already is kept, so
+     * that the value counts as deleted from the start.
+     */
+    default long atMs(long formerMs, long nowMs) {
+        return switch (this) {
+            case Never() -> 0;
+            case After(long ttlMs) -> Math.max(1, nowMs + Math.min(ttlMs, MOST_MS));
+            case At(long epochMs) -> Math.max(1, epochMs);
+            case Keep() -> formerMs;
+        };
+    }
 }

@@ -1,6 +1,11 @@
 package dev.kvorum.core.redis.table;
 
 import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.hashes.HashCommands;
+import dev.kvorum.core.redis.hashes.SetCommands;
+import dev.kvorum.core.redis.strings.BitCommands;
+import dev.kvorum.core.redis.strings.GenericCommands;
+import dev.kvorum.core.redis.strings.StringCommands;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +18,11 @@ public final class Specs {
     private static final Map<String, Spec> BY_NAME = new LinkedHashMap<>();
 
     static {
+        add(StringCommands.specs());
+        add(BitCommands.specs());
+        add(GenericCommands.specs());
+        add(HashCommands.specs());
+        add(SetCommands.specs());
         add(KeylessCommands.specs());
     }
 

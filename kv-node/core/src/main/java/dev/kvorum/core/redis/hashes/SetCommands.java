@@ -1,0 +1,257 @@
+package dev.kvorum.core.redis.hashes;
+
+import static dev.kvorum.core.redis.Spec.Group.SET;
+
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.ElementScan;
+import dev.kvorum.core.redis.Elements;
+import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.Samples;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.version.Kind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+
+/** The commands for sets. An entry of the tree is a member with an empty value. */
+public final class SetCommands {
+
+    private static final byte[] NOTHING = {};
+    private static final int STEPS_OF_MEMBER = 64;
+
+    /** {@code SINTERCARD} reads so many members at a time, so that its limit saves work. */
+    private static final int BATCH = 1024;
+
+    /** Combines sets, and returns the names of the result's entries. */
+    @FunctionalInterface
+    private interface Algebra {
+        List<byte[]> of(Keyspace keyspace, List<Tree> sets);
+    }
+
+    private static final List<Spec> SPECS = List.of(
+            SET.write("SADD", -3, "Adds members.", SetCommands::sadd),
+            SET.write("SREM", -3, "Removes members.", removing(Kind.SET, 's', "srem")),
+            SET.both("SMOVE", 4, "Moves a member to another set.", SetCommands::smove)
+                    .on(KeyPlaces.TWO),
+            SET.both("SPOP", -2, "Removes random members and answers them.", SetCommands::spop),
+            SET.read("SRANDMEMBER", -2, "Draws random members.", SetCommands::srandmember),
+            SET.read("SCARD", 2, "Counts the members.", SetCommands::scard),
+            SET.read("SISMEMBER", 3, "Tells whether a member exists.", SetCommands::sismember),
+            SET.read("SMISMEMBER", -3, "Tells which members exist.", SetCommands::sismember),
+            SET.read("SMEMBERS", 2, "Lists the members.", showing((_, sets) -> names(sets.getFirst()))),
+            SET.read("SSCAN", -3, "Walks over the members.", scanning(Kind.SET)),
+            SET.read("SUNION", -2, "Lists the union of sets.", showing(SetCommands::union))
+                    .on(KeyPlaces.ALL),
+            SET.read("SINTER", -2, "Lists the intersection of sets.", showing(SetCommands::intersection))
+                    .on(KeyPlaces.ALL),
+            SET.read("SDIFF", -2, "Lists the difference of sets.", showing(SetCommands::difference))
+                    .on(KeyPlaces.ALL),
+            SET.read("SINTERCARD", -3, "Counts the intersection of sets.", SetCommands::sintercard)
+                    .on(KeyPlaces.NONE.andCountedAt(1)),
+            SET.both("SUNIONSTORE", -3, "Stores the union of sets.", storing(SetCommands::union))
+                    .on(KeyPlaces.ALL),
+            SET.both("SINTERSTORE", -3, "Stores the intersection of sets.", storing(SetCommands::intersection))
+                    .on(KeyPlaces.ALL),
+            SET.both("SDIFFSTORE", -3, "Stores the difference of sets.", storing(SetCommands::difference))
+                    .on(KeyPlaces.ALL));
+
+    private SetCommands() {}
+
+    public static List<Spec> specs() {
+        return SPECS;
+    }
+
+    static Spec.Body removing(Kind kind, char group, String event) {
+        return (keyspace, words) -> Answer.integer(
+                remove(keyspace, words.get(1), keyspace.tree(words.get(1), kind), words.from(2), group, event));
+    }
+
+    static Spec.Body scanning(Kind kind) {
+        return (keyspace, words) -> {
+            ElementScan scan = ElementScan.of(words);
+            Tree tree = keyspace.tree(words.get(1), kind);
+            return scan.run(keyspace, tree, NOTHING, 0, tree.size(), Answer::bulk);
+        };
+    }
+
+    static Answer firstOrNil(List<Answer> answers) {
+        return answers.isEmpty() ? Answer.NIL : answers.getFirst();
+    }
+
+    private static long remove(
+            Keyspace keyspace, byte[] key, Tree tree, List<byte[]> members, char group, String event) {
+        long before = tree.size();
+        members.forEach(member -> tree.remove(Elements.name(member)));
+        if (tree.size() < before) {
+            keyspace.notify(group, event, key);
+            if (tree.size() == 0) {
+                keyspace.notify('g', "del", key);
+            }
+        }
+        return before - tree.size();
+    }
+
+    private static long add(Keyspace keyspace, byte[] key, List<byte[]> members) {
+        Tree set = keyspace.tree(key, Kind.SET);
+        long before = set.size();
+        for (byte[] member : members) {
+            byte[] name = Elements.name(member);
+            if (set.get(name) == null) {
+                set.put(name, NOTHING);
+            }
+        }
+        if (set.size() > before) {
+            keyspace.notify('s', "sadd", key);
+        }
+        return set.size() - before;
+    }
+
+    private static Answer sadd(Keyspace keyspace, Words words) {
+        return Answer.integer(add(keyspace, words.get(1), words.from(2)));
+    }
+
+    private static Answer smove(Keyspace keyspace, Words words) {
+        if (!keyspace.exists(words.get(1))) {
+            return Answer.ZERO;
+        }
+        Tree source = sets(keyspace, words.all().subList(1, 3)).getFirst();
+        if (source.get(Elements.name(words.get(3))) == null) {
+            return Answer.ZERO;
+        }
+        if (!Arrays.equals(words.get(1), words.get(2))) {
+            remove(keyspace, words.get(1), source, words.from(3), 's', "srem");
+            add(keyspace, words.get(2), words.from(3));
+        }
+        return Answer.ONE;
+    }
+
+    private static Answer spop(Keyspace keyspace, Words words) {
+        List<byte[]> drawn = draw(keyspace, words, words.size() == 3 ? words.count(2) : 1);
+        remove(keyspace, words.get(1), keyspace.tree(words.get(1), Kind.SET), drawn, 's', "spop");
+        return words.size() == 2 ? firstOrNil(bulks(drawn)) : new Answer.Members(bulks(drawn));
+    }
+
+    private static Answer srandmember(Keyspace keyspace, Words words) {
+        List<Answer> drawn = bulks(draw(keyspace, words, words.size() == 3 ? Samples.count(words, 2) : 1));
+        return words.size() == 2 ? firstOrNil(drawn) : Answer.array(drawn);
+    }
+
+    private static List<byte[]> draw(Keyspace keyspace, Words words, long count) {
+        if (words.size() > 3) {
+            throw CommandError.syntax();
+        }
+        Tree set = keyspace.tree(words.get(1), Kind.SET);
+        return Samples.draw(keyspace, set, 0, set.size(), count).stream()
+                .map(entry -> Elements.member(entry.name()))
+                .toList();
+    }
+
+    private static List<Answer> bulks(List<byte[]> members) {
+        return members.stream().map(Answer::bulk).toList();
+    }
+
+    private static Answer scard(Keyspace keyspace, Words words) {
+        return Answer.integer(keyspace.tree(words.get(1), Kind.SET).size());
+    }
+
+    private static Answer sismember(Keyspace keyspace, Words words) {
+        Tree set = keyspace.tree(words.get(1), Kind.SET);
+        List<Answer> answers = words.from(2).stream()
+                .map(member -> set.get(Elements.name(member)) == null ? Answer.ZERO : Answer.ONE)
+                .toList();
+        return words.is(0, "SISMEMBER") ? answers.getFirst() : Answer.array(answers);
+    }
+
+    private static Spec.Body showing(Algebra algebra) {
+        return (keyspace, words) -> new Answer.Members(algebra.of(keyspace, sets(keyspace, words.from(1))).stream()
+                .map(Elements::member)
+                .sorted(Arrays::compareUnsigned)
+                .map(Answer::bulk)
+                .toList());
+    }
+
+    private static Spec.Body storing(Algebra algebra) {
+        return (keyspace, words) -> {
+            List<byte[]> names = algebra.of(keyspace, sets(keyspace, words.from(2)));
+            byte[] key = words.get(1);
+            boolean existed = keyspace.delete(key);
+            if (!names.isEmpty()) {
+                Tree target = keyspace.tree(key, Kind.SET);
+                names.forEach(name -> target.put(name, NOTHING));
+                keyspace.notify('s', words.name().toLowerCase(Locale.ROOT), key);
+            } else if (existed) {
+                keyspace.notify('g', "del", key);
+            }
+            return Answer.integer(names.size());
+        };
+    }
+
+    private static Answer sintercard(Keyspace keyspace, Words words) {
+        long count = words.integer(1, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
+        if (count > words.size() - 2) {
+            throw new CommandError("ERR Number of keys can't be greater than number of args");
+        }
+        int end = 2 + (int) count;
+        long limit = 0;
+        for (int at = end; at < words.size(); at += 2) {
+            if (!words.is(at, "LIMIT")) {
+                throw CommandError.syntax();
+            }
+            limit = words.integer(at + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
+        }
+        List<Tree> sets = sets(keyspace, words.all().subList(2, end));
+        return Answer.integer(
+                common(keyspace, sets, limit == 0 ? Long.MAX_VALUE : limit).size());
+    }
+
+    private static List<Tree> sets(Keyspace keyspace, List<byte[]> keys) {
+        return keys.stream().map(key -> keyspace.tree(key, Kind.SET)).toList();
+    }
+
+    private static List<byte[]> names(Tree set) {
+        return set.range(0, set.size()).stream().map(Tree.Entry::name).toList();
+    }
+
+    private static List<byte[]> union(Keyspace keyspace, List<Tree> sets) {
+        TreeSet<byte[]> union = new TreeSet<>(Arrays::compareUnsigned);
+        for (Tree set : sets) {
+            keyspace.spend(STEPS_OF_MEMBER * set.size());
+            union.addAll(names(set));
+        }
+        return new ArrayList<>(union);
+    }
+
+    private static List<byte[]> difference(Keyspace keyspace, List<Tree> sets) {
+        keyspace.spend(STEPS_OF_MEMBER * sets.getFirst().size());
+        return names(sets.getFirst()).stream()
+                .filter(name -> sets.stream().skip(1).allMatch(set -> set.get(name) == null))
+                .toList();
+    }
+
+    private static List<byte[]> intersection(Keyspace keyspace, List<Tree> sets) {
+        return common(keyspace, sets, Long.MAX_VALUE);
+    }
+
+    private static List<byte[]> common(Keyspace keyspace, List<Tree> sets, long most) {
+        List<Tree> bySize =
+                sets.stream().sorted(Comparator.comparingLong(Tree::size)).toList();
+        Tree smallest = bySize.getFirst();
+        List<byte[]> common = new ArrayList<>();
+        for (long from = 0; from < smallest.size() && common.size() < most; from += BATCH) {
+            for (Tree.Entry entry : smallest.range(from, Math.min(smallest.size(), from + BATCH))) {
+                keyspace.spend(STEPS_OF_MEMBER);
+                if (common.size() < most && bySize.stream().skip(1).allMatch(set -> set.get(entry.name()) != null)) {
+                    common.add(entry.name());
+                }
+            }
+        }
+        return common;
+    }
+}

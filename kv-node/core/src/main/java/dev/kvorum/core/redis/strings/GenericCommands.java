@@ -1,0 +1,190 @@
+package dev.kvorum.core.redis.strings;
+
+import static dev.kvorum.core.redis.Spec.Group.GENERIC;
+
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.request.ExpiryRule;
+import dev.kvorum.core.version.Kind;
+import java.util.Arrays;
+import java.util.List;
+
+/** The commands for keys of any kind. */
+public final class GenericCommands {
+
+    private static final List<Spec> SPECS = List.of(
+            GENERIC.write("DEL", -2, "Deletes keys.", GenericCommands::del).on(KeyPlaces.ALL),
+            GENERIC.write("UNLINK", -2, "Deletes keys.", GenericCommands::del).on(KeyPlaces.ALL),
+            GENERIC.read("EXISTS", -2, "Counts keys that have a value.", GenericCommands::exists)
+                    .on(KeyPlaces.ALL),
+            GENERIC.read("TOUCH", -2, "Counts keys that have a value.", GenericCommands::exists)
+                    .on(KeyPlaces.ALL),
+            GENERIC.read("TYPE", 2, "Shows the type of a value.", GenericCommands::type),
+            GENERIC.both("RENAME", 3, "Moves a value to another key.", GenericCommands::rename)
+                    .on(KeyPlaces.TWO),
+            GENERIC.both("RENAMENX", 3, "Moves a value to a key that has none.", GenericCommands::renamenx)
+                    .on(KeyPlaces.TWO),
+            GENERIC.both("COPY", -3, "Copies a value within its bucket.", GenericCommands::copy)
+                    .on(KeyPlaces.TWO),
+            GENERIC.write("EXPIRE", -3, "Lets a value expire after seconds.", expiring("ex")),
+            GENERIC.write("PEXPIRE", -3, "Lets a value expire after milliseconds.", expiring("px")),
+            GENERIC.write("EXPIREAT", -3, "Lets a value expire at a second.", expiring("exat")),
+            GENERIC.write("PEXPIREAT", -3, "Lets a value expire at a millisecond.", expiring("pxat")),
+            GENERIC.write("PERSIST", 2, "Lets a value never expire.", GenericCommands::persist),
+            GENERIC.read("TTL", 2, "Shows the seconds until a value expires.", timeLeft(1000)),
+            GENERIC.read("PTTL", 2, "Shows the milliseconds until a value expires.", timeLeft(1)),
+            GENERIC.read("EXPIRETIME", 2, "Shows the second at which a value expires.", timeOfExpiry(1000)),
+            GENERIC.read("PEXPIRETIME", 2, "Shows the millisecond at which a value expires.", timeOfExpiry(1)),
+            GENERIC.read("MEMORY", -2, "With USAGE, shows the bytes of a key and its value.", GenericCommands::memory)
+                    .on(KeyPlaces.range(2, 2)));
+
+    private GenericCommands() {}
+
+    public static List<Spec> specs() {
+        return SPECS;
+    }
+
+    /** What {@code TYPE} calls this kind. */
+    public static String typeOf(Kind kind) {
+        return switch (kind) {
+            case BYTES, JSON, COUNTER -> "string";
+            case LIST -> "list";
+            case MAP -> "hash";
+            case SET -> "set";
+            case SORTED_SET -> "zset";
+            case STREAM -> "stream";
+            case TOMBSTONE -> "none";
+        };
+    }
+
+    static boolean delete(Keyspace keyspace, byte[] key) {
+        boolean existed = keyspace.delete(key);
+        if (existed) {
+            keyspace.notify('g', "del", key);
+        }
+        return existed;
+    }
+
+    /** Sets the expiry if the key exists and the rule allows it. A time that has passed deletes the key. */
+    static boolean expire(Keyspace keyspace, byte[] key, Expiry expiry, ExpiryRule rule) {
+        long formerMs = keyspace.expiresAtMs(key);
+        long atMs = expiry.atMs(formerMs, keyspace.nowMs());
+        if (!keyspace.exists(key) || !rule.allows(formerMs, atMs)) {
+            return false;
+        }
+        if (atMs <= keyspace.nowMs()) {
+            return delete(keyspace, key);
+        }
+        keyspace.expireAt(key, atMs);
+        keyspace.notify('g', "expire", key);
+        return true;
+    }
+
+    static Answer persist(Keyspace keyspace, Words words) {
+        if (keyspace.expiresAtMs(words.get(1)) == 0) {
+            return Answer.ZERO;
+        }
+        keyspace.expireAt(words.get(1), 0);
+        keyspace.notify('g', "persist", words.get(1));
+        return Answer.ONE;
+    }
+
+    private static Answer del(Keyspace keyspace, Words words) {
+        long deleted = 0;
+        for (byte[] key : words.from(1)) {
+            deleted += delete(keyspace, key) ? 1 : 0;
+        }
+        return Answer.integer(deleted);
+    }
+
+    private static Answer exists(Keyspace keyspace, Words words) {
+        return Answer.integer(words.from(1).stream().filter(keyspace::exists).count());
+    }
+
+    private static Answer type(Keyspace keyspace, Words words) {
+        return new Answer.Status(typeOf(keyspace.kind(words.get(1))));
+    }
+
+    private static Answer rename(Keyspace keyspace, Words words) {
+        if (!keyspace.exists(words.get(1))) {
+            throw CommandError.noSuchKey();
+        }
+        if (!Arrays.equals(words.get(1), words.get(2))) {
+            keyspace.move(words.get(1), words.get(2));
+            keyspace.notify('g', "rename_from", words.get(1));
+            keyspace.notify('g', "rename_to", words.get(2));
+        }
+        return Answer.OK;
+    }
+
+    private static Answer renamenx(Keyspace keyspace, Words words) {
+        if (keyspace.exists(words.get(1)) && keyspace.exists(words.get(2))) {
+            return Answer.ZERO;
+        }
+        rename(keyspace, words);
+        return Answer.ONE;
+    }
+
+    private static Answer copy(Keyspace keyspace, Words words) {
+        for (int at = 3; at < words.size(); at++) {
+            if (words.is(at, "DB")) {
+                throw new CommandError("ERR Copying to another database is not allowed in cluster mode: leave out DB "
+                        + words.integer(at + 1));
+            }
+            if (!words.is(at, "REPLACE")) {
+                throw CommandError.syntax();
+            }
+        }
+        if (Arrays.equals(words.get(1), words.get(2))) {
+            throw new CommandError("ERR source and destination objects are the same");
+        }
+        if (!keyspace.exists(words.get(1)) || (words.size() == 3 && keyspace.exists(words.get(2)))) {
+            return Answer.ZERO;
+        }
+        keyspace.copy(words.get(1), words.get(2));
+        keyspace.notify('g', "copy_to", words.get(2));
+        return Answer.ONE;
+    }
+
+    private static Spec.Body expiring(String form) {
+        return (keyspace, words) -> {
+            ExpiryRule rule = Expiries.rule(Options.of(words));
+            Expiry expiry = Expiries.any(form, Options.of(words), 2, keyspace.nowMs());
+            return expire(keyspace, words.get(1), expiry, rule) ? Answer.ONE : Answer.ZERO;
+        };
+    }
+
+    private static Spec.Body timeLeft(int unitMs) {
+        return (keyspace, words) -> expirySince(keyspace, words.get(1), keyspace.nowMs(), unitMs);
+    }
+
+    private static Spec.Body timeOfExpiry(int unitMs) {
+        return (keyspace, words) -> expirySince(keyspace, words.get(1), 0, unitMs);
+    }
+
+    private static Answer expirySince(Keyspace keyspace, byte[] key, long sinceMs, int unitMs) {
+        long atMs = keyspace.expiresAtMs(key);
+        return Answer.integer(atMs != 0 ? (atMs - sinceMs + unitMs / 2) / unitMs : keyspace.exists(key) ? -1 : -2);
+    }
+
+    private static Answer memory(Keyspace keyspace, Words words) {
+        if (!words.is(1, "USAGE")) {
+            throw new CommandError("ERR unknown subcommand '" + words.text(1) + "'; use USAGE");
+        }
+        if (words.size() < 3) {
+            throw CommandError.arity("memory|usage");
+        }
+        for (int at = 3; at < words.size(); at += 2) {
+            if (!words.is(at, "SAMPLES") || words.integer(at + 1) < 0) {
+                throw CommandError.syntax();
+            }
+        }
+        byte[] key = words.get(2);
+        return keyspace.exists(key) ? Answer.integer(key.length + keyspace.sizeBytes(key)) : Answer.NIL;
+    }
+}
