@@ -1,0 +1,34 @@
+package dev.kvorum.core.redis.tree;
+
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+
+/** Names a page, with the number and the bytes of all elements in it or below it. */
+record Link(PageId id, long elements, long bytes) {
+    /** A link's entry has the first name below it, cut to this length. */
+    static final int NAME_BYTES = 128;
+
+    /** Keeps the sums of damaged numbers from overflowing. */
+    private static final long MOST_BYTES = 1L << 44;
+
+    static Link read(WireReader in) {
+        long revision = in.getLong();
+        PageId id = new PageId(revision, (int) in.getVar());
+        long elements = in.getVar();
+        long bytes = in.getVar();
+        if (elements < 1 || bytes < elements || bytes > MOST_BYTES) {
+            throw new MalformedException("a link to " + elements + " elements of " + bytes + " bytes");
+        }
+        return new Link(id, elements, bytes);
+    }
+
+    byte[] toBytes() {
+        return new WireWriter(40)
+                .putLong(id.revision())
+                .putVar(id.number())
+                .putVar(elements)
+                .putVar(bytes)
+                .toBytes();
+    }
+}

@@ -1,0 +1,235 @@
+package dev.kvorum.core.redis.tree;
+
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.Tree.Entry;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A form byte and a row of entries, each a name and a value with their lengths. Immutable. Only the entries' offsets
+ * are decoded: a search compares in place, and a change copies bytes.
+ */
+final class Page {
+    /** The entries are elements. */
+    static final byte LEAF = 1;
+
+    /** The values are links. */
+    static final byte INNER = 2;
+
+    /** The first value is a link, and the other two are leaves. */
+    static final byte ROOT = 3;
+
+    static final int MOST_BYTES = 8 << 10;
+    static final byte[] NO_NAME = {};
+    static final Page NO_ELEMENTS = new Page(new byte[] {LEAF}, new int[] {1}, 0);
+    static final Page NO_LINKS = new Page(new byte[] {INNER}, new int[] {1}, 0);
+
+    /** Changes by name hit a leaf each, so a program can make more of them in smaller leaves. */
+    private static final int MOST_NAMED_BYTES = 4 << 10;
+
+    private static final int MOST_LINKS = 128;
+
+    final byte[] bytes;
+    final int count;
+
+    /** Where each entry begins, and where the last one ends. */
+    private final int[] offsets;
+
+    /** In an inner page, the number of elements before each link, and that of all. */
+    private final long[] ranks;
+
+    private final long elementBytes;
+
+    private Page(byte[] bytes, int[] offsets, int count) {
+        this.bytes = bytes;
+        this.offsets = offsets;
+        this.count = count;
+        ranks = new long[links() + 1];
+        long below = 0;
+        for (int at = 0; at < links(); at++) {
+            Link link = link(at);
+            ranks[at + 1] = ranks[at] + link.elements();
+            below += link.bytes();
+        }
+        elementBytes = isLeaf() ? bytes.length - 1 : below;
+    }
+
+    static Page of(byte form, byte[] name, byte[] value) {
+        byte[] bytes = new WireWriter(name.length + value.length + 16)
+                .putByte(form)
+                .putBytes(name)
+                .putBytes(value)
+                .toBytes();
+        return new Page(bytes, new int[] {1, bytes.length}, 1);
+    }
+
+    /** Throws {@link #damaged} unless the bytes have one of the forms from {@link #LEAF} to the given one. */
+    static Page parse(byte[] bytes, byte highestForm) {
+        if (bytes.length == 0 || bytes[0] < LEAF || bytes[0] > highestForm) {
+            throw damaged();
+        }
+        try {
+            int[] offsets = new int[32];
+            int count = 0;
+            for (int at = 1; at < bytes.length; at = after(bytes, after(bytes, at))) {
+                offsets[count++] = at;
+                offsets = count < offsets.length ? offsets : Arrays.copyOf(offsets, 4 * count);
+            }
+            offsets[count] = bytes.length;
+            if (bytes[0] == ROOT && count != 3) {
+                throw damaged();
+            }
+            return new Page(bytes, offsets, count);
+        } catch (MalformedException _) {
+            throw damaged();
+        }
+    }
+
+    static CommandError damaged() {
+        return new CommandError("ERR the stored collection is damaged or lacks a page: delete the key or restore it");
+    }
+
+    /** The end of the name or value whose length stands at this offset. */
+    private static int after(byte[] bytes, int offset) {
+        WireReader in = new WireReader(bytes, offset, bytes.length - offset);
+        int length = in.getCount(1);
+        return in.position() + length;
+    }
+
+    /** The start of the name or value whose length stands at this offset. */
+    private int start(int offset) {
+        int at = offset;
+        while (bytes[at] < 0) {
+            at++;
+        }
+        return at + 1;
+    }
+
+    boolean isLeaf() {
+        return bytes[0] == LEAF;
+    }
+
+    int links() {
+        return bytes[0] == INNER ? count : isLeaf() ? 0 : 1;
+    }
+
+    long elements() {
+        return isLeaf() ? count : ranks[links()];
+    }
+
+    long elementBytes() {
+        return elementBytes;
+    }
+
+    int bytesOf(int from, int to) {
+        return offsets[to] - offsets[from];
+    }
+
+    boolean fits() {
+        if (!isLeaf()) {
+            return count <= MOST_LINKS && bytes.length <= MOST_BYTES;
+        }
+        return count <= 1 || bytes.length <= (nameBytes(count - 1) == 0 ? MOST_BYTES : MOST_NAMED_BYTES);
+    }
+
+    private int nameBytes(int at) {
+        return after(bytes, offsets[at]) - start(offsets[at]);
+    }
+
+    byte[] name(int at, int mostBytes) {
+        int start = start(offsets[at]);
+        return Arrays.copyOfRange(bytes, start, start + Math.min(mostBytes, nameBytes(at)));
+    }
+
+    byte[] value(int at) {
+        return Arrays.copyOfRange(bytes, start(after(bytes, offsets[at])), offsets[at + 1]);
+    }
+
+    Link link(int at) {
+        int start = start(after(bytes, offsets[at]));
+        return Link.read(new WireReader(bytes, start, offsets[at + 1] - start));
+    }
+
+    /** Adds those elements of a leaf that lie between the ranks. */
+    void addTo(List<Entry> entries, long from, long to) {
+        for (int at = Math.clamp(from, 0, count); at < Math.min(to, count); at++) {
+            entries.add(new Entry(name(at, Integer.MAX_VALUE), value(at)));
+        }
+    }
+
+    /** The rank of the first element below a link. */
+    long rankOf(int at) {
+        return ranks[at];
+    }
+
+    /** The link below which this rank lies, or the nearest. */
+    int linkAt(long rank) {
+        int found = Arrays.binarySearch(ranks, rank);
+        return Math.clamp(found >= 0 ? found : ~found - 1, 0, count - 1);
+    }
+
+    /** Compares an entry's name with the first bytes of another name. */
+    int compare(int at, byte[] name, int length) {
+        return Arrays.compareUnsigned(bytes, start(offsets[at]), after(bytes, offsets[at]), name, 0, length);
+    }
+
+    /** The name's place in a leaf; if it is absent, the complement of the place that it would get. */
+    int find(byte[] name) {
+        int low = 0;
+        int high = count;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            int order = compare(middle, name, name.length);
+            if (order == 0) {
+                return middle;
+            } else if (order < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return ~low;
+    }
+
+    Page slice(int from, int to) {
+        byte[] part = Arrays.copyOfRange(bytes, offsets[from] - 1, offsets[to]);
+        part[0] = bytes[0];
+        int[] starts = new int[to - from + 1];
+        for (int at = from; at <= to; at++) {
+            starts[at - from] = bytesOf(from, at) + 1;
+        }
+        return new Page(part, starts, to - from);
+    }
+
+    Page plus(Page following) {
+        return splice(count, count, following);
+    }
+
+    /** Replaces the entries from one place to just before the other. */
+    Page splice(int from, int to, Page added) {
+        if (added.bytes[0] != bytes[0]) {
+            throw damaged();
+        }
+        int growth = added.bytes.length - 1 - bytesOf(from, to);
+        byte[] next = Arrays.copyOf(bytes, bytes.length + growth);
+        System.arraycopy(added.bytes, 1, next, offsets[from], added.bytes.length - 1);
+        System.arraycopy(bytes, offsets[to], next, offsets[to] + growth, bytesOf(to, count));
+        int more = added.count - (to - from);
+        int[] starts = Arrays.copyOf(offsets, count + more + 1);
+        for (int at = 0; at < added.count; at++) {
+            starts[from + at] = offsets[from] + added.bytesOf(0, at);
+        }
+        for (int at = to; at <= count; at++) {
+            starts[at + more] = offsets[at] + growth;
+        }
+        return new Page(next, starts, count + more);
+    }
+
+    /** About the steps of work that a changed copy takes. */
+    int steps() {
+        return bytes.length / 64 + count / 16 + 2 * links();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.kvorum.core.redis.tree;
+
+import dev.kvorum.core.redis.NotLoaded;
+import org.jspecify.annotations.Nullable;
+
+/** Where a running program finds and leaves the pages of its slot. */
+public interface Pages {
+    /** For a value outside a program: it stays in one piece, and no page is loaded. */
+    Pages NONE = new Pages() {
+        @Override
+        public boolean canPage() {
+            return false;
+        }
+
+        @Override
+        public byte @Nullable [] read(PageId id) {
+            return null;
+        }
+
+        @Override
+        public void write(PageId id, byte[] page) {
+            throw new NotLoaded();
+        }
+
+        @Override
+        public void drop(PageId id) {
+            throw new NotLoaded();
+        }
+
+        @Override
+        public PageId newId() {
+            throw new NotLoaded();
+        }
+
+        @Override
+        public void spend(long steps) {
+            // Only programs have a budget.
+        }
+    };
+
+    /** False in a quorum bucket, where a collection is always one value. */
+    boolean canPage();
+
+    /** The page; no bytes if it does not exist. Null asks for its load, and the tree then ends the run. */
+    byte @Nullable [] read(PageId id);
+
+    /** Stores a page that was read or is new. */
+    void write(PageId id, byte[] page);
+
+    /** Deletes a page that was read or written. */
+    void drop(PageId id);
+
+    PageId newId();
+
+    /** Counts work against the program's budget. */
+    void spend(long steps);
+}
