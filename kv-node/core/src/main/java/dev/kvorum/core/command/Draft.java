@@ -1,9 +1,12 @@
 package dev.kvorum.core.command;
 
+import dev.kvorum.core.redis.LimitPassed;
+import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientReply.Ran;
+import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestCodec;
@@ -16,18 +19,32 @@ import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The changes of one request while it runs. Nothing is stored before the request has ended. */
 public final class Draft {
 
-    /** The most bytes that a program may change, and the most that its reply may show. */
+    /** The most bytes that a program may change, and the most that its steps other than Redis commands may show. */
     public static final int MOST_BYTES = 1 << 20;
+
+    /** The most bytes of the answers and messages of a program's Redis commands. The reply must fit one frame. */
+    public static final int ANSWERS_MOST_BYTES = 8 << 20;
 
     /** The keys as the bucket's mode keeps them. */
     public interface Keys {
+
+        /** A number that no other request that changes this slot gets. */
+        long unique();
+
+        /** Whether these keys are in memory. If not, they will be before the next run. */
+        default boolean load(Collection<Key> wanted) {
+            return true;
+        }
 
         /** The object before the request. */
         KvObject object(Key key);
@@ -39,13 +56,20 @@ public final class Draft {
         KvObject holding(Sibling fresh);
     }
 
-    private final Keys keys;
-    private final long nowMs;
+    final Keys keys;
+    final long nowMs;
+    final Host host;
+    final Effort effort;
     private final Map<Key, KvObject> changed = new LinkedHashMap<>();
 
-    public Draft(Keys keys, long nowMs) {
+    /** Null until the first Redis command. */
+    private @Nullable DraftKeyspace keyspace;
+
+    public Draft(Keys keys, long nowMs, Host host, Effort effort) {
         this.keys = keys;
         this.nowMs = nowMs;
+        this.host = host;
+        this.effort = effort;
     }
 
     /** The new object of each key that was written. */
@@ -53,7 +77,62 @@ public final class Draft {
         return changed;
     }
 
-    public ClientReply run(Operation.Program program, long horizonMs) {
+    /** Runs the request. Throws {@link NotLoaded} after {@link Keys#load} has said no. */
+    public ClientReply run(ClientRequest request, long horizonMs) {
+        if (!Programs.isProgram(request.operation())) {
+            return runPlain(request.key(), request.operation());
+        }
+        if (!host.settings(request.key()).isLed()
+                && !Programs.named(request.key(), request.operation()).stream().allMatch(request.key()::equals)) {
+            return Programs.CROSS_SLOT;
+        }
+        ClientReply reply;
+        do {
+            reply = attempt(request, horizonMs);
+        } while (reply == null);
+        return reply;
+    }
+
+    /** Whether the last command is one that blocks, and has found nothing. */
+    boolean wouldBlock() {
+        return keyspace != null && keyspace.wouldBlock();
+    }
+
+    /** Returns null if the program must run again, to undo a command. */
+    private @Nullable ClientReply attempt(ClientRequest request, long horizonMs) {
+        try {
+            ClientReply reply = request.operation() instanceof Operation.Program program
+                    ? runSteps(program, horizonMs)
+                    : runStep(request.key(), request.operation());
+            if (keyspace != null) {
+                keyspace.cells.saveAll();
+            }
+            return changedBytes() > MOST_BYTES ? discarded(tooLarge("change", MOST_BYTES)) : reply;
+        } catch (NotLoaded lacking) {
+            throw lacking;
+        } catch (Discard discard) {
+            forget();
+            return discard.failed;
+        } catch (LimitPassed passed) {
+            return discarded(Failed.notApplied(ErrorCode.VALUE_TOO_LARGE, passed.reason()));
+        } catch (RuntimeException | StackOverflowError bug) {
+            return discarded(unexpected(bug));
+        }
+    }
+
+    /** A draft has touched no state of the lane, so the node can go on. The exception's message might show a value. */
+    private static Failed unexpected(Throwable bug) {
+        String place = Arrays.stream(bug.getStackTrace())
+                .filter(frame -> !frame.getClassName().startsWith("java."))
+                .findFirst()
+                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+        return Failed.notApplied(
+                ErrorCode.BAD_REQUEST,
+                "the command failed with " + bug.getClass().getSimpleName() + place + ": please report this");
+    }
+
+    private ClientReply runSteps(Operation.Program program, long horizonMs) {
         for (Watched watched : program.watched()) {
             if (!watched.isUnchanged(keys.object(watched.key()), nowMs, horizonMs)) {
                 return new Ran(Ran.End.WATCH_BROKEN, List.of(), Achieved.NOTHING);
@@ -62,26 +141,48 @@ public final class Draft {
         List<ClientReply> replies = new ArrayList<>();
         long shownBytes = 0;
         for (Step step : program.steps()) {
-            ClientReply reply = run(step.key(), step.operation());
+            ClientReply reply = runStep(step.key(), step.operation());
             if (reply instanceof ClientReply.ConditionFailed && program.onUnmet() == Operation.Program.OnUnmet.ABORT) {
                 return aborted(step.key(), replies.size());
             }
             replies.add(reply);
-            shownBytes += shownBytes(reply);
+            shownBytes += reply instanceof ClientReply.Answered ? 0 : shownBytes(reply);
             if (shownBytes > MOST_BYTES) {
-                return discarded("read");
+                return discarded(tooLarge("read", MOST_BYTES));
             }
         }
-        return changedBytes() > MOST_BYTES ? discarded("change") : new Ran(Ran.End.DONE, replies, Achieved.NOTHING);
+        return new Ran(Ran.End.DONE, replies, Achieved.NOTHING);
     }
 
-    ClientReply run(Key key, Operation operation) {
+    private ClientReply runStep(Key key, Operation operation) {
+        if (operation instanceof Operation.Call call) {
+            if (keyspace == null) {
+                keyspace = new DraftKeyspace(new Cells(this, key));
+            }
+            return keyspace.run(call);
+        }
+        if (keyspace != null) {
+            keyspace.cells.close(key);
+        }
+        return runPlain(key, operation);
+    }
+
+    /** The object of a loaded key, with the changes so far. */
+    KvObject object(Key key) {
         KvObject own = changed.get(key);
-        KvObject before = own != null ? own : keys.object(key);
+        return own != null ? own : keys.object(key);
+    }
+
+    void change(Key key, Edit edit) {
+        changed.put(key, keys.holding(keys.stamped(edit)));
+    }
+
+    private ClientReply runPlain(Key key, Operation operation) {
+        KvObject before = object(key);
         if (!(operation instanceof Operation.Write write)) {
             return new ClientReply.Value(before.withoutReceipts(), nowMs, Achieved.NOTHING);
         }
-        Edit edit = Meaning.of(write, key, before, nowMs);
+        Edit edit = Meaning.of(write, key, before, nowMs, host);
         if (edit == null) {
             return new ClientReply.ConditionFailed(before.withoutReceipts(), nowMs, Achieved.NOTHING);
         }
@@ -95,19 +196,25 @@ public final class Draft {
 
     /** Shows the key as it was before the program, because what earlier steps made of it is never stored. */
     private ClientReply aborted(Key key, int step) {
-        changed.clear();
+        forget();
         var unmet = new ClientReply.ConditionFailed(keys.object(key), nowMs, Achieved.NOTHING);
         return new Ran(Ran.End.ABORTED, List.of(unmet), step, Achieved.NOTHING);
     }
 
-    private ClientReply discarded(String verb) {
-        changed.clear();
-        return tooLarge(verb);
+    private Failed discarded(Failed why) {
+        forget();
+        return why;
     }
 
-    static Failed tooLarge(String verb) {
+    private void forget() {
+        changed.clear();
+        keyspace = keyspace == null ? null : keyspace.anew();
+    }
+
+    static Failed tooLarge(String verb, int mostBytes) {
         return Failed.notApplied(
-                ErrorCode.VALUE_TOO_LARGE, "a transaction may " + verb + " at most " + MOST_BYTES + " bytes: split it");
+                ErrorCode.VALUE_TOO_LARGE,
+                "a command or transaction may " + verb + " at most " + mostBytes + " bytes: split it");
     }
 
     private long changedBytes() {

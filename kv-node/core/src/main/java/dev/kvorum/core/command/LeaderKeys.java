@@ -7,6 +7,7 @@ import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,18 @@ final class LeaderKeys implements Draft.Keys {
         if (loaded.apply(key) == null) {
             missing.add(key);
         }
+    }
+
+    @Override
+    public long unique() {
+        return revision;
+    }
+
+    @Override
+    public boolean load(Collection<Key> wanted) {
+        int before = missing.size();
+        wanted.forEach(this::require);
+        return missing.size() == before;
     }
 
     @Override

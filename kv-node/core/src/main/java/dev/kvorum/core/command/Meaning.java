@@ -7,6 +7,7 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Result;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ public final class Meaning {
     private Meaning() {}
 
     /** What the write leaves of {@code object}; null if its condition fails, or the value cannot be changed so. */
-    public static @Nullable Edit of(Operation.Write write, Key key, KvObject object, long nowMs) {
+    public static @Nullable Edit of(Operation.Write write, Key key, KvObject object, long nowMs, Host host) {
         Sibling current = object.newest(nowMs);
         if (!holds(write.condition(), object, current, nowMs)) {
             return null;
@@ -26,8 +27,9 @@ public final class Meaning {
             case Operation.Put put -> put(put, expiresAtMs(put.expiry(), current, nowMs));
             case Operation.Delete _ -> Edit.DELETION;
             case Operation.Expire expire -> current == null ? null : expire(expire, current, nowMs);
-            case Operation.Modify modify -> modify(modify, key, current);
-            case Operation.WithPrevious(Operation.Write plain) -> of(plain, key, object, nowMs);
+            case Operation.Modify modify -> modify(modify, key, current, host);
+            case Operation.WithPrevious(Operation.Write plain) ->
+                current == null || isString(current.kind()) ? of(plain, key, object, nowMs, host) : null;
             case Operation.Program _, Operation.Call _ -> throw new IllegalArgumentException("only a draft runs this");
         };
     }
@@ -55,6 +57,10 @@ public final class Meaning {
         return !(operation.plain() instanceof Operation.Modify || operation.plain() instanceof Operation.Expire);
     }
 
+    static boolean isString(Kind kind) {
+        return kind == Kind.BYTES || kind == Kind.JSON;
+    }
+
     private static Edit put(Operation.Put put, long expiresAtMs) {
         return new Edit(put.kind(), put.contentType(), put.value(), expiresAtMs, Basis.NONE, 0);
     }
@@ -70,9 +76,10 @@ public final class Meaning {
                 : new Edit(current.kind(), current.contentType(), current.value(), expiresAtMs, Basis.COPY, formerMs);
     }
 
-    private static @Nullable Edit modify(Operation.Modify modify, Key key, @Nullable Sibling current) {
+    private static @Nullable Edit modify(Operation.Modify modify, Key key, @Nullable Sibling current, Host host) {
         long expiresAtMs = current == null ? 0 : current.expiresAtMs();
-        return Change.of(modify, key.bytes().length, current) instanceof Change.Made made
+        return Change.of(modify, key.bytes().length, current, host.settings(key).maxPairBytes())
+                        instanceof Change.Made made
                 ? new Edit(made.kind(), made.contentType(), made.value(), expiresAtMs, Basis.VALUE, made.shown())
                 : null;
     }

@@ -18,11 +18,21 @@ public final class OlderNodes {
     public static final Failed TOO_OLD = Failed.notApplied(
             ErrorCode.NODES_TOO_OLD, "idempotency keys and transactions need feature level 9: update all nodes");
 
+    /** The answer below feature level 10 if {@link #hasCall} is true. */
+    public static final Failed NO_CALLS =
+            Failed.notApplied(ErrorCode.NODES_TOO_OLD, "this command needs feature level 10: update all nodes");
+
     private OlderNodes() {}
+
+    public static boolean hasCall(Operation operation) {
+        return operation instanceof Operation.Program program
+                ? program.steps().stream().anyMatch(step -> hasCall(step.operation()))
+                : operation instanceof Operation.Call;
+    }
 
     public static boolean understand(ClientRequest request) {
         return request.operation() instanceof Operation.Read
-                || (request.id() == null && !(request.operation() instanceof Operation.Program));
+                || (request.id() == null && !Programs.isProgram(request.operation()));
     }
 
     /** A request that they {@link #understand}, in the form that they read. */
@@ -48,7 +58,7 @@ public final class OlderNodes {
         if (before == null || !understand(request)) {
             return reply;
         }
-        Edit edit = Meaning.of(write, request.key(), before, it.nowHlcMs());
+        Edit edit = Meaning.of(write, request.key(), before, it.nowHlcMs(), Host.PLAIN);
         Result result = edit == null ? it.result() : Meaning.result(write, edit, before, it.nowHlcMs());
         return new ClientReply.Written(
                 it.context(), it.contextHlc(), it.digest(), result, it.nowHlcMs(), it.achieved(), before);

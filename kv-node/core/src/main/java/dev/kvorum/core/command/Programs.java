@@ -1,5 +1,6 @@
 package dev.kvorum.core.command;
 
+import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
@@ -16,9 +17,9 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,8 @@ public final class Programs {
     /** The answer to a program whose keys cannot change together. */
     public static final Failed CROSS_SLOT = Failed.notApplied(
             ErrorCode.CROSS_SLOT,
-            "a transaction on several keys needs one leader bucket, and the same {hash tag} in all keys");
+            "a transaction on several keys needs one leader bucket, and the same {hash tag} in all keys"
+                    + " or oneSlot: true");
 
     public static final int KEYS_MOST = 1_000;
 
@@ -68,32 +70,75 @@ public final class Programs {
      *
      * @param loaded gives the newest object of a key, {@link KvObject#ABSENT} if it has none, or null if not loaded
      */
-    public static Run run(ClientRequest request, Function<Key, @Nullable KvObject> loaded, Times times) {
-        Collection<Key> named =
-                request.operation() instanceof Operation.Program program ? program.keys() : List.of(request.key());
-        Failed refusal =
-                request.operation() instanceof Operation.Program program ? refusal(request.key(), program) : null;
+    public static Run run(
+            ClientRequest request, Function<Key, @Nullable KvObject> loaded, Times times, Host host, Effort effort) {
+        Failed refusal = isProgram(request.operation()) ? refusal(request.key(), request.operation()) : null;
         if (refusal != null) {
             return unchanged(refusal);
         }
         LeaderKeys keys = new LeaderKeys(loaded, times.revision());
-        named.forEach(keys::require);
+        named(request.key(), request.operation()).forEach(keys::require);
         RequestId id = request.id();
-        Key receipt = id != null && request.operation() instanceof Operation.Write
-                ? request.key().hidden(id.identity())
-                : null;
+        Key receipt =
+                id != null && !request.operation().isRead() ? request.key().hidden(id.identity()) : null;
         if (receipt != null) {
             keys.require(receipt);
         }
         if (!keys.missing.isEmpty()) {
             return new Missing(keys.missing);
         }
-        return receipt == null ? apply(request, keys, times) : applyOnce(request, receipt, keys, times);
+        Draft draft = new Draft(keys, keys.nowMs, host, effort);
+        try {
+            return receipt == null
+                    ? apply(request, draft, keys, times)
+                    : applyOnce(request, receipt, draft, keys, times);
+        } catch (NotLoaded lacking) {
+            return new Missing(keys.missing);
+        }
+    }
+
+    /**
+     * Answers a command that only reads, in a quorum bucket, from the object that R replicas have shown.
+     *
+     * @param id differs from request to request, for random choices
+     */
+    public static ClientReply read(ClientRequest request, KvObject object, Host host, long nowMs, long id) {
+        return new Draft(new Shown(object, nowMs * 31 + id), nowMs, host, new Effort()).run(request, 0);
+    }
+
+    private record Shown(KvObject only, long unique) implements Draft.Keys {
+        @Override
+        public KvObject object(Key key) {
+            return only;
+        }
+
+        @Override
+        public Sibling stamped(Edit edit) {
+            throw new IllegalStateException("a read changes nothing");
+        }
+
+        @Override
+        public KvObject holding(Sibling fresh) {
+            throw new IllegalStateException("a read changes nothing");
+        }
+    }
+
+    /** Whether the operation needs a {@link Draft} in both modes. A command is a program of its own. */
+    public static boolean isProgram(Operation operation) {
+        return operation instanceof Operation.Program || operation instanceof Operation.Call;
+    }
+
+    /** The keys that are known before the operation runs, each once. */
+    static Collection<Key> named(Key first, Operation operation) {
+        if (operation instanceof Operation.Call call) {
+            return new LinkedHashSet<>(call.keys());
+        }
+        return operation instanceof Operation.Program program ? program.keys() : List.of(first);
     }
 
     /** Why the program can run in no bucket, whatever its keys hold; null if it can. */
-    public static @Nullable Failed refusal(Key first, Operation.Program program) {
-        Set<Key> named = program.keys();
+    public static @Nullable Failed refusal(Key first, Operation program) {
+        Collection<Key> named = named(first, program);
         for (Key key : named) {
             if (key.slot() != first.slot() || key.bucket() != first.bucket()) {
                 return CROSS_SLOT;
@@ -104,14 +149,11 @@ public final class Programs {
                     ErrorCode.BAD_REQUEST,
                     "a transaction may have at most " + KEYS_MOST + " keys and " + STEPS_MOST + " steps: split it");
         }
-        return program.sizeBytes() > Draft.MOST_BYTES ? Draft.tooLarge("change") : null;
+        return program.sizeBytes() > Draft.MOST_BYTES ? Draft.tooLarge("change", Draft.MOST_BYTES) : null;
     }
 
-    private static Done apply(ClientRequest request, LeaderKeys keys, Times times) {
-        Draft draft = new Draft(keys, keys.nowMs);
-        ClientReply reply = request.operation() instanceof Operation.Program program
-                ? draft.run(program, times.horizonMs())
-                : draft.run(request.key(), request.operation());
+    private static Done apply(ClientRequest request, Draft draft, LeaderKeys keys, Times times) {
+        ClientReply reply = draft.run(request, times.horizonMs());
         if (reply instanceof ClientReply.Value value) {
             reply = new ClientReply.Value(value.object(), value.nowHlcMs(), value.achieved(), times.decidedHlc());
         }
@@ -120,14 +162,18 @@ public final class Programs {
     }
 
     /** A failed condition gets a receipt too. Otherwise a delayed first attempt could succeed after the "no". */
-    private static Done applyOnce(ClientRequest request, Key receipt, LeaderKeys keys, Times times) {
+    private static Done applyOnce(ClientRequest request, Key receipt, Draft draft, LeaderKeys keys, Times times) {
         long fingerprint = RequestCodec.fingerprint(request);
         Sibling found = keys.object(receipt).newest(keys.nowMs);
         if (found != null) {
             WireReader in = new WireReader(found.value());
             return unchanged(in.getLong() == fingerprint ? RequestCodec.readReply(in) : Receipts.MISMATCH);
         }
-        Done done = apply(request, keys, times);
+        Done done = apply(request, draft, keys, times);
+        if (request.operation() instanceof Operation.Call && draft.wouldBlock()) {
+            // The door repeats a blocking command under the same id, until it finds an element.
+            return done;
+        }
         WireWriter content = new WireWriter().putLong(fingerprint);
         RequestCodec.write(done.reply(), content);
         if (content.size() > RECEIPT_MOST_BYTES) {

@@ -31,7 +31,7 @@ public final class Receipts {
     /** From this size on, further ids are refused. To evict a receipt instead would let its retry count again. */
     private static final int FULL_BYTES = 8 * 1_024;
 
-    /** Enough for a reply that shows the largest value. */
+    /** Enough for a reply that shows the largest value of a bucket with the default {@code maxPairBytes}. */
     private static final int REPLY_MOST_BYTES = 16 * 1_024;
 
     /** A receipt from further in the future was made under a wrong clock, and would take its room for too long. */

@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.explain.Recorder;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.request.Achieved;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Job {
     final Leading.Call call;
     final Recorder recorder;
+    final Effort effort = new Effort();
     final List<Held> keys = new ArrayList<>(2);
 
     /** How many of the keys are being loaded. */

@@ -13,7 +13,6 @@ import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
@@ -98,7 +97,7 @@ final class Leader {
         }
         if (job.missing == 0) {
             var times = new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard));
-            switch (Programs.run(job.call.request(), key -> keys.show(job, key), times)) {
+            switch (Programs.run(job.call.request(), key -> keys.show(job, key), times, here, job.effort)) {
                 case Programs.Missing missing -> missing.keys().forEach(key -> keys.hold(job, key));
                 case Programs.Done done -> onRun(job, done);
             }
@@ -109,7 +108,7 @@ final class Leader {
         job.reply = done.reply();
         if (done.changed().isEmpty()) {
             confirms.await(job);
-        } else if (majority.lacksRoom() && !(job.call.request().operation() instanceof Operation.Read)) {
+        } else if (majority.lacksRoom() && !job.call.request().operation().isRead()) {
             job.call.answer(Failed.notApplied(
                     ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full"));
         } else if (rounds.hasRoom()) {

@@ -66,4 +66,7 @@ public interface Keyspace {
 
     /** Counts work before it is done, and throws {@link LimitPassed} beyond {@link #MOST_STEPS}. */
     void spend(long steps);
+
+    /** Counts instructions of scripts, and returns their sum over all runs of this request. */
+    long instructions(long more);
 }

@@ -1,12 +1,13 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LongMap;
@@ -55,8 +56,10 @@ final class Admission {
     /** Whether the request may proceed now. If not, it has been refused or waits. */
     boolean admits(Origin origin, ClientRequest request) {
         Failed refusal = refusal(request);
-        if (refusal == null && request.operation() instanceof Operation.Program program) {
-            refusal = Programs.refusal(request.key(), program);
+        if (refusal == null && Programs.isProgram(request.operation())) {
+            refusal = OlderNodes.hasCall(request.operation()) && !here.table().has(Feature.REDIS)
+                    ? OlderNodes.NO_CALLS
+                    : Programs.refusal(request.key(), request.operation());
         }
         if (refusal != null) {
             origin.answer(here, refusal);

@@ -2,7 +2,6 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +52,6 @@ final class ForwardOperation extends ClientOperation {
     }
 
     boolean isRead() {
-        return request.operation() instanceof Operation.Read;
+        return request.operation().isRead();
     }
 }

@@ -66,11 +66,17 @@ final class Forwards {
         return taken.computeIfAbsent(from, node -> new ReplayWindow()).take(forward.session(), forward.number());
     }
 
-    /** Whether only the home can carry out the request: a write, or a read of a leader bucket with an R above one. */
+    /**
+     * Whether only the home can carry out the request: a write, or a read of a leader bucket with an R above one. So can
+     * only the leader run a command, because another replica may hold pages of different rounds.
+     */
     boolean needsHome(ClientRequest request) {
-        return request.operation() instanceof Operation.Write
+        Operation operation = request.operation();
+        return !operation.isRead()
                 || (here.table().isLed(request.key())
-                        && (request.levels().read() > 1 || here.ring().factor() == 1));
+                        && (request.levels().read() > 1
+                                || here.ring().factor() == 1
+                                || operation instanceof Operation.Call));
     }
 
     /** The best node to coordinate a read of the shard in place of this node; null if there is none. */

@@ -7,7 +7,6 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.Timers;
@@ -86,7 +85,7 @@ final class LedOperation extends ClientOperation implements Leading.Forwardable 
 
     void onDeadline() {
         String why = "no majority of the replicas of shard " + shard + " answered its leader in time";
-        boolean mayBeApplied = isJournaled && !(request.operation() instanceof Operation.Read);
+        boolean mayBeApplied = isJournaled && !request.operation().isRead();
         answer(mayBeApplied ? Failed.unknown(ErrorCode.TIMEOUT, why) : Failed.notApplied(ErrorCode.TIMEOUT, why));
     }
 }

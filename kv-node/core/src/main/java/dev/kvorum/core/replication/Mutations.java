@@ -2,6 +2,7 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.command.Draft;
 import dev.kvorum.core.command.Edit;
+import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Meaning;
 import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.command.Programs;
@@ -10,7 +11,6 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
@@ -120,10 +120,10 @@ final class Mutations {
     }
 
     private Result run(WriteOperation write) {
-        if (write.operation instanceof Operation.Program program) {
-            return run(write, program);
+        if (Programs.isProgram(write.operation)) {
+            return runProgram(write);
         }
-        Edit edit = Meaning.of(write.operation, write.key(), write.base, write.judgedByMs);
+        Edit edit = Meaning.of(write.operation, write.key(), write.base, write.judgedByMs, here);
         if (edit == null) {
             return new Result.Unchanged(
                     new ClientReply.ConditionFailed(write.base, write.judgedByMs, Achieved.NOTHING));
@@ -133,14 +133,11 @@ final class Mutations {
         return written(write, edit, holding(write, fresh, replaced(write, edit.basis())), fresh);
     }
 
-    private Result run(WriteOperation write, Operation.Program program) {
-        if (!program.keys().stream().allMatch(write.key()::equals)) {
-            return new Result.Refused(Programs.CROSS_SLOT);
-        }
-        Draft draft = new Draft(new OneKey(write), write.judgedByMs);
+    private Result runProgram(WriteOperation write) {
+        Draft draft = new Draft(new OneKey(write), write.judgedByMs, here, new Effort());
         // A horizon that a wrong clock has left far ahead would fail every watch of an absent key.
         long horizonMs = here.horizons.ms(write.shard);
-        ClientReply reply = draft.run(program, horizonMs > write.judgedByMs ? 0 : horizonMs);
+        ClientReply reply = draft.run(write.request, horizonMs > write.judgedByMs ? 0 : horizonMs);
         if (reply instanceof Failed failed) {
             return new Result.Refused(failed);
         }
@@ -160,6 +157,11 @@ final class Mutations {
             this.write = write;
             this.stamps = Stamps.of(here, write);
             this.dot = nextDot(write);
+        }
+
+        @Override
+        public long unique() {
+            return stamps.now();
         }
 
         @Override

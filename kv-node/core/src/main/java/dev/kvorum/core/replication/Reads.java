@@ -1,13 +1,16 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.replication.ReadOperation.Phase;
+import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Achieved.Repair;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -351,7 +354,13 @@ final class Reads {
 
     private void answer(ReadOperation read, KvObject object, List<NodeId> nodes, Repair repair) {
         ShardEntry entry = here.entry(read.shard);
-        end(read, new ClientReply.Value(object, here.wallMs(), here.achieved(nodes, Durability.FSYNC, entry, repair)));
+        Achieved achieved = here.achieved(nodes, Durability.FSYNC, entry, repair);
+        end(
+                read,
+                read.request.operation() instanceof Operation.Call
+                        ? Programs.read(read.request, object, here, here.wallMs(), read.id)
+                                .with(achieved)
+                        : new ClientReply.Value(object, here.wallMs(), achieved));
     }
 
     private void end(ReadOperation read, ClientReply reply) {

@@ -52,6 +52,7 @@ final class Requests {
         }
         switch (request.operation()) {
             case Operation.Read ignored -> onRead(origin, request, shard, deadlineMs);
+            case Operation.Call call when call.onlyReads() -> onRead(origin, request, shard, deadlineMs);
             case Operation.Write write -> onWrite(origin, request, write, shard, deadlineMs);
         }
     }

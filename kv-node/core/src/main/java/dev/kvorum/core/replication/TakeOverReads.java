@@ -1,7 +1,6 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.LaneState;
@@ -41,7 +40,7 @@ final class TakeOverReads {
         write.askedHlc = here.nextHlc(0);
         boolean knowsNewest = here.homes.isSelf(write.shard) && here.votes() && wasRead(write, others);
         // No replica acknowledges a program that only reads, so a home that was replaced would not notice.
-        boolean onlyReads = write.operation instanceof Operation.Program program && program.onlyReads();
+        boolean onlyReads = write.operation.onlyReads();
         if (saysWhatItOverwrites || (knowsNewest && !onlyReads)) {
             return 0;
         }

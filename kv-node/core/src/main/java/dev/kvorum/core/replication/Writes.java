@@ -72,11 +72,11 @@ final class Writes {
         here.timers.at(write.deadlineMs, write.id, Timers.Cause.DEADLINE);
         write.tenure = here.homes.tenure(write.shard);
         here.homes.countRequest(write.shard);
-        if (here.isDiskFull()) {
+        if (here.isDiskFull() && !write.operation.onlyReads()) {
             end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, "the disk of node " + here.self + " is full"));
         } else if (!quorums.canReach(write)) {
             end(write, Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, tooFew(write)));
-        } else if (quorums.lacksRoom(write)) {
+        } else if (quorums.lacksRoom(write) && !write.operation.onlyReads()) {
             end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, tooFull(write)));
         } else {
             here.explanations.of(write.origin).awaitOwn();

@@ -1,7 +1,6 @@
 package dev.kvorum.core.request;
 
 import dev.kvorum.core.version.Kind;
-import dev.kvorum.core.version.Limits;
 import dev.kvorum.core.version.Sibling;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -41,13 +40,13 @@ public sealed interface Change {
      *
      * @param newest the newest live value, or null if the key has none
      */
-    static Change of(Operation.Modify operation, int keyBytes, @Nullable Sibling newest) {
+    static Change of(Operation.Modify operation, int keyBytes, @Nullable Sibling newest, int maxPairBytes) {
         if (newest != null && newest.kind() != Kind.BYTES && newest.kind() != Kind.JSON) {
             return new WrongKind();
         }
         return switch (operation) {
             case Operation.Add(long amount) -> added(newest, amount);
-            case Operation.Append(byte[] tail) -> appended(newest, tail, Limits.ENTRY_MOST_BYTES - keyBytes);
+            case Operation.Append(byte[] tail) -> appended(newest, tail, maxPairBytes - keyBytes);
         };
     }
 

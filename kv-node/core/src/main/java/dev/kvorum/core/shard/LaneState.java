@@ -1,5 +1,6 @@
 package dev.kvorum.core.shard;
 
+import dev.kvorum.core.command.Host;
 import dev.kvorum.core.explain.Explanations;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
@@ -12,6 +13,7 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The state that all parts of one lane share: the time, the ring, the live nodes and the node's standing. Also collects
  * their effects, and issues timestamps and ids for requests and writes.
  */
-public final class LaneState implements ShardOutlook {
+public final class LaneState implements ShardOutlook, Host {
 
     public final NodeId self;
     public final Lane lane;
@@ -75,6 +77,11 @@ public final class LaneState implements ShardOutlook {
         this.session = random.nextLong();
         this.actor = session;
         this.lastId = random.nextLong() >>> 2;
+    }
+
+    @Override
+    public BucketSettings settings(Key key) {
+        return table().settings(key);
     }
 
     public void beginStep(long stepNowMs, Consumer<? super ReplicationEffect> sink) {

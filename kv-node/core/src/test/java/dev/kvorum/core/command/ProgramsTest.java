@@ -20,6 +20,7 @@ import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.request.Result;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.Watched;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Hlc;
@@ -54,8 +55,13 @@ class ProgramsTest {
     @Test
     void allMissingKeysAreNamedAtOnceAndTheReceiptIsHiddenInTheirSlot() {
         ClientRequest request = once("ann", program(OnUnmet.GO_ON, new Step(A, READ), new Step(B, INCREMENT)));
-        List<Key> missing =
-                ((Programs.Missing) Programs.run(request, store::get, new Programs.Times(hlc, 0, 0))).keys();
+        List<Key> missing = ((Programs.Missing) Programs.run(
+                        request,
+                        store::get,
+                        new Programs.Times(hlc, 0, 0),
+                        Host.of(BucketSettings.led("led")),
+                        new Effort()))
+                .keys();
         assertThat(missing).startsWith(A, B).allMatch(key -> key.slot() == A.slot() && key.baseBucket() == 3);
         assertThat(missing).extracting(Key::isHidden).containsExactly(false, false, true);
     }
@@ -144,10 +150,10 @@ class ProgramsTest {
         assertThat(run(program(OnUnmet.GO_ON, new Step(key("elsewhere"), LOCK))))
                 .isEqualTo(Programs.CROSS_SLOT);
         assertThat(((Failed) run(many(0, 1_001, DELETE))).code()).isEqualTo(ErrorCode.BAD_REQUEST);
-        assertThat(run(many(200, 400, LOCK))).isEqualTo(Draft.tooLarge("change"));
+        assertThat(run(many(200, 400, LOCK))).isEqualTo(Draft.tooLarge("change", Draft.MOST_BYTES));
         assertThat(run(once("ann", many(0, 200, new Operation.Append(new byte[1])))))
-                .isEqualTo(Draft.tooLarge("change"));
-        assertThat(run(many(0, 200, READ))).isEqualTo(Draft.tooLarge("read"));
+                .isEqualTo(Draft.tooLarge("change", Draft.MOST_BYTES));
+        assertThat(run(many(0, 200, READ))).isEqualTo(Draft.tooLarge("read", Draft.MOST_BYTES));
         assertThat(((Failed) run(once("ann", many(0, 50, READ)))).code()).isEqualTo(ErrorCode.VALUE_TOO_LARGE);
         assertThat(store).isEqualTo(before);
         assertThat(((Ran) run(once("ann", many(0, 1_000, DELETE)))).steps()).hasSize(1_000);
@@ -177,7 +183,9 @@ class ProgramsTest {
         var done = (Programs.Done) Programs.run(
                 RequestCodec.readRequest(new WireReader(out.toBytes())),
                 this::object,
-                new Programs.Times(hlc, hlc - 1, horizonMs));
+                new Programs.Times(hlc, hlc - 1, horizonMs),
+                Host.of(BucketSettings.led("led")),
+                new Effort());
         store.putAll(done.changed());
         assertThat(sent(done.reply())).isEqualTo(done.reply());
         return done.reply();

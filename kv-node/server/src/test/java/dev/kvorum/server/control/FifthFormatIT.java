@@ -1,8 +1,10 @@
 package dev.kvorum.server.control;
 
+import dev.kvorum.core.command.Host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Receipts;
 import dev.kvorum.core.lane.Note;
@@ -84,8 +86,12 @@ class FifthFormatIT {
     @Test
     void leaderBucketKeepsItsSettingsItsObjectAndItsReceipt() {
         long revision = object(LED).highestHlc();
-        var retry = (Programs.Done)
-                Programs.run(request(LED, "first", ADD), this::object, new Programs.Times(revision + 1, revision, 0));
+        var retry = (Programs.Done) Programs.run(
+                request(LED, "first", ADD),
+                this::object,
+                new Programs.Times(revision + 1, revision, 0),
+                Host.PLAIN,
+                new Effort());
 
         assertThat(Objects.requireNonNull(new FoundingDocument(storage).load())
                         .document()

@@ -1,5 +1,7 @@
 package dev.kvorum.server.door;
 
+import dev.kvorum.core.command.Host;
+import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.command.Edit;
 import dev.kvorum.core.command.Meaning;
 import dev.kvorum.core.request.Achieved;
@@ -82,7 +84,7 @@ public final class MapRequests implements Requests {
      * a sibling.
      */
     public void putConcurrently(Key key, Operation.Put put) {
-        Edit edit = Objects.requireNonNull(Meaning.of(put, key, KvObject.ABSENT, nowMs()));
+        Edit edit = Objects.requireNonNull(Meaning.of(put, key, KvObject.ABSENT, nowMs(), Host.PLAIN));
         Sibling ours = sibling(edit, nowMs());
         Sibling theirs = edit.sibling(new Dot(ours.dot().sequence() << 32, 1), ours.hlc());
         objects.merge(key, KvObject.ABSENT.write(Version.EMPTY, theirs), KvObject::merge);
@@ -104,7 +106,7 @@ public final class MapRequests implements Requests {
         return switch (request.operation()) {
             case Operation.Read read -> new ClientReply.Value(before, nowMs, achieved);
             case Operation.Write write
-            when Meaning.of(write, request.key(), before, nowMs) == null ->
+            when Meaning.of(write, request.key(), before, nowMs, Host.PLAIN) == null ->
                 new ClientReply.ConditionFailed(before, nowMs, achieved);
             case Operation.Write write -> written(request, write, before, nowMs, achieved);
         };
@@ -112,7 +114,7 @@ public final class MapRequests implements Requests {
 
     private ClientReply written(
             ClientRequest request, Operation.Write write, KvObject before, long nowMs, Achieved achieved) {
-        Edit edit = Objects.requireNonNull(Meaning.of(write, request.key(), before, nowMs));
+        Edit edit = Objects.requireNonNull(Meaning.of(write, request.key(), before, nowMs, Host.PLAIN));
         Sibling fresh = sibling(edit, nowMs);
         Version context = request.context();
         KvObject after = context == null ? before.overwriteAll(fresh) : before.write(context, fresh);

@@ -4,7 +4,6 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,7 @@ final class LoopRequests {
     private long lookAtMs;
 
     void add(long nowMs, long requestId, ClientRequest request) {
-        boolean isRead = request.operation() instanceof Operation.Read;
+        boolean isRead = request.operation().isRead();
         away.put(requestId, new Away(isRead, nowMs + request.timeoutMs() + GRACE_MS));
     }
 

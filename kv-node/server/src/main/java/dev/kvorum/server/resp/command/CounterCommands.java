@@ -51,12 +51,14 @@ final class CounterCommands {
     /** If the home cannot apply the change, it answers with the value, which tells why. */
     private void modify(RespConnection connection, Arguments arguments, Operation.Modify modify) {
         int keyBytes = arguments.key(1).length;
+        int maxPairBytes = keys.bucket(connection).maxPairBytes();
         keys.one(
                 connection,
                 arguments,
                 modify,
-                (newest, nowMs, result) ->
-                        result != null ? Reply.number(result.number()) : reply(Change.of(modify, keyBytes, newest)));
+                (newest, nowMs, result) -> result != null
+                        ? Reply.number(result.number())
+                        : reply(Change.of(modify, keyBytes, newest, maxPairBytes)));
     }
 
     private static Reply reply(Change change) {

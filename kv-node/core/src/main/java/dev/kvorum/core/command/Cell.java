@@ -1,0 +1,176 @@
+package dev.kvorum.core.command;
+
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.redis.tree.PagedTree;
+import dev.kvorum.core.request.Change;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.Sibling;
+import org.jspecify.annotations.Nullable;
+
+/** One key while Redis commands work on it. Its collection is opened once, and saved when the program ends. */
+final class Cell {
+
+    private static final byte[] NOTHING = {};
+
+    final Key key;
+    private final Cells cells;
+
+    private Kind kind = Kind.TOMBSTONE;
+    private String contentType = "";
+    private long expiresAtMs;
+
+    /** Out of date once the tree is open. */
+    private byte[] value = NOTHING;
+
+    private @Nullable PagedTree tree;
+
+    /** Null while the key is unchanged. */
+    private Edit.@Nullable Basis basis;
+
+    /** The entries that the present command has added. */
+    private long added;
+
+    Cell(Cells cells, Key key, @Nullable Sibling newest) {
+        this.cells = cells;
+        this.key = key;
+        if (newest != null) {
+            become(newest.kind(), newest.contentType(), newest.value());
+            expiresAtMs = newest.expiresAtMs();
+        }
+    }
+
+    Kind kind() {
+        return tree != null && tree.size() == 0 ? Kind.TOMBSTONE : kind;
+    }
+
+    boolean exists() {
+        return kind() != Kind.TOMBSTONE;
+    }
+
+    private boolean isCollection() {
+        return exists() && !Meaning.isString(kind);
+    }
+
+    long expiresAtMs() {
+        return expiresAtMs;
+    }
+
+    long sizeBytes() {
+        return isCollection() ? opened().sizeBytes() : value.length;
+    }
+
+    byte @Nullable [] string() {
+        if (isCollection()) {
+            throw CommandError.wrongType();
+        }
+        cells.spend(value.length / 8);
+        return exists() ? value : null;
+    }
+
+    void put(byte[] string) {
+        cells.requireFit("key and value", (long) key.bytes().length + string.length);
+        cells.spend(string.length / 8);
+        onChange(exists(), 0);
+        become(Kind.BYTES, Change.CONTENT_TYPE, string);
+    }
+
+    void expireAt(long atMs) {
+        cells.onChange(this, exists());
+        basis = basis == null ? Edit.Basis.COPY : basis;
+        expiresAtMs = atMs;
+    }
+
+    boolean delete() {
+        boolean existed = exists();
+        if (existed) {
+            onChange(true, 0);
+        }
+        clear();
+        return existed;
+    }
+
+    void moveTo(Cell target) {
+        giveTo(target, isCollection() ? opened() : null);
+        delete();
+    }
+
+    void copyTo(Cell target) {
+        if (sizeBytes() > Draft.MOST_BYTES) {
+            throw new Discard(Draft.tooLarge("change", Draft.MOST_BYTES));
+        }
+        giveTo(target, isCollection() ? opened().copy() : null);
+    }
+
+    private void giveTo(Cell target, @Nullable PagedTree elements) {
+        if (elements == null) {
+            cells.requireFit("key and value", (long) target.key.bytes().length + value.length);
+        }
+        target.onChange(target.exists(), elements == null ? 0 : elements.size());
+        target.become(kind, contentType, value);
+        target.tree = elements;
+        target.expiresAtMs = expiresAtMs;
+    }
+
+    Tree tree(Kind wanted) {
+        if (exists() && kind != wanted) {
+            throw CommandError.wrongType();
+        }
+        kind = wanted;
+        return new CellTree(cells, this, opened());
+    }
+
+    private PagedTree opened() {
+        if (tree == null) {
+            cells.spend(value.length / 8);
+            tree = PagedTree.open(value, cells.pages);
+        }
+        return tree;
+    }
+
+    void onChange(boolean existed, long newEntries) {
+        cells.onChange(this, existed);
+        basis = Edit.Basis.VALUE;
+        added += newEntries;
+    }
+
+    /** Deletes an empty collection and refuses one that is too large. Returns the new elements that can be awaited. */
+    long endCommand() {
+        if (!exists()) {
+            clear();
+        } else if (!cells.bucket.isLed() && key.bytes().length + sizeBytes() > cells.bucket.maxPairBytes()) {
+            throw cells.tooLarge(
+                    "key and collection", key.bytes().length + sizeBytes(), ": raise it, or use mode: leader");
+        }
+        long entries = added;
+        added = 0;
+        return switch (kind) {
+            case LIST, STREAM -> entries;
+            case SORTED_SET -> entries / 2;
+            case TOMBSTONE, BYTES, JSON, MAP, COUNTER, SET -> 0;
+        };
+    }
+
+    void save() {
+        if (basis != null) {
+            cells.draft.change(
+                    key,
+                    exists()
+                            ? new Edit(kind, contentType, tree == null ? value : tree.save(), expiresAtMs, basis, 0)
+                            : Edit.deletion(basis, 0));
+        }
+    }
+
+    private void clear() {
+        become(Kind.TOMBSTONE, "", NOTHING);
+        expiresAtMs = 0;
+    }
+
+    private void become(Kind newKind, String newType, byte[] newValue) {
+        kind = newKind;
+        contentType = newType;
+        value = newValue;
+        tree = null;
+    }
+}

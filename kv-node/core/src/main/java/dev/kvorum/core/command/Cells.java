@@ -1,0 +1,151 @@
+package dev.kvorum.core.command;
+
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.LimitPassed;
+import dev.kvorum.core.redis.NotLoaded;
+import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The keys that the Redis commands of one run have opened, and the work that they have done. */
+final class Cells {
+
+    static final String READ_ONLY = "ERR Write commands are not allowed from read-only scripts.";
+
+    final Draft draft;
+
+    /** Says in which slot the program runs, or in a quorum bucket on which key. */
+    final Key first;
+
+    final BucketSettings bucket;
+    final DraftPages pages;
+    boolean isReadOnly;
+
+    private final Map<Key, Cell> open = new LinkedHashMap<>();
+
+    /** Those that the present command has changed, each with whether it existed before. */
+    private final Map<Cell, Boolean> changing = new LinkedHashMap<>();
+
+    private long steps;
+    private long revision;
+
+    Cells(Draft draft, Key first) {
+        this.draft = draft;
+        this.first = first;
+        this.bucket = draft.host.settings(first);
+        this.pages = new DraftPages(this);
+    }
+
+    Cells anew() {
+        Cells next = new Cells(draft, first);
+        next.steps = steps;
+        return next;
+    }
+
+    long revision() {
+        return revision;
+    }
+
+    /** Asks for all keys of a command at once, so that a script runs again only once for them. */
+    void open(List<byte[]> names) {
+        if (names.size() > 1) {
+            load(names.stream().map(this::key).distinct().toList());
+        }
+    }
+
+    Cell of(byte[] name) {
+        spend(16L + name.length);
+        Key key = key(name);
+        Cell cell = open.get(key);
+        if (cell == null) {
+            load(List.of(key));
+            KvObject object = draft.object(key);
+            revision = Math.max(revision, object.highestHlc());
+            cell = new Cell(this, key, object.newest(draft.nowMs));
+            open.put(key, cell);
+        }
+        return cell;
+    }
+
+    private Key key(byte[] name) {
+        if (name.length == 0 || name.length > Key.MAX_BYTES) {
+            throw new CommandError("ERR a key has 1 to " + Key.MAX_BYTES + " bytes, not " + name.length);
+        }
+        Key key = first.beside(name);
+        if (bucket.isLed() ? key.slot() != first.slot() : !key.equals(first)) {
+            throw new Discard(Programs.CROSS_SLOT);
+        }
+        return key;
+    }
+
+    private void load(List<Key> keys) {
+        if (open.size() + keys.stream().filter(key -> !open.containsKey(key)).count() > Programs.KEYS_MOST) {
+            throw new LimitPassed("a command or transaction may touch at most " + Programs.KEYS_MOST + " keys");
+        }
+        if (!draft.keys.load(keys)) {
+            throw new NotLoaded();
+        }
+    }
+
+    void spend(long more) {
+        if (more > Keyspace.MOST_STEPS - steps) {
+            throw new LimitPassed(
+                    "this is too much work for one command or transaction: use smaller ranges, or a scan");
+        }
+        steps += more;
+    }
+
+    void requireFit(String what, long bytes) {
+        if (bytes > bucket.maxPairBytes()) {
+            throw tooLarge(what, bytes, "");
+        }
+    }
+
+    CommandError tooLarge(String what, long bytes, String remedy) {
+        return new CommandError("ERR value_too_large " + what + " would have " + bytes
+                + " bytes, but the bucket's maxPairBytes is " + bucket.maxPairBytes() + remedy);
+    }
+
+    void onChange(Cell cell, boolean existed) {
+        if (isReadOnly) {
+            throw new CommandError(READ_ONLY);
+        }
+        changing.putIfAbsent(cell, existed);
+        revision = Math.max(revision, draft.keys.unique());
+    }
+
+    boolean hasOpenChanges() {
+        return !changing.isEmpty();
+    }
+
+    /** Checks what the command has left, and completes its notices. */
+    void endCommand(List<Notice> notices) {
+        changing.forEach((cell, existed) -> {
+            long added = cell.endCommand();
+            if (!existed && cell.exists()) {
+                notices.addFirst(new Notice.Event('n', "new", cell.key));
+            }
+            if (added > 0) {
+                notices.add(new Notice.Filled(cell.key, added));
+            }
+        });
+        changing.clear();
+    }
+
+    /** Hands the key back to the draft, for a step that is not a Redis command. */
+    void close(Key key) {
+        Cell cell = open.remove(key);
+        if (cell != null) {
+            cell.save();
+        }
+    }
+
+    void saveAll() {
+        open.values().forEach(Cell::save);
+    }
+}

@@ -1,0 +1,257 @@
+package dev.kvorum.core.command;
+
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Grant;
+import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.version.Kind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the Redis commands of one run of a program, and checks their rights. Few commands fail after they have changed
+ * something, so none pays for an undo log: the program runs again, and that command then only gives its error.
+ */
+final class DraftKeyspace implements Keyspace {
+
+    private static final int COMMAND_STEPS = 256;
+    private static final int NOTICE_BYTES = 64;
+
+    final Cells cells;
+    private final Draft draft;
+
+    /** The errors of the commands that are undone, by their numbers within the run. */
+    private final Map<Integer, Answer> undone = new TreeMap<>();
+
+    private List<Notice> notices = new ArrayList<>();
+    private Grant grant = Grant.ALL;
+    private List<byte[]> declared = List.of();
+    private int commands;
+    private long draws;
+    private long shownBytes;
+    private boolean wouldBlock;
+
+    DraftKeyspace(Cells cells) {
+        this.cells = cells;
+        this.draft = cells.draft;
+        if (draft.effort.seed == 0) {
+            draft.effort.seed = draft.keys.unique();
+        }
+    }
+
+    /** The keyspace for the next run. The work done so far still counts. */
+    DraftKeyspace anew() {
+        var next = new DraftKeyspace(cells.anew());
+        next.undone.putAll(undone);
+        return next;
+    }
+
+    boolean wouldBlock() {
+        return wouldBlock;
+    }
+
+    ClientReply run(Operation.Call call) {
+        notices = new ArrayList<>();
+        grant = call.grant();
+        cells.isReadOnly = call.onlyReads();
+        Spec spec = Specs.named(call.words().name());
+        Answer answer = spec == null ? Answer.error("ERR unknown command") : execute(spec, call.words());
+        wouldBlock = spec != null
+                && spec.blocking() != null
+                && (answer instanceof Answer.Nil || answer instanceof Answer.NilArray);
+        show(answer.sizeBytes());
+        return new ClientReply.Answered(answer, notices, cells.revision(), Achieved.NOTHING);
+    }
+
+    @Override
+    public Answer call(Words words) {
+        Spec spec = words.size() == 0 ? null : Specs.named(words.name());
+        if (spec == null) {
+            return Answer.error("ERR Unknown Redis command called from script");
+        }
+        if (!spec.accepts(words)) {
+            return Answer.error("ERR Wrong number of args calling Redis command from script");
+        }
+        if (spec.group() == Spec.Group.SCRIPTING) {
+            return Answer.error("ERR This Redis command is not allowed from script");
+        }
+        if (cells.isReadOnly && !spec.onlyReads()) {
+            return Answer.error(Cells.READ_ONLY);
+        }
+        return execute(spec, words);
+    }
+
+    private Answer execute(Spec spec, Words words) {
+        spend(COMMAND_STEPS + words.size() + words.sizeBytes() / 8);
+        int number = commands++;
+        Answer error = undone.get(number);
+        if (error != null) {
+            return error;
+        }
+        int firstNotice = notices.size();
+        try {
+            admit(spec, words);
+            Answer answer = spec.body().run(this, words);
+            cells.endCommand(notices.subList(firstNotice, notices.size()));
+            return answer;
+        } catch (CommandError failure) {
+            // The commands of a script have ended by now, so an error of the script itself undoes none.
+            if (cells.hasOpenChanges()) {
+                undone.put(number, failure.answer());
+                throw new Discard(null);
+            }
+            return failure.answer();
+        }
+    }
+
+    private void admit(Spec spec, Words words) {
+        if (!spec.accepts(words)) {
+            throw CommandError.arity(spec.name());
+        }
+        if (spec.group() == Spec.Group.SCRIPTING) {
+            return;
+        }
+        declared = spec.keys(words);
+        for (byte[] name : declared) {
+            require(spec.use() == Spec.Use.WRITE || grant.mayRead(name), "keys");
+            require(spec.onlyReads() || grant.mayWrite(name), "keys");
+        }
+        cells.open(declared);
+    }
+
+    private static void require(boolean isAllowed, String what) {
+        if (!isAllowed) {
+            throw new CommandError(
+                    "NOPERM this user has no permissions to access one of the " + what + " used as arguments");
+        }
+    }
+
+    /** A key that the words do not name, such as a weight of {@code SORT BY}, needs the right to read. */
+    private Cell cell(byte[] name) {
+        if (!grant.mayRead(name)) {
+            spend(declared.size());
+            require(declared.stream().anyMatch(each -> Arrays.equals(each, name)), "keys");
+        }
+        return cells.of(name);
+    }
+
+    private void show(long bytes) {
+        shownBytes += bytes;
+        if (shownBytes > Draft.ANSWERS_MOST_BYTES) {
+            throw new Discard(Draft.tooLarge("read", Draft.ANSWERS_MOST_BYTES));
+        }
+    }
+
+    @Override
+    public long nowMs() {
+        return draft.nowMs;
+    }
+
+    /** SplitMix64. Scaled to the bound, so that a draw stays on its page if the collection changes between runs. */
+    @Override
+    public long random(long bound) {
+        draws++;
+        long bits = draft.effort.seed + draws * 0x9E3779B97F4A7C15L;
+        bits = (bits ^ (bits >>> 30)) * 0xBF58476D1CE4E5B9L;
+        bits = (bits ^ (bits >>> 27)) * 0x94D049BB133111EBL;
+        return Math.unsignedMultiplyHigh(bits ^ (bits >>> 31), bound);
+    }
+
+    @Override
+    public Kind kind(byte[] key) {
+        return cell(key).kind();
+    }
+
+    @Override
+    public byte @Nullable [] get(byte[] key) { // SET needs only the right to write, unless it has the option GET.
+        require(grant.mayRead(key), "keys");
+        return cell(key).string();
+    }
+
+    @Override
+    public void put(byte[] key, byte[] value) {
+        cell(key).put(value);
+    }
+
+    @Override
+    public long expiresAtMs(byte[] key) {
+        return cell(key).expiresAtMs();
+    }
+
+    @Override
+    public void expireAt(byte[] key, long atMs) {
+        cell(key).expireAt(atMs);
+    }
+
+    @Override
+    public boolean delete(byte[] key) {
+        return cell(key).delete();
+    }
+
+    @Override
+    public void move(byte[] from, byte[] to) {
+        if (!Arrays.equals(from, to)) {
+            cell(from).moveTo(cell(to));
+        }
+    }
+
+    @Override
+    public void copy(byte[] from, byte[] to) {
+        if (!Arrays.equals(from, to)) {
+            cell(from).copyTo(cell(to));
+        }
+    }
+
+    @Override
+    public long sizeBytes(byte[] key) {
+        return cell(key).sizeBytes();
+    }
+
+    @Override
+    public int mostValueBytes(byte[] key) {
+        return cells.bucket.maxPairBytes() - key.length;
+    }
+
+    @Override
+    public Tree tree(byte[] key, Kind kind) {
+        return cell(key).tree(kind);
+    }
+
+    @Override
+    public void notify(char group, String event, byte[] key) {
+        show(NOTICE_BYTES);
+        notices.add(new Notice.Event(group, event, cells.of(key).key));
+    }
+
+    @Override
+    public long publish(byte[] channel, byte[] message) {
+        require(grant.mayWrite(channel), "channels");
+        cells.requireFit("channel and message", (long) channel.length + message.length);
+        show((long) NOTICE_BYTES + channel.length + message.length);
+        notices.add(new Notice.Message(channel, message));
+        return draft.host.receivers(cells.first.baseBucket(), channel);
+    }
+
+    @Override
+    public long instructions(long more) {
+        draft.effort.instructions += more;
+        return draft.effort.instructions;
+    }
+
+    @Override
+    public void spend(long steps) {
+        cells.spend(steps);
+    }
+}

@@ -1,0 +1,23 @@
+package dev.kvorum.core.command;
+
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
+
+/** What a request needs of the lane in which it runs. */
+public interface Host {
+
+    /** A lane whose buckets all have the default settings. */
+    Host PLAIN = of(BucketSettings.named("default"));
+
+    /** A lane without subscribers, whose buckets all have these settings. */
+    static Host of(BucketSettings bucket) {
+        return _ -> bucket;
+    }
+
+    BucketSettings settings(Key key);
+
+    /** How many subscriptions would get a message on this channel. */
+    default long receivers(int bucket, byte[] channel) {
+        return 0;
+    }
+}
