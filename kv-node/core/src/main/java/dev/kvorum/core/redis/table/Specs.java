@@ -3,6 +3,10 @@ package dev.kvorum.core.redis.table;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.hashes.HashCommands;
 import dev.kvorum.core.redis.hashes.SetCommands;
+import dev.kvorum.core.redis.ordered.ListCommands;
+import dev.kvorum.core.redis.ordered.SortedSetCommands;
+import dev.kvorum.core.redis.ordered.Sorting;
+import dev.kvorum.core.redis.ordered.StreamCommands;
 import dev.kvorum.core.redis.strings.BitCommands;
 import dev.kvorum.core.redis.strings.GenericCommands;
 import dev.kvorum.core.redis.strings.StringCommands;
@@ -23,6 +27,10 @@ public final class Specs {
         add(GenericCommands.specs());
         add(HashCommands.specs());
         add(SetCommands.specs());
+        add(ListCommands.specs());
+        add(SortedSetCommands.specs());
+        add(StreamCommands.specs());
+        add(Sorting.specs());
         add(KeylessCommands.specs());
     }
 

@@ -1,0 +1,24 @@
+package dev.kvorum.core.redis.ordered;
+
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.Words;
+import java.util.List;
+
+/** One end of a collection: for a list left or right, for a sorted set the lowest or highest score. */
+enum End {
+    FIRST,
+    LAST;
+
+    /** Reads the word that names an end. */
+    static End of(Words words, int at, String first, String last) {
+        if (!words.is(at, first) && !words.is(at, last)) {
+            throw CommandError.syntax();
+        }
+        return words.is(at, first) ? FIRST : LAST;
+    }
+
+    /** Ascending elements in the order in which they are met from this end. */
+    <T> List<T> order(List<T> ascending) {
+        return this == FIRST ? ascending : ascending.reversed();
+    }
+}

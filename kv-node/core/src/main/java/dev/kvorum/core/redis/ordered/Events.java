@@ -1,0 +1,26 @@
+package dev.kvorum.core.redis.ordered;
+
+import dev.kvorum.core.redis.Keyspace;
+
+/** The keyspace events that lists and sorted sets have in common. */
+final class Events {
+
+    private Events() {}
+
+    static void removed(Keyspace keyspace, char group, String event, byte[] key, long left) {
+        keyspace.notify(group, event, key);
+        if (left == 0) {
+            keyspace.notify('g', "del", key);
+        }
+    }
+
+    /** Deletes a key that is about to get so many elements instead. */
+    static void replace(Keyspace keyspace, char group, String event, byte[] key, long size) {
+        boolean existed = keyspace.delete(key);
+        if (size > 0) {
+            keyspace.notify(group, event, key);
+        } else if (existed) {
+            keyspace.notify('g', "del", key);
+        }
+    }
+}
