@@ -100,6 +100,7 @@ public final class Draft {
 
     /** Returns null if the program must run again, to undo a command. */
     private @Nullable ClientReply attempt(ClientRequest request, long horizonMs) {
+        effort.heldBytes = 0;
         try {
             ClientReply reply = request.operation() instanceof Operation.Program program
                     ? runSteps(program, horizonMs)

@@ -138,7 +138,7 @@ final class DraftKeyspace implements Keyspace {
         }
     }
 
-    /** A key that the words do not name, such as a weight of {@code SORT BY}, needs the right to read. */
+    /** A key that the words do not name needs the right to read. */
     private Cell cell(byte[] name) {
         if (!grant.mayRead(name)) {
             spend(declared.size());
@@ -152,6 +152,8 @@ final class DraftKeyspace implements Keyspace {
         if (shownBytes > Draft.ANSWERS_MOST_BYTES) {
             throw new Discard(Draft.tooLarge("read", Draft.ANSWERS_MOST_BYTES));
         }
+        // The objects of short elements take several times their bytes.
+        draft.effort.hold(3 * bytes);
     }
 
     @Override

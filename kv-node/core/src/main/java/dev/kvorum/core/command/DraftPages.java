@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The pages of one run, as hidden keys of its slot. */
 final class DraftPages implements Pages {
 
-    private static final int MOST_READ = 4_096;
+    private static final int MOST_READ = 8_192;
     private static final int MOST_READ_BYTES = 12 << 20;
     private static final byte[] ABSENT = {};
 
@@ -42,18 +42,20 @@ final class DraftPages implements Pages {
             Sibling value = draft.object(key).newest(draft.nowMs);
             page = value == null ? ABSENT : value.value();
         }
-        if (read.add(key)) {
-            readBytes += page == null ? 0 : page.length;
-        }
-        if (read.size() > MOST_READ || readBytes > MOST_READ_BYTES) {
-            throw tooMany();
+        if (read.add(key) && page != null) {
+            expect(page.length);
         }
         return page;
     }
 
-    static LimitPassed tooMany() {
-        return new LimitPassed("a command or transaction may read at most " + MOST_READ + " pages and "
-                + MOST_READ_BYTES + " bytes of collections: use smaller ranges, or a scan");
+    @Override
+    public void expect(long bytes) {
+        readBytes += bytes;
+        if (read.size() > MOST_READ || readBytes > MOST_READ_BYTES) {
+            throw new LimitPassed("a command or transaction may read at most " + MOST_READ + " pages and "
+                    + MOST_READ_BYTES + " bytes of collections: use smaller ranges, or a scan");
+        }
+        draft.effort.hold(bytes);
     }
 
     @Override

@@ -27,6 +27,8 @@ final class LeaderKeys implements Draft.Keys {
     /** The tombstones of the expired values that the request has found. They are stored even if it is aborted. */
     final Map<Key, KvObject> expired = new LinkedHashMap<>();
 
+    long loadedBytes;
+
     private final Function<Key, @Nullable KvObject> loaded;
     private final long revision;
 
@@ -37,8 +39,11 @@ final class LeaderKeys implements Draft.Keys {
     }
 
     void require(Key key) {
-        if (loaded.apply(key) == null) {
+        KvObject object = loaded.apply(key);
+        if (object == null) {
             missing.add(key);
+        } else {
+            loadedBytes += object.valueBytes();
         }
     }
 

@@ -43,6 +43,8 @@ public final class Programs {
     /** The event loop does nothing else while a program runs. */
     public static final int STEPS_MOST = 10_000;
 
+    private static final int LOADED_MOST_BYTES = 24 << 20;
+
     /** A receipt is one object, which replicas accept only up to {@link Limits#OBJECT_MOST_BYTES}. */
     private static final int RECEIPT_MOST_BYTES = Limits.OBJECT_MOST_BYTES / 2;
 
@@ -79,13 +81,14 @@ public final class Programs {
         LeaderKeys keys = new LeaderKeys(loaded, times.revision());
         named(request.key(), request.operation()).forEach(keys::require);
         RequestId id = request.id();
-        Key receipt =
-                id != null && !request.operation().isRead() ? request.key().hidden(id.identity()) : null;
+        Key receipt = id == null || request.operation().isRead()
+                ? null
+                : request.key().hidden(id.identity());
         if (receipt != null) {
             keys.require(receipt);
         }
         if (!keys.missing.isEmpty()) {
-            return new Missing(keys.missing);
+            return portion(keys, host);
         }
         Draft draft = new Draft(keys, keys.nowMs, host, effort);
         try {
@@ -95,6 +98,16 @@ public final class Programs {
         } catch (NotLoaded lacking) {
             return new Missing(keys.missing);
         }
+    }
+
+    /** A thousand of the largest values would fill the heap, so they are loaded in portions, and counted. */
+    private static Run portion(LeaderKeys keys, Host host) {
+        if (keys.loadedBytes > LOADED_MOST_BYTES) {
+            return unchanged(Draft.tooLarge("load", LOADED_MOST_BYTES));
+        }
+        int most =
+                LOADED_MOST_BYTES / 2 / host.settings(keys.missing.getFirst()).maxPairBytes();
+        return new Missing(keys.missing.subList(0, Math.min(most, keys.missing.size())));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.Journal;
 import dev.kvorum.core.lane.LeaderMessage;
@@ -96,11 +97,18 @@ final class Leader {
             keys.hold(job, job.call.request().key());
         }
         if (job.missing == 0) {
+            shared.large.beforeRun(job);
             var times = new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard));
             switch (Programs.run(job.call.request(), key -> keys.show(job, key), times, here, job.effort)) {
                 case Programs.Missing missing -> missing.keys().forEach(key -> keys.hold(job, key));
+                case Programs.Done done
+                when done.reply().equals(Effort.CROWDED) -> {
+                    keys.release(job);
+                    job.call.routeAnew();
+                }
                 case Programs.Done done -> onRun(job, done);
             }
+            shared.large.afterRun(job);
         }
     }
 
@@ -195,6 +203,7 @@ final class Leader {
     }
 
     void onTick() {
+        shared.large.forgetAnswered();
         election.onTick();
         rounds.onTick();
         keys.onTick();

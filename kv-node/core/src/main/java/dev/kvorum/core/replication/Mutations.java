@@ -7,10 +7,12 @@ import dev.kvorum.core.command.Meaning;
 import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Receipts;
+import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
@@ -74,8 +76,40 @@ final class Mutations {
         }
         write.judgedByMs = here.wallMs();
         Result result = write.request.id() == null && !Receipts.areIn(write.base) ? run(write) : runWithReceipts(write);
+        if (result instanceof Result.Unchanged(ClientReply reply)
+                && write.base.siblingCount() > 0
+                && vouches(write.operation, reply)) {
+            result = storeAgain(write, reply);
+        }
         Failed overLimit = result instanceof Result.Written written ? overLimit(write, written.object) : null;
         return overLimit == null ? result : new Result.Refused(overLimit);
+    }
+
+    /** Whether a command that may write has succeeded with a result, which a pop that finds nothing has not. */
+    private static boolean vouches(Operation operation, ClientReply reply) {
+        if (reply instanceof ClientReply.Ran ran) {
+            return ran.steps().stream().anyMatch(step -> vouches(operation, step));
+        }
+        return reply instanceof ClientReply.Answered it
+                && !operation.onlyReads()
+                && !(it.answer() instanceof Answer.Failure
+                        || it.answer() instanceof Answer.Nil
+                        || it.answer() instanceof Answer.NilArray);
+    }
+
+    /**
+     * An {@code SADD} that finds its member may be the retry of one that only this node has stored. Its client relies on
+     * the member all the same, so W replicas must hold the object, as for {@link #repeat}.
+     */
+    private Result storeAgain(WriteOperation write, ClientReply reply) {
+        Sibling newest = Objects.requireNonNull(write.base.latest());
+        if (Stamps.isCurrent(here, write, newest)) {
+            return new Result.Written(write.base, reply);
+        }
+        Sibling fresh =
+                Edit.copy(newest).sibling(nextDot(write), Stamps.of(here, write).derived());
+        return new Result.Written(
+                holding(write, fresh.withReceipts(newest.receipts()), Version.EMPTY.withDot(newest.dot())), reply);
     }
 
     private Result runWithReceipts(WriteOperation write) {

@@ -104,7 +104,7 @@ final class ThreeLanes {
                 List.of(bucket),
                 entries.stream().map(Row::whole).toList(),
                 new TreeSet<>(),
-                EnumSet.of(Feature.SLOT_AGREEMENT, Feature.LEADERS));
+                EnumSet.of(Feature.SLOT_AGREEMENT, Feature.LEADERS, Feature.REDIS));
     }
 
     void renewEpochs(int splits) {

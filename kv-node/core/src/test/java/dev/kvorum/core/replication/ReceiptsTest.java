@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientReply.Ran;
@@ -13,6 +14,7 @@ import dev.kvorum.core.request.ClientReply.Written;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.request.Step;
@@ -190,6 +192,13 @@ class ReceiptsTest {
         KvObject before = home.stored();
         assertThat(((Written) answer(null, INCREMENT)).before()).isEqualTo(before);
         assertThat(code(answer("a", INCREMENT))).isEqualTo(ErrorCode.NODES_TOO_OLD);
+    }
+
+    @Test
+    void redisCommandsWaitForLevelTen() {
+        var call = new Operation.Call(Words.of("SCARD", "key"), List.of(KEY), true, Grant.ALL);
+        assertThat(code(answer(null, call))).isEqualTo(ErrorCode.NODES_TOO_OLD);
+        assertThat(code(answer(null, program(List.of(), READ, call)))).isEqualTo(ErrorCode.NODES_TOO_OLD);
     }
 
     /** A later value of a home that has not seen this node's. Afterwards this node takes the shard over again. */

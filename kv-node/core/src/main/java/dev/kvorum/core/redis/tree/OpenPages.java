@@ -29,6 +29,7 @@ final class OpenPages {
         if (page == null) {
             byte[] bytes = pages.read(link.id());
             if (bytes == null) {
+                pages.expect(link.elements() == 1 ? link.bytes() : Math.min(link.bytes(), Page.MOST_BYTES));
                 return null;
             }
             page = Page.parse(bytes, Page.INNER);

@@ -44,6 +44,9 @@ public interface Pages {
     /** The page; no bytes if it does not exist. Null asks for its load, and the tree then ends the run. */
     byte @Nullable [] read(PageId id);
 
+    /** Says about how large the page is whose load was just asked for, so that too much is refused unloaded. */
+    default void expect(long bytes) {}
+
     /** Stores a page that was read or is new. */
     void write(PageId id, byte[] page);
 
