@@ -1,5 +1,6 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage;
@@ -150,8 +151,19 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private void awaitFounding() {
         world.network().becomeCalm();
         new Patience(world.schedule(), 30_000_000, world::describe)
-                .until("the cluster is founded", 50_000, chaos::isFounded);
+                .until("the cluster is founded", 50_000, this::isFounded);
         world.network().becomeRough();
+    }
+
+    /** A home that does not follow the log yet hears of a new ring a second late, and fails the writes in between. */
+    private boolean isFounded() {
+        boolean needsAll = nothingFails && settings.faults().contains(Fault.NEW_RING);
+        return chaos.isFounded() && (!needsAll || world.nodes().stream().allMatch(SeedRun::followsLog));
+    }
+
+    private static boolean followsLog(Node node) {
+        NodeEntry own = node.decided().state().node(node.id());
+        return own != null && own.registered() != null;
     }
 
     long refused() {
