@@ -91,6 +91,7 @@ class ImagesE2E {
             if (name.contains("kv-node")) {
                 assertThat(entries.stream().map(Entry::path).toList())
                         .anyMatch(path -> path.matches("opt/kv-node/native/librocksdbjni.*[.]so"))
+                        .anyMatch(path -> path.matches("opt/kv-node/native/liblua51.*[.]so"))
                         .anyMatch(path -> path.matches("opt/kv-node/native/libnetty.*epoll.*[.]so"))
                         .anyMatch(path -> path.matches("lib/.*/libjemalloc[.]so[.]2"));
             }

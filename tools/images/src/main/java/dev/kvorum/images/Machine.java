@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
  * computer that builds it.
  */
 enum Machine {
-    AMD64("amd64", "x86_64-linux-gnu", "/lib64/ld-linux-x86-64.so.2", "(linux64|x86_64)"),
-    ARM64("aarch64", "aarch64-linux-gnu", "/lib/ld-linux-aarch64.so.1", "(aarch64|aarch_64)");
+    AMD64("amd64", "x86_64-linux-gnu", "/lib64/ld-linux-x86-64.so.2", "(linux64|x86_64|lua5164)"),
+    ARM64("aarch64", "aarch64-linux-gnu", "/lib/ld-linux-aarch64.so.1", "(aarch64|aarch_64|lua51arm64)");
 
     private final String javaName;
     private final String triplet;

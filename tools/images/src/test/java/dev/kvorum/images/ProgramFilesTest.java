@@ -86,6 +86,9 @@ class ProgramFilesTest {
         assertThat(Machine.AMD64.runs("librocksdbjni-osx-x86_64.jnilib")).isFalse();
         assertThat(Machine.AMD64.runs("librocksdbjni-linux-aarch64.so")).isFalse();
         assertThat(Machine.ARM64.runs("librocksdbjni-linux-aarch64.so")).isTrue();
+        assertThat(Machine.AMD64.runs("liblua5164.so")).isTrue();
+        assertThat(Machine.AMD64.runs("liblua51arm64.so")).isFalse();
+        assertThat(Machine.ARM64.runs("liblua51arm64.so")).isTrue();
         assertThat(Machine.ARM64.runs("META-INF/native/libnetty_transport_native_epoll_aarch_64.so"))
                 .isTrue();
     }

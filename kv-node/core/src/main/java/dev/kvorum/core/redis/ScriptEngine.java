@@ -1,0 +1,32 @@
+package dev.kvorum.core.redis;
+
+import java.util.List;
+
+/**
+ * Runs Lua scripts for one thread. No script sees anything of an earlier one. Both methods throw {@link CommandError} if
+ * the script cannot start, {@link LimitPassed} at a limit, and whatever the {@link Caller} throws.
+ */
+public interface ScriptEngine {
+
+    /** What the scripts of one request may run, over all its reruns. */
+    long MOST_INSTRUCTIONS = 1_000_000;
+
+    /** All that a script can reach. */
+    interface Caller {
+
+        /** Runs a command. An error is an answer. */
+        Answer call(Words words);
+
+        /** A seed for {@code math.random}, which is the same in a rerun. */
+        long seed();
+
+        /** Adds to the instructions of the request, and returns their sum. */
+        long instructions(long more);
+    }
+
+    /** Compiles a script without running it. */
+    void compile(byte[] text, Caller caller);
+
+    /** Runs a script. An error that ends it is an answer, so that its earlier writes stay. */
+    Answer run(byte[] text, List<byte[]> keys, List<byte[]> arguments, Caller caller);
+}

@@ -1,0 +1,84 @@
+package dev.kvorum.lua;
+
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.redis.ScriptEngine;
+import dev.kvorum.core.redis.ScriptEngine.Caller;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** The script engine of one event loop. It touches no native code before its first script or {@link #warmUp}. */
+public final class LuaEngine implements ScriptEngine {
+
+    /** The processor time that counts as one instruction, which gives a request 50 ms. */
+    private static final long INSTRUCTION_NS = 50;
+
+    private static final int WARM_UP_RUNS = 200;
+    private static final String WARM_UP = """
+            local value = cmsgpack.unpack(cmsgpack.pack(cjson.decode(cjson.encode({a = {1.5, 'b\\n', true}}))))
+            local number = struct.unpack('>i2', struct.pack('>i2', bit.band(math.random(9), 7)))
+            for word in ('ab '):rep(3):gsub('(a)', '%1'):gmatch('[%a]+') do redis.call(word:match('.-b'), number) end
+            for i = 1, 300 do end
+            pcall(bit.bnot)
+            return number > 2 and {value.a, redis.status_reply(redis.sha1hex(KEYS[1]))} or redis.call()
+            """;
+
+    private final long instructionNs;
+    private @Nullable Sandbox sandbox;
+
+    public LuaEngine() {
+        this(INSTRUCTION_NS);
+    }
+
+    LuaEngine(long instructionNs) {
+        this.instructionNs = instructionNs;
+    }
+
+    /**
+     * Loads and links the native library, and runs each part a few times, so that the first script is not charged for that.
+     * Blocks for about a second, so it must not run on an event loop.
+     */
+    public static void warmUp() {
+        var engine = new LuaEngine(Long.MAX_VALUE);
+        for (int run = 0; run < WARM_UP_RUNS; run++) {
+            engine.run(WARM_UP.getBytes(UTF_8), List.of(new byte[1]), List.of(), new Rehearsal(run));
+        }
+    }
+
+    @Override
+    public void compile(byte[] text, Caller caller) {
+        inSandbox(caller, open -> open.compile(text));
+    }
+
+    @Override
+    public Answer run(byte[] text, List<byte[]> keys, List<byte[]> arguments, Caller caller) {
+        return inSandbox(caller, open -> open.run(text, keys, arguments));
+    }
+
+    private Answer inSandbox(Caller caller, Function<Sandbox, Answer> work) {
+        Sandbox open = sandbox == null ? new Sandbox(instructionNs) : sandbox;
+        sandbox = open;
+        try {
+            return open.metered(caller, work);
+        } finally {
+            if (open.isSpent()) {
+                sandbox = null;
+                open.close();
+            }
+        }
+    }
+
+    private record Rehearsal(long seed) implements Caller {
+        @Override
+        public Answer call(Words words) {
+            return Answer.array(Answer.OK, Answer.ONE, Answer.NIL, Answer.bulk(words.get(0)), Answer.error("ERR"));
+        }
+
+        @Override
+        public long instructions(long more) {
+            return 0;
+        }
+    }
+}
