@@ -1,11 +1,12 @@
 package dev.kvorum.lua;
 
-import java.util.List;
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.Numbers;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Converts between answers and Lua's values by Redis's rules, for the protocol that the script has chosen. */
 record Answers(LuaStack stack, int protocol) {
@@ -71,7 +72,8 @@ record Answers(LuaStack stack, int protocol) {
             case LuaStack.NUMBER -> Answer.integer((long) stack.number(at));
             case LuaStack.BOOLEAN ->
                 protocol == 3 ? new Answer.Bool(stack.isTrue(at)) : stack.isTrue(at) ? Answer.ONE : Answer.NIL;
-            case LuaStack.TABLE -> depth < MOST_DEPTH ? table(at, depth + 1) : Answer.error("ERR reached lua stack limit");
+            case LuaStack.TABLE ->
+                depth < MOST_DEPTH ? table(at, depth + 1) : Answer.error("ERR reached lua stack limit");
             default -> Answer.NIL;
         };
         stack.cutTo(at - 1);

@@ -1,13 +1,14 @@
 package dev.kvorum.lua;
 
+import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.Linker;
 import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
 
 /**
  * The functions of Lua's C API. On amd64 and arm64, up to four integers or pointers travel in registers, and a function
@@ -109,7 +110,8 @@ enum Api {
     static long pointerTo(Callback callback) {
         try {
             MethodHandle call = MethodHandles.lookup().findVirtual(Callback.class, "call", SIGNATURE.toMethodType());
-            return LINKER.upcallStub(call.bindTo(callback), SIGNATURE, Arena.global()).address();
+            return LINKER.upcallStub(call.bindTo(callback), SIGNATURE, Arena.global())
+                    .address();
         } catch (ReflectiveOperationException failure) {
             throw new LinkageError("cannot link a callback", failure);
         }

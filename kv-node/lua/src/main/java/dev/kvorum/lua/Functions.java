@@ -1,16 +1,17 @@
 package dev.kvorum.lua;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.function.IntSupplier;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import dev.kvorum.core.redis.LimitPassed;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import dev.kvorum.core.redis.LimitPassed;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
 /** The Java functions of one state. Lua calls them all through {@link #call}, which lets no exception out. */
 final class Functions {

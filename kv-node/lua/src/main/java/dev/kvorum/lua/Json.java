@@ -1,13 +1,13 @@
 package dev.kvorum.lua;
 
-import java.util.List;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Locale;
-import java.util.HexFormat;
+import dev.kvorum.core.redis.Numbers;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import dev.kvorum.core.redis.Numbers;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /** The library {@code cjson}: its settings, which last for one script, and its encoder. */
 final class Json {
@@ -160,7 +160,10 @@ final class Json {
             };
         }
         int digits = get(Setting.ENCODE_NUMBER_PRECISION);
-        stack.push(digits == MOST_DIGITS ? value : new BigDecimal(value).round(new MathContext(digits)).doubleValue());
+        stack.push(
+                digits == MOST_DIGITS
+                        ? value
+                        : new BigDecimal(value).round(new MathContext(digits)).doubleValue());
         String text = stack.text(-1);
         stack.pop();
         return text;

@@ -1,8 +1,9 @@
 package dev.kvorum.lua;
 
-import java.util.HexFormat;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /** Reads one JSON text onto the stack, with the errors of {@code cjson}. */
@@ -90,12 +91,15 @@ final class JsonReader {
 
     private void pushNumber() {
         int end = at;
-        while (end < text.length() && (Character.isLetterOrDigit(text.charAt(end)) || "+-.".indexOf(text.charAt(end)) >= 0)) {
+        while (end < text.length()
+                && (Character.isLetterOrDigit(text.charAt(end)) || "+-.".indexOf(text.charAt(end)) >= 0)) {
             end++;
         }
         String word = text.substring(at, end);
         stack.push(word);
-        if (!stack.isNumber(-1) || word.startsWith(".") || !(lenient || STRICT_NUMBER.matcher(word).matches())) {
+        if (!stack.isNumber(-1)
+                || word.startsWith(".")
+                || !(lenient || STRICT_NUMBER.matcher(word).matches())) {
             throw expected("value");
         }
         stack.push(stack.number(-1));

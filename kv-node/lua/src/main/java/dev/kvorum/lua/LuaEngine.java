@@ -1,13 +1,14 @@
 package dev.kvorum.lua;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.ScriptEngine;
+import dev.kvorum.core.redis.ScriptEngine.Caller;
+import dev.kvorum.core.redis.Words;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Words;
-import dev.kvorum.core.redis.ScriptEngine;
-import dev.kvorum.core.redis.ScriptEngine.Caller;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** The script engine of one event loop. It touches no native code before its first script or {@link #warmUp}. */
 public final class LuaEngine implements ScriptEngine {

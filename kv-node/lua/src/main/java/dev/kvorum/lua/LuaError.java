@@ -1,6 +1,5 @@
 package dev.kvorum.lua;
 
-
 /** Ends a Java function with an error that the script can catch. */
 final class LuaError extends RuntimeException {
 

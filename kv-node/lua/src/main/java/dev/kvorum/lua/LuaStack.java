@@ -1,12 +1,13 @@
 package dev.kvorum.lua;
 
-import java.util.List;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.kvorum.core.redis.LimitPassed;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import dev.kvorum.core.redis.LimitPassed;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import java.util.List;
 
 /**
  * The stack of one Lua state, through which Java reads arguments and pushes results. Tables are read and written without

@@ -264,12 +264,13 @@ final class Match {
 
     private boolean accepts(int t, int p, int after) {
         step();
-        return t < text.length() && switch (symbol(p)) {
-            case '.' -> true;
-            case '%' -> isInClass(text.charAt(t), symbol(p + 1));
-            case '[' -> isInSet(text.charAt(t), p, after);
-            default -> text.charAt(t) == symbol(p);
-        };
+        return t < text.length()
+                && switch (symbol(p)) {
+                    case '.' -> true;
+                    case '%' -> isInClass(text.charAt(t), symbol(p + 1));
+                    case '[' -> isInSet(text.charAt(t), p, after);
+                    default -> text.charAt(t) == symbol(p);
+                };
     }
 
     private boolean isInSet(int c, int p, int after) {

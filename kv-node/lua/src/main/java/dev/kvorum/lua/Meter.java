@@ -1,14 +1,14 @@
 package dev.kvorum.lua;
 
+import dev.kvorum.core.redis.LimitPassed;
+import java.lang.foreign.MemorySegment;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.lang.foreign.MemorySegment;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import org.jspecify.annotations.Nullable;
-import dev.kvorum.core.redis.LimitPassed;
 
 /**
  * Holds the scripts of one state to their limits on instructions, memory and processor time. It owns the state's hook and
@@ -27,8 +27,10 @@ final class Meter {
     private static final long SAMPLE_NS = 4_000_000;
 
     private static final ThreadLocal<@Nullable Meter> RUNNING = new ThreadLocal<>();
-    private static final long COUNTING_HOOK = Api.pointerTo((_, _, _, _) -> running().count(COUNT_EVERY));
-    private static final long ALLOCATOR = Api.pointerTo((_, block, from, to) -> running().allocate(block, from, to));
+    private static final long COUNTING_HOOK =
+            Api.pointerTo((_, _, _, _) -> running().count(COUNT_EVERY));
+    private static final long ALLOCATOR =
+            Api.pointerTo((_, block, from, to) -> running().allocate(block, from, to));
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final ScheduledExecutorService SAMPLER = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("lua-meter").daemon().factory());

@@ -1,14 +1,14 @@
 package dev.kvorum.lua;
 
-import java.util.Objects;
-import java.lang.foreign.Arena;
-import java.lang.foreign.SymbolLookup;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.io.File;
+import java.lang.foreign.Arena;
+import java.lang.foreign.SymbolLookup;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /** Finds Lua's native library: on the library path, as in the image, or else in its jar. */
 @SuppressWarnings("restricted") // the node runs with --enable-native-access

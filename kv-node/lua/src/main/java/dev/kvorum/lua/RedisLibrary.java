@@ -1,20 +1,21 @@
 package dev.kvorum.lua;
 
-import java.util.List;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.Numbers;
+import dev.kvorum.core.redis.ScriptEngine.Caller;
+import dev.kvorum.core.redis.ScriptTexts;
+import dev.kvorum.core.redis.Words;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Words;
-import dev.kvorum.core.redis.ScriptTexts;
-import dev.kvorum.core.redis.Numbers;
-import dev.kvorum.core.redis.ScriptEngine.Caller;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /** The functions that depend on the running request: the table {@code redis}, and random numbers. */
 final class RedisLibrary {
@@ -67,7 +68,8 @@ final class RedisLibrary {
         for (int at = 1; at <= count; at++) {
             switch (stack.type(at)) {
                 case LuaStack.STRING -> words.add(stack.bytes(at));
-                case LuaStack.NUMBER -> words.add(Numbers.format(stack.number(at)).getBytes(ISO_8859_1));
+                case LuaStack.NUMBER ->
+                    words.add(Numbers.format(stack.number(at)).getBytes(ISO_8859_1));
                 default -> {
                     return Answer.error("ERR Command arguments must be strings or integers");
                 }

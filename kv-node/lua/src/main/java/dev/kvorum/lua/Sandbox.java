@@ -1,22 +1,23 @@
 package dev.kvorum.lua;
 
-import java.util.List;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Objects;
-import java.util.function.Function;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.ref.Cleaner;
-import org.jspecify.annotations.Nullable;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.ScriptEngine;
-import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import dev.kvorum.core.redis.ScriptTexts;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.ref.Cleaner;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** One Lua state with its libraries and its compiled scripts. Place 1 of its stack holds the error handler. */
 final class Sandbox {
@@ -32,8 +33,10 @@ final class Sandbox {
     private static final byte[] PRELUDE = NativeLibrary.resource("sandbox.lua");
     private static final Cleaner CLEANER = Cleaner.create();
     private static final ThreadLocal<@Nullable Sandbox> RUNNING = new ThreadLocal<>();
-    private static final long FUNCTION = Api.pointerTo((_, _, _, _) -> running().functions.call());
-    private static final long READER = Api.pointerTo((_, _, size, _) -> running().nextPiece(size));
+    private static final long FUNCTION =
+            Api.pointerTo((_, _, _, _) -> running().functions.call());
+    private static final long READER =
+            Api.pointerTo((_, _, size, _) -> running().nextPiece(size));
 
     private final long state = Api.NEW_STATE.call(0);
     private final Cleaner.Cleanable closing = CLEANER.register(this, closerOf(state));
@@ -77,7 +80,8 @@ final class Sandbox {
     }
 
     private void openLibrary(String name) {
-        Api.PUSH_CLOSURE.call(state, NativeLibrary.SYMBOLS.findOrThrow("luaopen_" + name).address(), 0);
+        Api.PUSH_CLOSURE.call(
+                state, NativeLibrary.SYMBOLS.findOrThrow("luaopen_" + name).address(), 0);
         Api.PCALL.call(state);
     }
 

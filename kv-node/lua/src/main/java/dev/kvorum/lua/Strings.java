@@ -1,6 +1,5 @@
 package dev.kvorum.lua;
 
-
 /** The functions of the library {@code string} whose originals can run for long within one instruction. */
 final class Strings {
 

@@ -1,6 +1,5 @@
 package dev.kvorum.lua;
 
-
 /** One call of the library {@code struct}, which walks a format. Sizes and order are those of Redis on amd64. */
 final class Struct {
 

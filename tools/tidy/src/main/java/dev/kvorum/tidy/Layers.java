@@ -23,6 +23,7 @@ final class Layers {
 
     private static final String CORE = "dev.kvorum.core..";
     private static final String STORAGE = "dev.kvorum.storage..";
+    private static final String LUA = "dev.kvorum.lua..";
     private static final String SERVER = "dev.kvorum.server..";
     private static final String SIM = "dev.kvorum.sim..";
     private static final String OPERATOR = "dev.kvorum.operator..";
@@ -160,6 +161,14 @@ final class Layers {
             .because("storage does not know who opened it")
             .allowEmptyShould(true);
 
+    static final ArchRule LUA_STANDS_ON_CORE = classes()
+            .that(resideInAPackage(LUA))
+            .should()
+            .onlyDependOnClassesThat(
+                    resideInAnyPackage(LUA, "dev.kvorum.core.redis..", "java..", "org.slf4j..", "org.jspecify.."))
+            .because("a script reaches the node only through its caller")
+            .allowEmptyShould(true);
+
     static final ArchRule NO_PACKAGE_CYCLES = slices().matching("dev.kvorum.(**)")
             .should()
             .beFreeOfCycles()
@@ -182,6 +191,7 @@ final class Layers {
             STORE_KNOWS_NO_KUBERNETES,
             KUBERNETES_SIDE_KNOWS_NO_STORE,
             STORAGE_STANDS_ON_CORE,
+            LUA_STANDS_ON_CORE,
             NO_PACKAGE_CYCLES);
 
     private Layers() {}

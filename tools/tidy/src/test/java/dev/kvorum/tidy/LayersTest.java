@@ -166,6 +166,12 @@ class LayersTest {
     }
 
     @Test
+    void scriptsMayNotKnowTheStore() throws IOException {
+        planted.with("dev.kvorum.storage.Store").with("dev.kvorum.lua.Engine", "dev.kvorum.storage.Store store;");
+        breaks(Layers.LUA_STANDS_ON_CORE);
+    }
+
+    @Test
     void packagesMayNotKnowEachOtherInACircle() throws IOException {
         planted.with("dev.kvorum.server.http.Door", "dev.kvorum.server.peer.Link link;")
                 .with("dev.kvorum.server.peer.Link", "dev.kvorum.server.http.Door door;");

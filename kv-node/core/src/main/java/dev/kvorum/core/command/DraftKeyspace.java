@@ -3,6 +3,7 @@ package dev.kvorum.core.command;
 import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.Words;
@@ -255,5 +256,13 @@ final class DraftKeyspace implements Keyspace {
     @Override
     public void spend(long steps) {
         cells.spend(steps);
+    }
+
+    @Override
+    public Scripts scripts() {
+        if (!cells.bucket.scripts()) {
+            throw Scripts.forbiddenIn(cells.bucket.name());
+        }
+        return draft.host.scripts(cells.first.baseBucket());
     }
 }

@@ -1,5 +1,7 @@
 package dev.kvorum.core.command;
 
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 
@@ -19,5 +21,10 @@ public interface Host {
     /** How many subscriptions would get a message on this channel. */
     default long receivers(int bucket, byte[] channel) {
         return 0;
+    }
+
+    /** The engine and the texts for this bucket's scripts. Only the server has any. */
+    default Scripts scripts(int bucket) {
+        throw new CommandError("ERR this node has no script engine");
     }
 }

@@ -64,6 +64,9 @@ public interface Keyspace {
     /** Runs a command for a script, after checking its arity and the user's rights. An error is an answer. */
     Answer call(Words words);
 
+    /** Fails if the bucket allows no scripts. */
+    Scripts scripts();
+
     /** Counts work before it is done, and throws {@link LimitPassed} beyond {@link #MOST_STEPS}. */
     void spend(long steps);
 

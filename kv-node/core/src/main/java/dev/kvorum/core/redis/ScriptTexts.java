@@ -3,9 +3,10 @@ package dev.kvorum.core.redis;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The scripts that a node remembers for one bucket, by their SHA-1 in lower case. It may forget any at any time. */
+/** The scripts that a node remembers for one bucket, by their SHA-1. It may forget any at any time. */
 public interface ScriptTexts {
 
     /** Remembers the script, and returns its SHA-1. */
@@ -14,6 +15,25 @@ public interface ScriptTexts {
     byte @Nullable [] get(String sha);
 
     void clear();
+
+    /** Answers {@code SCRIPT EXISTS}. */
+    default Answer exists(Words words) {
+        if (words.size() < 3) {
+            throw CommandError.arity("script|exists");
+        }
+        return Answer.array(IntStream.range(2, words.size())
+                .mapToObj(at -> get(words.text(at)) == null ? Answer.ZERO : Answer.ONE)
+                .toList());
+    }
+
+    /** Carries out {@code SCRIPT FLUSH}. */
+    default Answer flush(Words words) {
+        if (words.size() != (words.is(2, "SYNC") || words.is(2, "ASYNC") ? 3 : 2)) {
+            return Answer.error("ERR SCRIPT FLUSH only support SYNC|ASYNC option");
+        }
+        clear();
+        return Answer.OK;
+    }
 
     static String sha(byte[] text) {
         try {

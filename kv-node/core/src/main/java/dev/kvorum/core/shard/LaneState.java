@@ -12,6 +12,7 @@ import dev.kvorum.core.lane.ReplicationEffect.Trace;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
@@ -26,6 +27,7 @@ import dev.kvorum.core.version.Hlc;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,7 @@ public final class LaneState implements ShardOutlook, Host {
 
     private final RandomGenerator random;
     private Consumer<? super ReplicationEffect> out = LaneState::outsideStep;
+    private IntFunction<Scripts> scripts = Host.PLAIN::scripts;
     private long nowMs;
 
     private @Nullable Table table;
@@ -180,6 +183,15 @@ public final class LaneState implements ShardOutlook, Host {
         sequence = 0;
         homes.takeOverAllAgain();
         trace(Event.ACTOR_RENEWED, lane.number());
+    }
+
+    @Override
+    public Scripts scripts(int bucket) {
+        return scripts.apply(bucket);
+    }
+
+    public void runScriptsBy(IntFunction<Scripts> ofBucket) {
+        scripts = ofBucket;
     }
 
     public long session() {

@@ -9,6 +9,7 @@ import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.RepairConfig;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.storage.NodeStorage;
 import io.vertx.core.Future;
@@ -16,6 +17,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** Creates and starts the machine of each lane. */
 public final class LaneMachines {
@@ -42,6 +44,14 @@ public final class LaneMachines {
             machines.getLast().explanations().timeBy(() -> System.nanoTime() / 1_000);
         }
         return machines;
+    }
+
+    /** Lets the lanes of each event loop share one script engine. */
+    public static void runScripts(List<Replication> machines, Lanes lanes, NodeScripts scripts) {
+        var engines = Stream.generate(scripts::forLoop).limit(lanes.loops()).toList();
+        for (int lane = 0; lane < lanes.count(); lane++) {
+            machines.get(lane).runScriptsBy(engines.get(lanes.loopOf(lane)));
+        }
     }
 
     /**

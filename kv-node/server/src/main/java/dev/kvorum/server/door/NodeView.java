@@ -4,6 +4,7 @@ import dev.kvorum.core.access.Users;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.access.Doorkeeper;
+import dev.kvorum.server.script.NodeScripts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -93,4 +94,6 @@ public interface NodeView {
      * HTTP and RESP doors count those.
      */
     List<Reading> readings();
+
+    NodeScripts scripts();
 }

@@ -45,6 +45,7 @@ import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.peer.Addresses;
 import dev.kvorum.server.peer.PeerLinks;
 import dev.kvorum.server.scan.HomeScan;
+import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.stream.StreamLimits;
 import dev.kvorum.server.stream.Streams;
 import dev.kvorum.server.thread.Clock;
@@ -81,6 +82,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private final Runnable halt;
     private final List<Loop> loops = new ArrayList<>();
     private final Lanes lanes;
+    private final NodeScripts scripts = new NodeScripts();
     private final Outlooks outlooks;
     private final NodeMachine machine;
     private final PeerLinks links;
@@ -225,6 +227,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
                 });
     }
 
+    @Override
+    public NodeScripts scripts() {
+        return scripts;
+    }
+
     // ---- what the authority says, on the control context
 
     @Override
@@ -235,7 +242,10 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         }
         control.begin(greetings.membershipConfig(), greetings.member(), first);
         List<Replication> machines = LaneMachines.of(greetings.id(), lanes, config.repair(), horizons, store());
+        LaneMachines.runScripts(machines, lanes, scripts);
         LaneMachines.begin(loops, machines, store(), config.store().objectCacheBytes(), first)
+                .compose(
+                        all -> scripts.prepare(first.buckets(), loops.getFirst().context()))
                 .onSuccess(all -> onAllBegun(greetings));
         LOG.info(
                 "node {} belongs to cluster {} at epoch {}",
@@ -271,6 +281,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             links.become(next.ring());
             streams.become(next.streamsAtOnce());
         });
+        var _ = scripts.prepare(next.buckets(), loops.getFirst().context());
         control.adopt(next);
         ownCluster.onAdopted(next.state());
     }

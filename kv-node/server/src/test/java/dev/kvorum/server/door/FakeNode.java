@@ -14,6 +14,7 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.server.access.Doorkeeper;
+import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.thread.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class FakeNode implements NodeView {
     private final Doorkeeper access =
             new Doorkeeper(() -> policy, this::users, this::clusterMs, () -> Clock.nowMs() + skippedMs.get());
     private volatile NodeStanding standing = NodeStanding.of(NodeStanding.State.READY);
+    private final NodeScripts scripts = new NodeScripts();
     private volatile @Nullable CurrentRing founded = new CurrentRing(Rules.found(DOCUMENT), RING);
     private volatile @Nullable Identity identity = new Identity(id(0), "0123456789abcdef0123456789abcdef");
 
@@ -294,5 +296,10 @@ public final class FakeNode implements NodeView {
 
     public void clusterKeys(ClusterKeys next) {
         clusterKeys = next;
+    }
+
+    @Override
+    public NodeScripts scripts() {
+        return scripts;
     }
 }

@@ -34,6 +34,7 @@ import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.leader.Leaders;
 import dev.kvorum.core.rebalance.Departures;
 import dev.kvorum.core.rebalance.Strays;
+import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.removal.Removal;
 import dev.kvorum.core.repair.MissingShards;
@@ -58,6 +59,7 @@ import dev.kvorum.core.version.KvObject;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 
 /**
@@ -164,6 +166,10 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     /** The terms that this lane leads. */
     public Leaders leaders() {
         return leaders;
+    }
+
+    public void runScriptsBy(IntFunction<Scripts> ofBucket) {
+        here.runScriptsBy(ofBucket);
     }
 
     public Explanations explanations() {

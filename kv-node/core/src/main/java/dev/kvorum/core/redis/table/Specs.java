@@ -32,6 +32,7 @@ public final class Specs {
         add(StreamCommands.specs());
         add(Sorting.specs());
         add(KeylessCommands.specs());
+        add(ScriptCommands.specs());
     }
 
     private Specs() {}

@@ -1,0 +1,10 @@
+package dev.kvorum.core.redis;
+
+/** What a lane gives the scripts of one bucket. */
+public record Scripts(ScriptEngine engine, ScriptTexts texts) {
+
+    /** The refusal in a bucket that allows no scripts. After "unknown command", Redisson would retry for ever. */
+    public static CommandError forbiddenIn(String bucket) {
+        return new CommandError("ERR scripting is not available: set scripts: true for the bucket " + bucket);
+    }
+}

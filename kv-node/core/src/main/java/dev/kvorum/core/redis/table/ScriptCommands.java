@@ -1,0 +1,118 @@
+package dev.kvorum.core.redis.table;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.ScriptEngine.Caller;
+import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Spec.Group;
+import dev.kvorum.core.redis.Words;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The commands that run and load scripts, as the home runs them. */
+final class ScriptCommands {
+
+    private static final List<String> FLAGS =
+            List.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys", "");
+    private static final int MOST_SHEBANG_BYTES = 256;
+
+    private ScriptCommands() {}
+
+    static List<Spec> specs() {
+        Group group = Group.SCRIPTING;
+        KeyPlaces keys = KeyPlaces.NONE.andCountedAt(2);
+        return List.of(
+                group.both("EVAL", -3, "Runs a Lua script.", ScriptCommands::eval)
+                        .on(keys),
+                group.both("EVALSHA", -3, "Runs a script by its SHA-1.", ScriptCommands::eval)
+                        .on(keys),
+                group.read("EVAL_RO", -3, "Runs a script that only reads.", ScriptCommands::eval)
+                        .on(keys),
+                group.read("EVALSHA_RO", -3, "Runs a script that only reads, by its SHA-1.", ScriptCommands::eval)
+                        .on(keys),
+                group.read("SCRIPT", -2, "Loads, finds and forgets scripts.", ScriptCommands::script)
+                        .on(KeyPlaces.NONE));
+    }
+
+    private static Answer eval(Keyspace keyspace, Words words) {
+        Scripts scripts = keyspace.scripts();
+        long count = words.integer(2);
+        if (count < 0 || count > words.size() - 3) {
+            throw new CommandError(
+                    "ERR Number of keys can't be " + (count < 0 ? "negative" : "greater than number of args"));
+        }
+        byte[] text = words.name().startsWith("EVALSHA") ? scripts.texts().get(words.text(1)) : words.get(1);
+        if (text == null) {
+            throw new CommandError("NOSCRIPT No matching script. Please use EVAL.");
+        }
+        int end = 3 + (int) count;
+        return scripts.engine().run(text, words.all().subList(3, end), words.from(end), new Run(keyspace, flags(text)));
+    }
+
+    private static Answer script(Keyspace keyspace, Words words) {
+        Scripts scripts = keyspace.scripts();
+        return switch (words.option(1)) {
+            case "LOAD" -> {
+                if (words.size() != 3) {
+                    throw CommandError.arity("script|load");
+                }
+                scripts.engine().compile(words.get(2), new Run(keyspace, flags(words.get(2))));
+                yield Answer.bulk(scripts.texts().add(words.get(2)));
+            }
+            case "EXISTS" -> scripts.texts().exists(words);
+            case "FLUSH" -> scripts.texts().flush(words);
+            case "KILL" -> Answer.error("NOTBUSY No scripts in execution right now.");
+            default -> Answer.error("ERR unknown subcommand '" + words.text(1) + "'. Try LOAD, EXISTS or FLUSH.");
+        };
+    }
+
+    /** The flags of a first line such as {@code #!lua flags=no-writes}. */
+    private static List<String> flags(byte[] text) {
+        String start = new String(text, 0, Math.min(text.length, MOST_SHEBANG_BYTES), ISO_8859_1);
+        if (!start.startsWith("#!")) {
+            return List.of();
+        }
+        require(start.contains("\n"), "Invalid script shebang");
+        List<String> parts =
+                List.of(start.substring(0, start.indexOf('\n')).strip().split("\\s+", -1));
+        require(parts.getFirst().equals("#!lua"), "Unexpected engine in script shebang: " + parts.getFirst());
+        List<String> flags = new ArrayList<>();
+        for (String option : parts.subList(1, parts.size())) {
+            require(option.startsWith("flags="), "Unknown lua shebang option: " + option);
+            flags.addAll(List.of(option.substring("flags=".length()).split(",", -1)));
+        }
+        flags.forEach(flag -> require(FLAGS.contains(flag), "Unexpected flag in script shebang: " + flag));
+        return flags;
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new CommandError("ERR " + otherwise);
+        }
+    }
+
+    private record Run(Keyspace keyspace, List<String> flags) implements Caller {
+        @Override
+        public Answer call(Words words) {
+            Spec spec = flags.contains("no-writes") ? Specs.named(words.name()) : null;
+            return spec == null || spec.onlyReads()
+                    ? keyspace.call(words)
+                    : Answer.error("ERR Write commands are not allowed from read-only scripts.");
+        }
+
+        @Override
+        public long seed() {
+            return keyspace.random(Long.MAX_VALUE);
+        }
+
+        @Override
+        public long instructions(long more) {
+            return keyspace.instructions(more);
+        }
+    }
+}

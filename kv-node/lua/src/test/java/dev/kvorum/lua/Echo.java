@@ -1,0 +1,40 @@
+package dev.kvorum.lua;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.ScriptEngine.Caller;
+import dev.kvorum.core.redis.Words;
+import java.util.List;
+
+/** One request, whose commands all answer their last word. */
+class Echo implements Caller {
+
+    int calls;
+    private long instructions;
+
+    static List<String> lines(String resource) {
+        return new String(NativeLibrary.resource(resource), UTF_8).lines().toList();
+    }
+
+    Answer run(LuaEngine engine, String script) {
+        return engine.run(script.getBytes(UTF_8), List.of(), List.of(), this);
+    }
+
+    @Override
+    public Answer call(Words words) {
+        calls++;
+        return Answer.bulk(words.all().getLast());
+    }
+
+    @Override
+    public long seed() {
+        return 7;
+    }
+
+    @Override
+    public long instructions(long more) {
+        instructions += more;
+        return instructions;
+    }
+}

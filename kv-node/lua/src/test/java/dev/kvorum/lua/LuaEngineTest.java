@@ -1,0 +1,142 @@
+package dev.kvorum.lua;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.NotLoaded;
+import dev.kvorum.core.redis.Words;
+import java.util.List;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LuaEngineTest {
+
+    private final LuaEngine engine = new LuaEngine(Long.MAX_VALUE);
+
+    /** Expressions, each followed by the recorded answer of Redis 7.0. */
+    static Stream<List<String>> recorded() {
+        return Echo.lines("answers.txt").stream().gather(Gatherers.windowFixed(2));
+    }
+
+    private String run(String script) {
+        return show(new Echo().run(engine, script));
+    }
+
+    private static String show(Answer answer) {
+        return switch (answer) {
+            case Answer.Array(List<Answer> all) ->
+                all.stream().map(LuaEngineTest::show).toList().toString();
+            case Answer.Int(long value) -> Long.toString(value);
+            case Answer.Status(String text) -> "+" + text;
+            case Answer.Failure(String line) -> "-" + line;
+            case Answer.Nil _ -> "nil";
+            default -> answer.toString();
+        };
+    }
+
+    @ParameterizedTest
+    @MethodSource("recorded")
+    void answersAsRedisDoes(List<String> pair) {
+        assertThat(run("return " + pair.getFirst())).isEqualTo(pair.getLast().strip());
+    }
+
+    @Test
+    void onlyHarmlessGlobalsExist() {
+        assertThat(
+                        run(
+                                "local t = {} for k in pairs(_G) do t[#t + 1] = k end table.sort(t) return table.concat(t, ' ')"))
+                .isEqualTo("\"ARGV KEYS _G _VERSION assert bit cjson cmsgpack collectgarbage error getmetatable ipairs"
+                        + " math next pairs pcall rawequal rawget rawset redis select server setmetatable string"
+                        + " struct table tonumber tostring type unpack xpcall\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "x = 1",
+                "redis.call = 1",
+                "rawset(_G, 'x', 1)",
+                "table.insert(math, 1)",
+                "setmetatable(string, {})",
+                "getmetatable('').__index = {}",
+                "getmetatable(_G).__index = nil"
+            })
+    void whatScriptsShareCannotBeChanged(String script) {
+        assertThat(run(script)).contains("Attempt to modify a readonly table");
+    }
+
+    @Test
+    void settingsEndWithTheirScript() {
+        String probe = "return {true, cjson.encode({{1 / 3}}), math.random(1e9), #KEYS}";
+        String before = run(probe);
+        assertThat(run("redis.setresp(3) cjson.encode_number_precision(2) math.randomseed(1) KEYS[1] = 1 " + probe))
+                .contains("[[0.33]]", "true");
+        assertThat(run(probe)).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "local function f() return 1 + f() end f()",
+                "return setmetatable({}, {__index = function(t, k) return t[k] end}).x",
+                "local t = {} t[1] = t cjson.encode(t)",
+                "cmsgpack.unpack(('\\145'):rep(1e5))",
+                "cmsgpack.unpack(('\\1'):rep(1e5))",
+                "struct.unpack(('b'):rep(1e4), ('x'):rep(1e4))",
+                "string.find('', ('a?'):rep(1e5))",
+                "unpack({}, -2 ^ 31, 2 ^ 31 - 1)",
+                "error()",
+                "error({})"
+            })
+    void whatIsTooDeepOrMalformedIsAnOrdinaryError(String script) {
+        assertThat(run(script)).startsWith("-ERR ");
+    }
+
+    @Test
+    void onlySourceTextCompiles() {
+        for (String text : List.of("\033Lua", "return (", "return " + "(".repeat(10_000))) {
+            assertThatThrownBy(() -> run(text)).isInstanceOf(CommandError.class).hasMessageContaining("compiling");
+        }
+    }
+
+    @Test
+    void anErrorNamesItsLine() {
+        assertThat(run("#!lua\npcall(bit.bnot)\nreturn redis.call({})")).endsWith("on @user_script:3.");
+    }
+
+    @Test
+    void typesOfResp3SurviveAScriptThatAsksForThem() {
+        Answer typed = new Answer.Pairs(
+                List.of(Answer.bulk("a"), Answer.array(Answer.real(1.5), new Answer.Members(List.of(Answer.ONE)))));
+        var request = new Echo() {
+            @Override
+            public Answer call(Words words) {
+                return typed;
+            }
+        };
+        assertThat(request.run(engine, "redis.setresp(3) return redis.call('x')"))
+                .isEqualTo(typed);
+        assertThat(show(request.run(engine, "return redis.call('x')"))).isEqualTo("[\"a\", [\"1.5\", [1]]]");
+    }
+
+    @Test
+    void aScriptCannotCatchTheLackOfAKey() {
+        var request = new Echo() {
+            @Override
+            public Answer call(Words words) {
+                calls++;
+                throw new NotLoaded();
+            }
+        };
+        assertThatThrownBy(() -> request.run(engine, "pcall(redis.pcall, 'get') redis.call('set')"))
+                .isInstanceOf(NotLoaded.class);
+        assertThat(request.calls).isOne();
+        assertThat(run("return 1")).isEqualTo("1");
+    }
+}
