@@ -25,6 +25,7 @@ public final class Doorkeeper {
     private final Supplier<@Nullable Users> users;
     private final LongSupplier clusterMs;
     private final LongSupplier nowMs;
+    private final SlowLog slowLog;
     private final AuditLog audit = new AuditLog(LoggerFactory.getLogger(AUDIT_LOGGER)::info);
     private final List<Visitors> ofClients = new CopyOnWriteArrayList<>();
     private final Map<String, TokenBucket> tokensByUser = new ConcurrentHashMap<>();
@@ -46,6 +47,11 @@ public final class Doorkeeper {
         this.users = users;
         this.clusterMs = clusterMs;
         this.nowMs = nowMs;
+        this.slowLog = new SlowLog(clusterMs);
+    }
+
+    public SlowLog slowLog() {
+        return slowLog;
     }
 
     /** A new list for the connections of one client door on one loop. The audit log shows the door's name. */

@@ -10,6 +10,7 @@ import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.web.Refused;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedSet;
 
 /**
@@ -18,9 +19,12 @@ import java.util.SequencedSet;
  */
 public final class Unit {
 
+    private static final int WORD_BYTES = 24;
+
     private final CurrentRing.Bucket bucket;
     private final SequencedSet<Key> keys = new LinkedHashSet<>();
     private int steps;
+    private int words;
     private int sizeBytes;
 
     public Unit(CurrentRing.Bucket bucket) {
@@ -40,26 +44,65 @@ public final class Unit {
         return keys;
     }
 
-    /** The size of the keys, values and content types of all steps. */
-    public int sizeBytes() {
-        return sizeBytes;
+    /** About the memory that the keys, values and words of all steps take. */
+    public long heapBytes() {
+        return sizeBytes + (long) WORD_BYTES * words;
+    }
+
+    /** The keys that a step names. A call may name none, and then fits into any unit. */
+    public static List<Key> keysOf(Step step) {
+        return step.operation() instanceof Operation.Call call ? call.keys() : List.of(step.key());
     }
 
     /** Counts a step, or refuses it. */
     public void add(Step step) {
-        if (!keys.isEmpty() && !isShared(bucket, keys.getFirst(), step.key())) {
-            throw new Refused(Problem.of(400, ErrorCode.CROSS_SLOT.word(), remedy(step.key())));
+        add(step, "");
+    }
+
+    /** Counts a step of a {@code MULTI} without {@code WATCH}, which may span units if the bucket allows that. */
+    public void addUnwatched(Step step) {
+        if (bucket.splitTransactions()) {
+            requireOneUnit(step);
+            count(step);
+        } else {
+            add(step, "; with splitTransactions: true it runs in parts, which is not atomic");
         }
+    }
+
+    private void add(Step step, String otherRemedy) {
+        requireOneUnit(step);
+        if (!keys.isEmpty() && !keysOf(step).isEmpty() && !isShared(bucket, keys.getFirst(), step.key())) {
+            throw crossSlot(remedy("transaction") + otherRemedy);
+        }
+        count(step);
+    }
+
+    private void requireOneUnit(Step step) {
+        if (step.key().baseBucket() != bucket.number()) {
+            throw crossSlot("the keys of a transaction must be in one bucket; send a transaction for each");
+        }
+        for (Key key : keysOf(step)) {
+            if (!isShared(bucket, step.key(), key)) {
+                throw crossSlot(remedy("command"));
+            }
+        }
+    }
+
+    private static Refused crossSlot(String remedy) {
+        return new Refused(Problem.of(400, ErrorCode.CROSS_SLOT.word(), remedy));
+    }
+
+    private void count(Step step) {
         int bytes = step.key().bytes().length
                 + (int) step.operation().sizeBytes()
                 + (step.operation().plain() instanceof Operation.Put put
                         ? put.contentType().length()
                         : 0);
-        boolean exceedsKeys = keys.size() == Programs.KEYS_MOST && !keys.contains(step.key());
-        if (exceedsKeys || steps == Programs.STEPS_MOST || sizeBytes + bytes > Draft.MOST_BYTES) {
+        keys.addAll(keysOf(step));
+        if (keys.size() > Programs.KEYS_MOST || steps == Programs.STEPS_MOST || sizeBytes + bytes > Draft.MOST_BYTES) {
             throw tooLarge();
         }
-        keys.add(step.key());
+        words += step.operation() instanceof Operation.Call call ? call.words().size() : 0;
         steps++;
         sizeBytes += bytes;
     }
@@ -67,18 +110,15 @@ public final class Unit {
     public static Refused tooLarge() {
         return Refused.tooLarge(
                 ErrorCode.VALUE_TOO_LARGE,
-                "a transaction has at most " + Programs.KEYS_MOST + " keys, " + Programs.STEPS_MOST + " operations and "
-                        + Draft.MOST_BYTES + " bytes; split it");
+                "a command or transaction has at most " + Programs.KEYS_MOST + " keys, " + Programs.STEPS_MOST
+                        + " operations and " + Draft.MOST_BYTES + " bytes; split it");
     }
 
-    private String remedy(Key stranger) {
-        if (stranger.baseBucket() != bucket.number()) {
-            return "the keys of a transaction must be in one bucket; send a transaction for each";
-        }
+    private String remedy(String what) {
         return bucket.isLed()
-                ? "the keys of a transaction must be in one slot; give them the same {hash tag},"
+                ? "the keys of a " + what + " must be in one slot; give them the same {hash tag},"
                         + " or use a bucket with oneSlot: true"
-                : "a transaction in quorum bucket " + bucket.name() + " has one key; do without a transaction,"
+                : "a " + what + " in quorum bucket " + bucket.name() + " has one key; send one for each key,"
                         + " or use a bucket with mode: leader and keys with the same {hash tag}, or with oneSlot: true";
     }
 }

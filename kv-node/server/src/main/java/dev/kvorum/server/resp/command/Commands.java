@@ -1,11 +1,17 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.server.access.SlowLog;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Admission;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.Command.Handler;
-import dev.kvorum.server.resp.connection.Command.Keys;
 import dev.kvorum.server.resp.connection.CommandTable;
 import dev.kvorum.server.resp.connection.Interpreter;
 import dev.kvorum.server.resp.connection.Need;
@@ -13,11 +19,15 @@ import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.resp.wire.RespParser;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,23 +45,29 @@ public final class Commands implements Interpreter {
     /** Commands without keys turn their arguments into strings and patterns, which the node's budget does not count. */
     private static final int KEYLESS_MOST_BYTES = 131_072;
 
+    private final NodeView node;
+    private final SlowLog slowLog;
     private final Redirects redirects;
     private final CommandTable table;
     private final CommandTable refused = new CommandTable(ofScripts(new Scripts()));
 
     public Commands(NodeView node, Vertx vertx) {
+        this.node = node;
+        this.slowLog = node.access().slowLog();
         HostNames hosts = new HostNames(vertx);
         this.redirects = new Redirects(node, hosts);
         KeyCommands keys = new KeyCommands(node);
-        ExpiryCommands expiry = new ExpiryCommands(keys);
+        Calls calls = new Calls(keys);
+        ConnectionCommands connection = new ConnectionCommands();
+        ServerCommands server = new ServerCommands(node, vertx, this::table);
         KeyspaceCommands keyspace = new KeyspaceCommands(node, keys);
-        List<Command> all = new ArrayList<>(ofConnection(new ConnectionCommands()));
-        all.addAll(ofServer(new ServerCommands(node, vertx, this::table), new ClusterCommands(node, hosts, keyspace)));
+        List<Command> all = new ArrayList<>(ofConnection(connection));
+        all.addAll(ofServer(server, new Settings(node), new ClusterCommands(node, hosts, keyspace)));
         all.addAll(ofKeyspace(keyspace));
-        all.addAll(reads(keys, expiry));
-        all.addAll(writes(keys));
-        all.addAll(changes(new CounterCommands(keys)));
-        all.addAll(expiries(expiry));
+        Map<String, Handler> handlers = ofValues(keys);
+        handlers.putAll(ofChanges(new CounterCommands(keys), new ExpiryCommands(keys)));
+        handlers.putAll(Map.of("ping", connection::ping, "echo", connection::echo, "time", server::time));
+        Specs.all().forEach(spec -> all.add(derived(spec, handlers, calls)));
         all.addAll(ofBuckets(new BucketCommands(keys), new VersionCommands(keys)));
         all.addAll(ofTransactions(new Transactions(keys)));
         this.table = new CommandTable(all);
@@ -62,8 +78,6 @@ public final class Commands implements Interpreter {
                 open("hello", -1, "Chooses the protocol version, and may log in.", connection::hello),
                 open("auth", -2, "Logs in.", connection::auth),
                 keyless("acl", -2, ConnectionCommands.ACL, "Names the user of the connection.", connection::acl),
-                of("ping", -1, "Answers PONG, or its argument.", connection::ping),
-                of("echo", 2, "Answers its argument.", connection::echo),
                 open("quit", -1, "Closes the connection.", connection::quit),
                 open("reset", 1, "Logs out, and takes the connection back to its first state.", connection::reset),
                 of("readonly", 1, "Changes nothing: every node answers every key.", connection::accept),
@@ -76,7 +90,7 @@ public final class Commands implements Interpreter {
                 of("multi", 1, "Begins to queue the commands of a transaction.", transactions::multi),
                 of("exec", 1, "Runs the queued commands at once.", transactions::exec),
                 of("discard", 1, "Drops the queued commands.", transactions::discard),
-                read("watch", -2, Keys.ALL, "Lets EXEC fail if one of the keys changes.", transactions::watch),
+                read("watch", -2, KeyPlaces.ALL, "Lets EXEC fail if one of the keys changes.", transactions::watch),
                 of("unwatch", 1, "Forgets the watched keys.", transactions::unwatch));
     }
 
@@ -87,9 +101,9 @@ public final class Commands implements Interpreter {
                 of("kv.level", -1, "Chooses the levels and the timeout of the connection.", buckets::level),
                 of("kv.once", -3, "Runs a write once, however often it is sent with this id.", Prefixes.REPEATED),
                 of("kv.explain", -2, "Runs a command and tells how.", Prefixes.REPEATED),
-                read("kv.get", -2, Keys.ONE, "Reads all values of a key, and their version.", versions::get),
-                write("kv.put", -3, Keys.ONE, "Writes a value, with a context or a condition.", versions::put),
-                write("kv.del", -2, Keys.ONE, "Deletes a key, with a context or a condition.", versions::del));
+                read("kv.get", -2, KeyPlaces.ONE, "Reads all values of a key, and their version.", versions::get),
+                write("kv.put", -3, KeyPlaces.ONE, "Writes a value, with a context or a condition.", versions::put),
+                write("kv.del", -2, KeyPlaces.ONE, "Deletes a key, with a context or a condition.", versions::del));
     }
 
     private static List<Command> ofScripts(Scripts scripts) {
@@ -98,7 +112,7 @@ public final class Commands implements Interpreter {
                 .toList();
     }
 
-    private static List<Command> ofServer(ServerCommands server, ClusterCommands cluster) {
+    private static List<Command> ofServer(ServerCommands server, Settings settings, ClusterCommands cluster) {
         return List.of(
                 keyless(
                         "command",
@@ -107,8 +121,8 @@ public final class Commands implements Interpreter {
                         "Describes the commands of this server.",
                         server::command),
                 of("info", -1, "Shows figures of this node.", server::info),
-                of("config", -2, "Shows the settings that Redis clients ask for.", server::config),
-                of("time", 1, "Shows this node's clock.", server::time),
+                keyless("config", -2, Settings.CONFIG, "Shows the settings that clients ask for.", settings::config),
+                keyless("slowlog", -2, ServerCommands.SLOWLOG, "Shows the user's slow commands.", server::slowlog),
                 keyless("cluster", -2, ClusterCommands.CLUSTER, "Shows who is home of which slots.", cluster::cluster));
     }
 
@@ -122,47 +136,77 @@ public final class Commands implements Interpreter {
                 clear("flushall", "Deletes the keys of the bucket, and of no other.", keyspace::flush));
     }
 
-    private static List<Command> reads(KeyCommands keys, ExpiryCommands expiry) {
-        return List.of(
-                read("get", 2, Keys.ONE, "Reads a value.", keys::get),
-                read("mget", -2, Keys.ALL, "Reads several values.", keys::mget),
-                read("exists", -2, Keys.ALL, "Counts keys that have a value.", keys::exists),
-                read("strlen", 2, Keys.ONE, "Shows the length of a value.", keys::strlen),
-                read("type", 2, Keys.ONE, "Shows the type of a value.", keys::type),
-                read("ttl", 2, Keys.ONE, "Shows the seconds until a value expires.", expiry::ttl),
-                read("pttl", 2, Keys.ONE, "Shows the milliseconds until a value expires.", expiry::pttl));
+    /** These commands become plain operations instead of calls, which is faster and works at every feature level. */
+    private static Map<String, Handler> ofValues(KeyCommands keys) {
+        Map<String, Handler> handlers = new HashMap<>();
+        handlers.put("get", keys::get);
+        handlers.put("mget", keys::mget);
+        handlers.put("exists", keys::exists);
+        handlers.put("touch", keys::exists);
+        handlers.put("strlen", keys::strlen);
+        handlers.put("type", keys::type);
+        handlers.put("set", keys::set);
+        handlers.put("setnx", keys::setnx);
+        handlers.put("setex", keys::setex);
+        handlers.put("psetex", keys::psetex);
+        handlers.put("getset", keys::getset);
+        handlers.put("getdel", keys::getdel);
+        handlers.put("mset", keys::mset);
+        handlers.put("del", keys::del);
+        handlers.put("unlink", keys::del);
+        return handlers;
     }
 
-    private static List<Command> writes(KeyCommands keys) {
-        return List.of(
-                write("set", -3, Keys.ONE, "Writes a value.", keys::set),
-                write("setnx", 3, Keys.ONE, "Writes a value where there is none.", keys::setnx),
-                write("setex", 4, Keys.ONE, "Writes a value that expires after seconds.", keys::setex),
-                write("psetex", 4, Keys.ONE, "Writes a value that expires after milliseconds.", keys::psetex),
-                revealing("getset", 3, "Writes a value and answers the one before.", keys::getset),
-                revealing("getdel", 2, "Deletes a value and answers it.", keys::getdel),
-                write("mset", -3, Keys.PAIRS, "Writes several values.", keys::mset),
-                write("del", -2, Keys.ALL, "Deletes keys.", keys::del),
-                write("unlink", -2, Keys.ALL, "Deletes keys.", keys::del));
+    private static Map<String, Handler> ofChanges(CounterCommands counters, ExpiryCommands expiry) {
+        Map<String, Handler> handlers = new HashMap<>();
+        handlers.put("append", counters::append);
+        handlers.put("incr", counters::incr);
+        handlers.put("incrby", counters::incrby);
+        handlers.put("decr", counters::decr);
+        handlers.put("decrby", counters::decrby);
+        handlers.put("ttl", expiry::ttl);
+        handlers.put("pttl", expiry::pttl);
+        handlers.put("getex", expiry::getex);
+        handlers.put("expire", expiry::expire);
+        handlers.put("pexpire", expiry::pexpire);
+        handlers.put("expireat", expiry::expireAt);
+        handlers.put("pexpireat", expiry::pexpireAt);
+        handlers.put("persist", expiry::persist);
+        return handlers;
     }
 
-    private static List<Command> changes(CounterCommands counters) {
-        return List.of(
-                revealing("append", 3, "Appends to a value.", counters::append),
-                revealing("incr", 2, "Adds one to a number.", counters::incr),
-                revealing("incrby", 3, "Adds to a number.", counters::incrby),
-                revealing("decr", 2, "Takes one from a number.", counters::decr),
-                revealing("decrby", 3, "Takes from a number.", counters::decrby));
+    private static Command derived(Spec spec, Map<String, Handler> handlers, Calls calls) {
+        String name = spec.name().toLowerCase(Locale.ROOT);
+        boolean isFree = spec.onlyReads() && spec.places().equals(KeyPlaces.NONE);
+        Need need = switch (spec.use()) {
+            case READ -> isFree ? Need.LOGIN : Need.READ;
+            case WRITE -> Need.WRITE;
+            case BOTH -> Need.READ_AND_WRITE;
+        };
+        List<String> flags = new ArrayList<>(isFree ? ANYTIME : spec.onlyReads() ? READ : WRITE);
+        if (spec.blocking() != null) {
+            flags.add("blocking");
+        }
+        if (spec.places().movable() != null) {
+            flags.add("movablekeys");
+        }
+        String group = spec.group().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        Handler handler = handlers.getOrDefault(name, calls.handler(spec));
+        return new Command(name, spec.arity(), flags, spec.places(), Needs.of(need), group, spec.summary(), handler);
     }
 
-    private static List<Command> expiries(ExpiryCommands expiry) {
-        return List.of(
-                revealing("getex", -2, "Reads a value and sets its expiry.", expiry::getex),
-                write("expire", -3, Keys.ONE, "Lets a value expire after seconds.", expiry::expire),
-                write("pexpire", -3, Keys.ONE, "Lets a value expire after milliseconds.", expiry::pexpire),
-                write("expireat", -3, Keys.ONE, "Lets a value expire at a second.", expiry::expireAt),
-                write("pexpireat", -3, Keys.ONE, "Lets a value expire at a millisecond.", expiry::pexpireAt),
-                write("persist", 2, Keys.ONE, "Lets a value never expire.", expiry::persist));
+    @Override
+    public SlowLog slowLog() {
+        return slowLog;
+    }
+
+    @Override
+    public int argumentMostBytes() {
+        CurrentRing founded = node.founded();
+        return Stream.ofNullable(founded)
+                .flatMap(ring -> ring.buckets().stream())
+                .mapToInt(bucket -> bucket.scripts() ? BucketTraits.PAIR_MOST_BYTES : bucket.maxPairBytes())
+                .reduce(RespParser.ARGUMENT_MOST_BYTES, Math::max);
     }
 
     public Redirects redirects() {
@@ -207,6 +251,8 @@ public final class Commands implements Interpreter {
         } catch (Refusal | Refused refusal) {
             Transactions.onRefused(command, connection.session());
             throw refusal instanceof Refused shared ? new Refusal(ErrorLines.of(shared.problem())) : refusal;
+        } catch (CommandError error) {
+            throw new Refusal(error.line());
         }
     }
 
@@ -223,9 +269,9 @@ public final class Commands implements Interpreter {
         Permissions.require(command.needs().given(arguments), command.keys(), connection, arguments);
         if (connection.session().isQueueing()) {
             Transactions.queue(command, connection, arguments);
-        } else if (command.keys().first() == 0
+        } else if (!command.hasKeys()
                 || command.name().equals("watch")
-                || !redirects.redirect(connection, arguments)) {
+                || !redirects.redirect(connection, command.keys(), arguments)) {
             connection.client().onCommand(command.name());
             command.handler().run(connection, arguments);
         }
@@ -244,7 +290,7 @@ public final class Commands implements Interpreter {
     }
 
     private boolean isKeylessAndLarge(Command command, Arguments arguments) {
-        return command.keys().first() == 0
+        return !command.hasKeys()
                 && arguments.sizeBytes() > KEYLESS_MOST_BYTES
                 && !refused.all().contains(command);
     }
@@ -283,26 +329,23 @@ public final class Commands implements Interpreter {
     }
 
     private static Command keyless(String name, int arity, Needs needs, String summary, Handler handler) {
-        return new Command(name, arity, ANYTIME, Keys.NONE, needs, "connection", summary, handler);
+        return new Command(name, arity, ANYTIME, KeyPlaces.NONE, needs, "connection", summary, handler);
     }
 
     private static Command walk(String name, int arity, String summary, Handler handler) {
-        return new Command(name, arity, WALK, Keys.NONE, Needs.of(Need.LIST), "generic", summary, handler);
+        return new Command(name, arity, WALK, KeyPlaces.NONE, Needs.of(Need.LIST), "generic", summary, handler);
     }
 
     private static Command clear(String name, String summary, Handler handler) {
-        return new Command(name, -1, List.of("write"), Keys.NONE, Needs.of(Need.CLEAR), "generic", summary, handler);
+        return new Command(
+                name, -1, List.of("write"), KeyPlaces.NONE, Needs.of(Need.CLEAR), "generic", summary, handler);
     }
 
-    private static Command read(String name, int arity, Keys keys, String summary, Handler handler) {
+    private static Command read(String name, int arity, KeyPlaces keys, String summary, Handler handler) {
         return new Command(name, arity, READ, keys, Needs.of(Need.READ), "string", summary, handler);
     }
 
-    private static Command write(String name, int arity, Keys keys, String summary, Handler handler) {
+    private static Command write(String name, int arity, KeyPlaces keys, String summary, Handler handler) {
         return new Command(name, arity, WRITE, keys, Needs.of(Need.WRITE), "string", summary, handler);
-    }
-
-    private static Command revealing(String name, int arity, String summary, Handler handler) {
-        return new Command(name, arity, WRITE, Keys.ONE, Needs.of(Need.READ_AND_WRITE), "string", summary, handler);
     }
 }

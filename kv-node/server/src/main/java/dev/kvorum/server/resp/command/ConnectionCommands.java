@@ -58,7 +58,7 @@ final class ConnectionCommands {
 
     void hello(RespConnection connection, Arguments arguments) {
         RespClient client = connection.client();
-        int version = arguments.count() == 1 ? client.version() : version(arguments);
+        int version = arguments.count() == 1 ? client.askedVersion() : version(arguments);
         HelloOptions options = HelloOptions.of(arguments);
         Admission admission = connection.admission();
         int userAt = options.userAt();
@@ -71,6 +71,7 @@ final class ConnectionCommands {
         if (options.nameAt() > 0) {
             client.setName(arguments.text(options.nameAt()));
         }
+        client.askVersion(version);
         connection.reply(out -> {
             // Switch the RESP version only when this reply is written. Replies to earlier commands may still be
             // pending, and must use the old version.
@@ -145,6 +146,7 @@ final class ConnectionCommands {
     void reset(RespConnection connection, Arguments arguments) {
         connection.session().reset();
         connection.visitor().logOut();
+        connection.client().askVersion(2);
         connection.reply(out -> {
             connection.client().reset();
             out.simple("RESET");

@@ -40,7 +40,7 @@ final class CounterCommands {
     }
 
     void append(RespConnection connection, Arguments arguments) {
-        byte[] tail = arguments.value(2, arguments.key(1).length);
+        byte[] tail = arguments.value(2, arguments.key(1).length, keys.bucket(connection));
         modify(connection, arguments, new Operation.Append(tail));
     }
 

@@ -1,5 +1,7 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.strings.Expiries;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.ExpiryRule;
@@ -7,9 +9,9 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.KeyShape;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
-import java.util.function.LongFunction;
 
 /** Commands that read or set the expiry of a value. */
 final class ExpiryCommands {
@@ -32,19 +34,19 @@ final class ExpiryCommands {
     }
 
     void expire(RespConnection connection, Arguments arguments) {
-        set(connection, arguments, number -> Expiries.after(number, 1_000, "expire"));
+        set(connection, arguments, "ex");
     }
 
     void pexpire(RespConnection connection, Arguments arguments) {
-        set(connection, arguments, number -> Expiries.after(number, 1, "pexpire"));
+        set(connection, arguments, "px");
     }
 
     void expireAt(RespConnection connection, Arguments arguments) {
-        set(connection, arguments, number -> Expiries.at(number, 1_000, "expireat"));
+        set(connection, arguments, "exat");
     }
 
     void pexpireAt(RespConnection connection, Arguments arguments) {
-        set(connection, arguments, number -> Expiries.at(number, 1, "pexpireat"));
+        set(connection, arguments, "pxat");
     }
 
     void persist(RespConnection connection, Arguments arguments) {
@@ -56,32 +58,34 @@ final class ExpiryCommands {
             keys.get(connection, arguments);
             return;
         }
-        String option = arguments.word(2);
-        if (option.equals("persist") && arguments.count() == 3) {
+        String option = Expiries.ofGetex(arguments);
+        if (option.equals("persist")) {
             keys.one(connection, arguments, PERSIST, KeyShape.VALUE);
-        } else if (arguments.count() == 4 && Expiries.isOption(option)) {
-            getex(connection, arguments, option);
         } else {
-            throw Refusal.syntax("GETEX takes one of EX, PX, EXAT and PXAT with a number, or PERSIST alone");
+            getex(connection, arguments, option);
         }
     }
 
     private void getex(RespConnection connection, Arguments arguments, String option) {
         Expiry expiry;
         try {
-            expiry = Expiries.named(option, arguments.number(3), "getex");
-        } catch (Refusal refusal) {
+            expiry = Expiries.positive(option, arguments, 3, System.currentTimeMillis());
+        } catch (Refusal | CommandError refusal) {
             // Like Redis, report an invalid expiry time in GETEX only if the key has a value.
-            KeyShape shape = (newest, nowMs, result) -> newest == null ? Reply.NOTHING : Reply.error(refusal.line());
+            KeyShape shape = (newest, nowMs, result) -> newest == null
+                    ? Reply.NOTHING
+                    : Reply.error(
+                            KeyShape.isText(newest) ? String.valueOf(refusal.getMessage()) : ErrorLines.WRONG_TYPE);
             keys.one(connection, arguments, KeyCommands.READ, shape);
             return;
         }
         keys.one(connection, arguments, new Operation.Expire(expiry, PRESENT), KeyShape.VALUE);
     }
 
-    private void set(RespConnection connection, Arguments arguments, LongFunction<Expiry> expiry) {
-        ExpiryRule rule = Expiries.rule(arguments, 3);
-        Operation expire = new Operation.Expire(expiry.apply(arguments.number(2)), PRESENT, rule);
+    private void set(RespConnection connection, Arguments arguments, String form) {
+        ExpiryRule rule = Expiries.rule(arguments);
+        Operation expire =
+                new Operation.Expire(Expiries.any(form, arguments, 2, System.currentTimeMillis()), PRESENT, rule);
         keys.one(connection, arguments, expire, KeyShape.ONE_IF_MET);
     }
 }

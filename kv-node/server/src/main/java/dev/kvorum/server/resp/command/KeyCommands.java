@@ -1,5 +1,8 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.strings.Expiries;
+import dev.kvorum.core.redis.strings.SetOptions;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
@@ -7,7 +10,6 @@ import dev.kvorum.core.version.Kind;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Arguments;
-import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.KeyShape;
 import dev.kvorum.server.resp.connection.ManyKeysReply;
 import dev.kvorum.server.resp.connection.Need;
@@ -86,9 +88,10 @@ final class KeyCommands {
     }
 
     void set(RespConnection connection, Arguments arguments) {
-        SetOptions options = SetOptions.of(arguments, 3);
+        SetOptions options =
+                arguments.count() == 3 ? SetOptions.PLAIN : SetOptions.of(arguments, System.currentTimeMillis());
         if (options.answersOld()) {
-            Permissions.require(Need.READ_AND_WRITE, Command.Keys.ONE, connection, arguments);
+            Permissions.require(Need.READ_AND_WRITE, KeyPlaces.ONE, connection, arguments);
         }
         KeyShape shape = options.answersOld() ? KeyShape.VALUE : KeyShape.OK_OR_NULL;
         put(connection, arguments, 2, options.expiry(), options.condition(), shape);
@@ -99,12 +102,12 @@ final class KeyCommands {
     }
 
     void setex(RespConnection connection, Arguments arguments) {
-        Expiry expiry = Expiries.afterSeconds(arguments.number(2), "setex");
+        Expiry expiry = Expiries.positive("ex", arguments, 2, System.currentTimeMillis());
         put(connection, arguments, 3, expiry, Condition.NONE, KeyShape.OK_OR_NULL);
     }
 
     void psetex(RespConnection connection, Arguments arguments) {
-        Expiry expiry = Expiries.afterMs(arguments.number(2), "psetex");
+        Expiry expiry = Expiries.positive("px", arguments, 2, System.currentTimeMillis());
         put(connection, arguments, 3, expiry, Condition.NONE, KeyShape.OK_OR_NULL);
     }
 
@@ -118,7 +121,7 @@ final class KeyCommands {
         }
         CurrentRing.Bucket bucket = bucket(connection);
         for (int key = 1; key < arguments.count(); key += 2) {
-            arguments.checkPair(key);
+            arguments.checkPair(key, bucket);
         }
         // Most commands of a flood are refused, so their arguments are copied only when the gate has admitted them.
         Operation first = plainPut(arguments.bytes(2));
@@ -156,7 +159,7 @@ final class KeyCommands {
             KeyShape shape) {
         CurrentRing.Bucket bucket = bucket(connection);
         byte[] key = arguments.key(1);
-        byte[] value = arguments.value(valueAt, key.length);
+        byte[] value = arguments.value(valueAt, key.length, bucket);
         Operation put = new Operation.Put(Kind.BYTES, CONTENT_TYPE, value, expiry, condition);
         connection.session().submit(bucket, key, shownAs(shape, put), shape);
     }

@@ -3,13 +3,14 @@ package dev.kvorum.server.resp.command;
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.access.User;
+import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.server.resp.connection.Arguments;
-import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.Refusal;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** Checks the {@link Need} of a command against the rights of its user, before any part of it is carried out. */
 final class Permissions {
@@ -17,7 +18,7 @@ final class Permissions {
     private Permissions() {}
 
     /** Throws a {@link Refusal} if a right is missing. An anonymous client that was admitted has all rights. */
-    static void require(Need need, Command.Keys keys, RespConnection connection, Arguments arguments) {
+    static void require(Need need, KeyPlaces keys, RespConnection connection, Arguments arguments) {
         User user = connection.visitor().user();
         if (user == null) {
             return;
@@ -56,7 +57,13 @@ final class Permissions {
     }
 
     private static boolean allowsEach(
-            Access access, Rights rights, String bucket, Command.Keys keys, Arguments arguments) {
+            Access access, Rights rights, String bucket, KeyPlaces keys, Arguments arguments) {
+        if (keys.first() != 1 || keys.movable() != null) {
+            int[] places = arguments.places(keys);
+            return places.length == 0
+                    ? !rights.prefixes(access, bucket).isEmpty()
+                    : IntStream.of(places).allMatch(key -> arguments.isAllowed(key, access, rights, bucket));
+        }
         int last = keys.last() < 0 ? arguments.count() + keys.last() : keys.last();
         for (int key = keys.first(); key <= last; key += keys.step()) {
             if (!arguments.isAllowed(key, access, rights, bucket)) {

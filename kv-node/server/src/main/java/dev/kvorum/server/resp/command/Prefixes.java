@@ -39,7 +39,7 @@ final class Prefixes {
     }
 
     static boolean mayBeOne(Command command) {
-        return command.keys().first() == 0 && command.name().startsWith("kv.");
+        return !command.hasKeys() && command.name().startsWith("kv.");
     }
 
     void apply(Command command, RespConnection connection, Arguments arguments) {
@@ -56,7 +56,7 @@ final class Prefixes {
                     .use(options -> options.withId(connection.visitor().user(), id));
         }
         if (explain) {
-            boolean hasKeys = command.keys().first() > 0 && !command.name().equals("watch");
+            boolean hasKeys = command.hasKeys() && !command.name().equals("watch");
             require(isExec || hasKeys, "KV.EXPLAIN", "a read, a write or EXEC", command);
             connection.session().use(Options::explained);
         }

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
@@ -33,8 +34,8 @@ public final class Redirects {
         this.hosts = hosts;
     }
 
-    /** Looks at a command whose first argument is a key. Returns true if it has answered the command. */
-    boolean redirect(RespConnection connection, Arguments arguments) {
+    /** Looks at a command that has keys. Returns true if it has answered the command. */
+    boolean redirect(RespConnection connection, KeyPlaces keys, Arguments arguments) {
         RespClient client = connection.client();
         Routing routing = client.routing();
         // Kvorum's Java client routes by the map too, but knows no MOVED. Unlike the others, it does not introduce
@@ -45,11 +46,12 @@ public final class Redirects {
         }
         CurrentRing founded = node.founded();
         Identity identity = node.identity();
-        if (founded == null || identity == null) {
+        int[] places = arguments.places(keys);
+        if (founded == null || identity == null || places.length == 0) {
             return false;
         }
         // Also in a bucket with one slot: clients route by the slot that they compute, and its home forwards.
-        int slot = Slots.slotOf(arguments.bytes(1));
+        int slot = Slots.slotOf(arguments.bytes(places[0]));
         if (isWatched) {
             watch(routing, founded.ring(), founded.ring().shardOf(slot), identity.id());
             return false;

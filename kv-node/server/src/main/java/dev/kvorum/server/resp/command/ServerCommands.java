@@ -1,9 +1,7 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.access.Users;
-import dev.kvorum.core.redis.Glob;
-import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.version.Limits;
+import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.Identity;
@@ -23,11 +21,11 @@ import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -36,7 +34,8 @@ import java.util.function.Supplier;
 /** Commands about the server: its commands, its state and its settings. */
 final class ServerCommands {
 
-    static final Needs COMMAND = Needs.of(Need.LOGIN).with(Need.LOGIN, "count", "docs", "info", "list");
+    static final Needs COMMAND = Needs.of(Need.LOGIN).with(Need.LOGIN, "count", "docs", "getkeys", "info", "list");
+    static final Needs SLOWLOG = Needs.of(Need.LOGIN).with(Need.LOGIN, "get", "len", "reset");
 
     private static final List<String> SECTIONS =
             List.of("server", "clients", "memory", "persistence", "stats", "replication", "cpu", "cluster", "keyspace");
@@ -68,76 +67,68 @@ final class ServerCommands {
         for (int i = 2; i < arguments.count(); i++) {
             names.add(arguments.word(i));
         }
-        switch (subcommand) {
-            case "" -> connection.reply(CommandReplies.rows(all, List.of()));
-            case "info" -> connection.reply(CommandReplies.rows(all, names));
-            case "docs" -> connection.reply(CommandReplies.docs(all, names));
-            case "list" -> connection.reply(CommandReplies.names(all));
-            case "count" -> connection.reply(Reply.number(all.all().size()));
-            default -> throw COMMAND.refusal(arguments);
+        if (subcommand.equals("getkeys") && names.isEmpty()) {
+            throw COMMAND.refusal(arguments);
         }
+        Reply reply = switch (subcommand) {
+            case "", "info" -> CommandReplies.rows(all, names);
+            case "docs" -> CommandReplies.docs(all, names);
+            case "getkeys" -> CommandReplies.keys(all, arguments.behind(2));
+            case "list" -> CommandReplies.names(all);
+            case "count" -> Reply.number(all.all().size());
+            default -> throw COMMAND.refusal(arguments);
+        };
+        connection.session().reply(reply);
     }
 
     void time(RespConnection connection, Arguments arguments) {
-        // The own clock has microseconds, so it is shown while it agrees with the cluster's.
-        Instant own = Instant.now();
-        long clusterMs = node.clusterMs();
-        Instant now = Math.abs(clusterMs - own.toEpochMilli()) < 1_000 ? own : Instant.ofEpochMilli(clusterMs);
-        connection.reply(out -> {
+        connection.session().reply(out -> {
+            // The own clock has microseconds, so it is shown while it agrees with the cluster's.
+            Instant own = Instant.now();
+            long clusterMs = node.clusterMs();
+            Instant now = Math.abs(clusterMs - own.toEpochMilli()) < 1_000 ? own : Instant.ofEpochMilli(clusterMs);
             out.array(2);
             out.bulk(Long.toString(now.getEpochSecond()));
             out.bulk(Integer.toString(now.getNano() / 1_000));
         });
     }
 
-    void config(RespConnection connection, Arguments arguments) {
-        if (!arguments.word(1).equals("get")) {
-            throw new Refusal("ERR only CONFIG GET is available: a node is set by its kv-node.yaml");
+    void slowlog(RespConnection connection, Arguments arguments) {
+        SlowLog log = node.access().slowLog();
+        List<SlowLog.Entry> entries = log.of(connection.userName());
+        switch (arguments.word(1) + ' ' + (arguments.count() - 2)) {
+            case "get 0" -> connection.reply(newest(entries, 10));
+            case "get 1" -> connection.reply(newest(entries, arguments.number(2)));
+            case "len 0" -> connection.reply(Reply.number(entries.size()));
+            case "reset 0" -> {
+                log.reset(connection.userName());
+                connection.reply(Reply.OK);
+            }
+            default -> throw SLOWLOG.refusal(arguments);
         }
-        if (arguments.count() < 3) {
-            throw new Refusal("ERR wrong number of arguments for 'config|get' command");
-        }
-        Map<String, String> matching = new LinkedHashMap<>();
-        for (int i = 2; i < arguments.count(); i++) {
-            Glob pattern = new Glob(arguments.word(i));
-            settings(connection).forEach((name, value) -> {
-                if (pattern.matches(name)) {
-                    matching.put(name, value);
-                }
-            });
-        }
-        connection.reply(out -> {
-            out.map(matching.size());
-            matching.forEach((name, value) -> {
-                out.bulk(name);
-                out.bulk(value);
-            });
-        });
     }
 
-    /** Tools select each database below this number. */
-    private int databases() {
-        CurrentRing founded = node.founded();
-        return founded == null
-                ? 1
-                : 1
-                        + founded.buckets().stream()
-                                .mapToInt(BucketSettings::database)
-                                .reduce(0, Math::max);
+    private static Reply newest(List<SlowLog.Entry> entries, long count) {
+        if (count < -1) {
+            throw new Refusal("ERR count should be greater than or equal to -1");
+        }
+        return Reply.array(entries.stream()
+                .limit(count == -1 ? entries.size() : count)
+                .map(ServerCommands::shown)
+                .toList());
     }
 
-    private Map<String, String> settings(RespConnection connection) {
-        Map<String, String> settings = new LinkedHashMap<>();
-        settings.put("appendonly", "yes");
-        settings.put("cluster-enabled", "yes");
-        settings.put("databases", Integer.toString(databases()));
-        settings.put("maxclients", Integer.toString(connection.loop().config().connections()));
-        settings.put("maxmemory", "0");
-        settings.put("maxmemory-policy", "noeviction");
-        settings.put("proto-max-bulk-len", Integer.toString(Limits.ENTRY_MOST_BYTES));
-        settings.put("save", "");
-        settings.put("timeout", Integer.toString(connection.loop().config().idleTimeoutMs() / 1_000));
-        return settings;
+    private static Reply shown(SlowLog.Entry entry) {
+        SlowLog.Sent sent = entry.sent();
+        return Reply.array(List.of(
+                Reply.number(entry.id()),
+                Reply.number(entry.atMs() / 1_000),
+                Reply.number(entry.tookNs() / 1_000),
+                Reply.array(sent.words().stream()
+                        .map(word -> Reply.bulk(word.getBytes(StandardCharsets.ISO_8859_1)))
+                        .toList()),
+                Reply.bulk(sent.address()),
+                Reply.bulk(sent.clientName())));
     }
 
     void info(RespConnection connection, Arguments arguments) {
@@ -156,11 +147,11 @@ final class ServerCommands {
                 section(section, connection, text);
             }
         }
-        if (all || wanted.contains("keyspace")) {
+        if ((all || wanted.contains("keyspace")) && !connection.session().isQueueing()) {
             PendingReply.Later pending = connection.replyLater();
             keyspaceLine(connection).onSuccess(line -> connection.answered(pending, Reply.verbatim(text + line)));
         } else {
-            connection.reply(Reply.verbatim(text.toString()));
+            connection.session().reply(Reply.verbatim(text.toString()));
         }
     }
 
@@ -209,6 +200,7 @@ final class ServerCommands {
         Object own = identity == null ? "" : identity.id();
         line(text, "run_id", founded == null || client.endpoint() == null ? own : Endpoint.id(founded.clusterId()));
         line(text, "uptime_in_seconds", (System.nanoTime() - startedNs) / 1_000_000_000);
+        line(text, "uptime_in_days", (System.nanoTime() - startedNs) / 86_400_000_000_000L);
         line(text, "kvorum_state", node.standing().state().word());
         line(text, "kvorum_ring_epoch", founded == null ? 0 : founded.ring().epoch());
     }
@@ -216,13 +208,16 @@ final class ServerCommands {
     private static void stats(RequestMeter meter, StringBuilder text) {
         line(text, "total_connections_received", meter.onAllLoops(RequestMeter::connectionsAccepted));
         line(text, "total_commands_processed", meter.onAllLoops(RequestMeter::commands));
+        line(text, "evicted_keys", 0);
         line(text, "keyspace_hits", meter.onAllLoops(RequestMeter::hits));
         line(text, "keyspace_misses", meter.onAllLoops(RequestMeter::misses));
     }
 
     private static void memory(StringBuilder text) {
         Runtime runtime = Runtime.getRuntime();
-        line(text, "used_memory", runtime.totalMemory() - runtime.freeMemory());
+        long usedBytes = runtime.totalMemory() - runtime.freeMemory();
+        line(text, "used_memory", usedBytes);
+        line(text, "used_memory_human", String.format(Locale.ROOT, "%.2fM", usedBytes / 1_048_576.0));
         line(text, "maxmemory", 0);
         line(text, "maxmemory_policy", "noeviction");
     }

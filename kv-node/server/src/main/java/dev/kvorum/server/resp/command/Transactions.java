@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.RespConnection;
@@ -13,8 +14,9 @@ import java.util.Set;
 final class Transactions {
 
     /** The commands without keys that may follow MULTI. The others would take effect before EXEC, or without it. */
-    private static final Set<String> KEYLESS =
-            Set.of("ping", "echo", "unwatch", "multi", "exec", "discard", "quit", "reset");
+    private static final Set<String> KEYLESS = Set.of(
+            "ping", "echo", "time", "publish", "info", "command", "config", "unwatch", "multi", "exec", "discard",
+            "quit", "reset");
 
     private final KeyCommands keys;
 
@@ -24,9 +26,7 @@ final class Transactions {
 
     /** Carries out a command after MULTI. As in Redis, a wrong argument fails only its own command, at EXEC. */
     static void queue(Command command, RespConnection connection, Arguments arguments) {
-        if (command.keys().first() == 0
-                && !KEYLESS.contains(command.name())
-                && !Scripts.NAMES.contains(command.name())) {
+        if (!command.hasKeys() && !KEYLESS.contains(command.name()) && !Scripts.NAMES.contains(command.name())) {
             throw new Refusal(
                     "ERR Command not allowed inside a transaction; send '" + command.name() + "' before MULTI");
         }
@@ -37,6 +37,8 @@ final class Transactions {
                 throw refusal;
             }
             connection.session().reply(Reply.error(refusal.line()));
+        } catch (CommandError error) {
+            connection.session().reply(Reply.error(error.line()));
         }
     }
 

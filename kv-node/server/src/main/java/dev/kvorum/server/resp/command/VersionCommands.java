@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
+import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
@@ -12,7 +13,6 @@ import dev.kvorum.core.version.ContextToken;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
-import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.KeyShape;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.RespConnection;
@@ -37,7 +37,10 @@ final class VersionCommands {
     private record OfRead(Target target) implements Shape {
         @Override
         public Reply of(ClientReply answer) {
-            return found(target, (ClientReply.Value) answer);
+            ClientReply.Value read = (ClientReply.Value) answer;
+            return target.values(read).stream().allMatch(KeyShape::isText)
+                    ? found(target, read)
+                    : Reply.error(ErrorLines.WRONG_TYPE);
         }
 
         @Override
@@ -60,7 +63,7 @@ final class VersionCommands {
     }
 
     void put(RespConnection connection, Arguments arguments) {
-        arguments.checkPair(1);
+        arguments.checkPair(1, keys.bucket(connection));
         NamedOptions named = new NamedOptions(arguments, 3);
         String given = named.text("type");
         String type = given != null ? ContentTypes.toStore(List.of(given)) : ContentTypes.OCTETS;
@@ -82,7 +85,7 @@ final class VersionCommands {
 
     private void write(RespConnection connection, Arguments arguments, NamedOptions named, Operation.Write write) {
         if (!(write.condition() instanceof Condition.None)) {
-            Permissions.require(Need.READ_AND_WRITE, Command.Keys.ONE, connection, arguments);
+            Permissions.require(Need.READ_AND_WRITE, KeyPlaces.ONE, connection, arguments);
         }
         Target target = target(connection, arguments, named);
         connection.session().use(options -> options.withId(connection.visitor().user(), named.bytes("idem")));

@@ -2,10 +2,18 @@ package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.Rights;
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.Numbers;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.redis.strings.Options;
 import dev.kvorum.core.version.Limits;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.RespParser;
 import java.nio.charset.StandardCharsets;
+import java.util.AbstractList;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The arguments of the command that is being carried out, read directly from the connection's input buffer. Argument 0
  * is the command's name.
  */
-public final class Arguments {
+public final class Arguments implements Options {
 
     private static final long NUMBER_DIGITS_MOST = 19;
     private static final int SHOWN_CHARACTERS = 64;
@@ -41,6 +49,7 @@ public final class Arguments {
         return table.find(parser.bytes(first), parser.offset(first), parser.length(first));
     }
 
+    @Override
     public int count() {
         return parser.count() - first;
     }
@@ -59,11 +68,40 @@ public final class Arguments {
         return parser.owned(first + argument);
     }
 
+    /** A copy of the whole command. */
+    public Words words(RespConnection connection) {
+        return new Words(List.copyOf(view()), connection.client().askedVersion());
+    }
+
+    /** The places of the keys. A malformed command has none; its handler reports it. */
+    public int[] places(KeyPlaces keys) {
+        try {
+            return keys.in(new Words(view(), 2));
+        } catch (CommandError _) {
+            return new int[0];
+        }
+    }
+
+    private List<byte[]> view() {
+        return new AbstractList<>() {
+            @Override
+            public byte[] get(int argument) {
+                return bytes(argument);
+            }
+
+            @Override
+            public int size() {
+                return count();
+            }
+        };
+    }
+
     /** Whether the rights allow this access to a key in this bucket. Copies nothing. */
     public boolean isAllowed(int key, Access access, Rights rights, String bucket) {
         return rights.allows(access, bucket, parser.bytes(first + key), parser.offset(first + key), length(key));
     }
 
+    @Override
     public String text(int argument) {
         return new String(
                 parser.bytes(first + argument),
@@ -79,6 +117,7 @@ public final class Arguments {
     }
 
     /** The argument in lower case, for subcommands and options. */
+    @Override
     public String word(int argument) {
         return text(argument).toLowerCase(Locale.ROOT);
     }
@@ -91,7 +130,10 @@ public final class Arguments {
 
     /** Throws a {@link Refusal} if the key is empty or too long. */
     public void checkKey(int argument) {
-        int length = parser.length(first + argument);
+        checkKeyLength(length(argument));
+    }
+
+    static void checkKeyLength(int length) {
         if (length == 0) {
             throw new Refusal("ERR bad_request key is empty; a key has 1 to " + Limits.KEY_MOST_BYTES + " bytes");
         }
@@ -102,26 +144,27 @@ public final class Arguments {
     }
 
     /** A copy of a value. Throws a {@link Refusal} if the value and its key are too long together. */
-    public byte[] value(int argument, int keyLength) {
-        checkValue(argument, keyLength);
+    public byte[] value(int argument, int keyLength, CurrentRing.Bucket bucket) {
+        checkValue(argument, keyLength, bucket);
         return bytes(argument);
     }
 
     /** Throws a {@link Refusal} if this key and the value that follows it cannot be stored. */
-    public void checkPair(int key) {
+    public void checkPair(int key, CurrentRing.Bucket bucket) {
         checkKey(key);
-        checkValue(key + 1, length(key));
+        checkValue(key + 1, length(key), bucket);
     }
 
-    private void checkValue(int argument, int keyLength) {
+    private void checkValue(int argument, int keyLength, CurrentRing.Bucket bucket) {
         int together = keyLength + parser.length(first + argument);
-        if (together > Limits.ENTRY_MOST_BYTES) {
+        if (together > bucket.maxPairBytes()) {
             throw new Refusal("ERR value_too_large key and value of " + together + " bytes; together they have at most "
-                    + Limits.ENTRY_MOST_BYTES);
+                    + bucket.maxPairBytes() + " (maxPairBytes)");
         }
     }
 
     /** A whole number in the form that Redis accepts: no blanks, no plus sign, no leading zeros. */
+    @Override
     public long number(int argument) {
         byte[] bytes = parser.bytes(first + argument);
         int at = parser.offset(first + argument);
@@ -130,23 +173,19 @@ public final class Arguments {
         at += negative ? 1 : 0;
         boolean zero = at < end && bytes[at] == '0';
         if (at == end || end - at > NUMBER_DIGITS_MOST || (zero && (negative || end - at > 1))) {
-            throw notANumber(argument);
+            throw new Refusal(Numbers.NO_INTEGER);
         }
         long number = 0;
         for (; at < end; at++) {
             int digit = bytes[at] - '0';
             if (digit < 0 || digit > 9 || number < (Long.MIN_VALUE + digit) / 10) {
-                throw notANumber(argument);
+                throw new Refusal(Numbers.NO_INTEGER);
             }
             number = number * 10 - digit;
         }
         if (!negative && number == Long.MIN_VALUE) {
-            throw notANumber(argument);
+            throw new Refusal(Numbers.NO_INTEGER);
         }
         return negative ? number : -number;
-    }
-
-    private Refusal notANumber(int argument) {
-        return new Refusal("ERR value is not an integer or out of range: " + shown(argument));
     }
 }

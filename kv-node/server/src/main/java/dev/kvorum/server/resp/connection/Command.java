@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.redis.KeyPlaces;
 import java.util.List;
 
 /**
@@ -16,22 +17,11 @@ public record Command(
         String name,
         int arity,
         List<String> flags,
-        Keys keys,
+        KeyPlaces keys,
         Needs needs,
         String group,
         String summary,
         Handler handler) {
-
-    /**
-     * Which arguments are keys, as Redis describes it: the positions of the first and the last key, and the step
-     * between keys. A first position of 0 means no keys; a last one of -1 means the last argument.
-     */
-    public record Keys(int first, int last, int step) {
-        public static final Keys NONE = new Keys(0, 0, 0);
-        public static final Keys ONE = new Keys(1, 1, 1);
-        public static final Keys ALL = new Keys(1, -1, 1);
-        public static final Keys PAIRS = new Keys(1, -1, 2);
-    }
 
     /**
      * Carries out a command whose number of arguments has been checked. It may throw a {@code Refusal}, which becomes
@@ -40,6 +30,10 @@ public record Command(
     @FunctionalInterface
     public interface Handler {
         void run(RespConnection connection, Arguments arguments);
+    }
+
+    public boolean hasKeys() {
+        return keys.first() > 0 || keys.movable() != null;
     }
 
     public boolean accepts(int arguments) {

@@ -1,5 +1,7 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.server.access.SlowLog;
+
 /** Gives meaning to the commands that a connection has parsed. Called on the connection's event loop; never blocks. */
 public interface Interpreter {
 
@@ -13,4 +15,9 @@ public interface Interpreter {
      * @param name empty if the name itself was not read
      */
     String skipped(String name, String problem);
+
+    /** The longest argument for which some bucket has a use. */
+    int argumentMostBytes();
+
+    SlowLog slowLog();
 }

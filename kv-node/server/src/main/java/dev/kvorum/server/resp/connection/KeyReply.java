@@ -19,6 +19,8 @@ final class KeyReply implements ReplySink {
     private final Manner manner;
     private final boolean asksValue;
     private final long startNs;
+    private final String command;
+    private final String user;
     private final PendingReply.Later pending;
 
     /** Reserves the present command's place in the order of replies. */
@@ -30,6 +32,8 @@ final class KeyReply implements ReplySink {
         this.manner = connection.session().manner();
         this.asksValue = shape.showsValue();
         this.startNs = startNs;
+        this.command = connection.client().command();
+        this.user = connection.userName();
         this.pending = connection.replyLater();
         if (asksValue) {
             connection.output().ask();
@@ -38,15 +42,26 @@ final class KeyReply implements ReplySink {
 
     @Override
     public void reply(ClientReply answer) {
+        show(answer);
+        ended(connection.pipeline().answered(key, operation, answer, startNs));
+    }
+
+    void ended(long endNs) {
+        connection.session().noteIfSlow(user, command, key, startNs, endNs);
+    }
+
+    void show(ClientReply answer) {
         try {
             Reply reply = manner.reply(shape, answer);
-            pending.set(reply);
+            pending.set(
+                    connection.output().mayKeep(reply.sizeBytes())
+                            ? reply
+                            : manner.reply(shape, RespOutput.noRoomFor(operation)));
             if (asksValue) {
                 connection.output().arrived(reply.sizeBytes());
             }
         } catch (Throwable bug) {
             connection.fail(bug);
         }
-        connection.pipeline().answered(key, operation, answer, startNs);
     }
 }

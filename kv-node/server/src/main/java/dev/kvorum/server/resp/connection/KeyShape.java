@@ -30,13 +30,19 @@ public interface KeyShape extends Shape {
             case ClientReply.Written written -> of(written.result().previous(), written.nowHlcMs(), written.result());
             case ClientReply.ConditionFailed unmet ->
                 of(unmet.object().newest(unmet.nowHlcMs()), unmet.nowHlcMs(), null);
-            case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Failed _ -> throw new IllegalArgumentException("no answer for a key");
+            case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Failed _ ->
+                throw new IllegalArgumentException("no answer for a key");
         };
     }
 
     @Override
     default boolean showsValue() {
         return this.equals(VALUE);
+    }
+
+    @Override
+    default boolean showsVersion() {
+        return false;
     }
 
     /**
@@ -60,7 +66,9 @@ public interface KeyShape extends Shape {
     KeyShape ONE_IF_PERSISTED = (newest, nowMs, result) -> Reply.number(result != null && result.number() != 0 ? 1 : 0);
 
     /** The length of the value in bytes; 0 if there is none. */
-    KeyShape LENGTH = (newest, nowMs, result) -> Reply.number(newest == null ? 0 : newest.value().length);
+    KeyShape LENGTH = (newest, nowMs, result) -> newest == null || isText(newest)
+            ? Reply.number(newest == null ? 0 : newest.value().length)
+            : Reply.error(ErrorLines.WRONG_TYPE);
 
     /** The type of the value as Redis names it. */
     KeyShape TYPE = (newest, nowMs, result) -> {

@@ -9,6 +9,7 @@ import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.wire.EarlyArguments;
@@ -65,6 +66,8 @@ public final class ManyKeysReply extends PendingReply {
     private final Operation[] operations;
     private final @Nullable Sibling[] values;
     private final long startNs;
+    private final String command;
+    private final String user;
     private final Holding holding;
     private final Options options;
     private final Manner manner;
@@ -99,6 +102,8 @@ public final class ManyKeysReply extends PendingReply {
         this.operations = operations;
         this.values = new @Nullable Sibling[total == Total.VALUES ? keys.length : 0];
         this.startNs = connection.turnNs();
+        this.command = connection.client().command();
+        this.user = connection.userName();
         this.holding = new Holding(connection.loop().budget().clients());
         for (int place = 0; place < keys.length; place++) {
             unbegunBytes += Gate.bytesOf(keys[place], operations[place]);
@@ -196,13 +201,18 @@ public final class ManyKeysReply extends PendingReply {
     private void beginOne(int place) {
         Key key = bucket.key(keys[place]);
         Operation operation = hand(place);
-        connection.pipeline().submit(request(key, operation), reply -> {
+        ReplySink sink = reply -> {
             if (watching != null) {
                 watching.onSeen(key, reply);
             }
             take(place, reply);
             connection.pipeline().answered(key, operation, reply, startNs);
-        });
+        };
+        if (watching == null) {
+            connection.pipeline().submitJoined(request(key, operation), sink);
+        } else {
+            connection.pipeline().submit(request(key, operation), sink);
+        }
     }
 
     private void beginProgram(int from, int to) {
@@ -236,10 +246,13 @@ public final class ManyKeysReply extends PendingReply {
         return operation;
     }
 
-    private void take(int place, ClientReply reply) {
+    private void take(int place, ClientReply answer) {
         if (++ended == keys.length) {
             holding.release();
+            connection.session().noteIfSlow(user, command, null, startNs, System.nanoTime());
         }
+        boolean fits = total != Total.VALUES || connection.output().mayKeep(bytes(newest(answer)));
+        ClientReply reply = fits ? answer : RespOutput.noRoomFor(READ);
         Sibling newest = newest(reply);
         live += wasLive(reply) ? 1 : 0;
         if (total == Total.VALUES) {

@@ -9,7 +9,10 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
-import dev.kvorum.server.resp.connection.KeyOrder.Former;
+import dev.kvorum.server.resp.order.JoinedRequest;
+import dev.kvorum.server.resp.order.KeyOrder;
+import dev.kvorum.server.resp.order.KeyOrder.Former;
+import dev.kvorum.server.resp.order.WaitingRead;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
 import io.vertx.core.Future;
@@ -100,7 +103,7 @@ public final class Pipeline {
     public Future<ClientReply> ask(ClientRequest request) {
         long startNs = System.nanoTime();
         Promise<ClientReply> answer = Promise.promise();
-        submit(request, reply -> {
+        submitJoined(request, reply -> {
             answered(request.key(), request.operation(), reply, startNs);
             answer.complete(reply);
         });
@@ -117,7 +120,9 @@ public final class Pipeline {
         open++;
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
         Requests store = loop.requests().admitted();
-        if (!order.take(request.key())) {
+        if (KeyOrder.hasOneLine(request.key())) {
+            order.awaitAll(Set.of(KeyOrder.lineOf(request.key())), turn(request, store, sink));
+        } else if (!order.take(request.key())) {
             order.await(request.key(), request.isPlainRead() ? readBehind(request, sink) : turn(request, store, sink));
         } else if (request.key().equals(hotKey) && request.isPlainRead()) {
             WaitingRead read = read(request, sink, null);
@@ -125,6 +130,24 @@ public final class Pipeline {
             read.begin(Former.ANSWERED);
         } else {
             store.submit(request, sink);
+        }
+    }
+
+    /** Like {@link #submit}, for a reply that shows no version. The request may share one with its neighbours. */
+    void submitJoined(ClientRequest request, ReplySink sink) {
+        boolean mayJoin = request.operation() instanceof Operation.Call || KeyOrder.hasOneLine(request.key());
+        if (!mayJoin || request.id() != null || request.explain()) {
+            submit(request, sink);
+            return;
+        }
+        open++;
+        caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
+        Requests store = loop.requests().admitted();
+        Key line = KeyOrder.lineOf(request.key());
+        if (order.take(line)) {
+            store.submit(request, sink);
+        } else {
+            order.await(line, new JoinedRequest(request, sink, store, turn(request, store, sink), order.last(line)));
         }
     }
 
@@ -154,10 +177,12 @@ public final class Pipeline {
         long startNs = connection.turnNs();
         open += keys.size();
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
-        order.awaitAll(keys, turn(request, store, reply -> {
+        Key first = KeyOrder.lineOf(request.key());
+        Set<Key> lines = KeyOrder.hasOneLine(first) ? Set.of(first) : keys;
+        order.awaitAll(lines, turn(request, store, reply -> {
             try {
                 sink.reply(reply);
-                keys.stream().filter(key -> !key.equals(request.key())).forEach(key -> order.pass(key, endOf(reply)));
+                lines.stream().filter(key -> !key.equals(first)).forEach(key -> order.pass(key, endOf(reply)));
             } catch (Throwable bug) {
                 connection.fail(bug);
             }
@@ -184,8 +209,8 @@ public final class Pipeline {
                 : Former.ANSWERED;
     }
 
-    /** A request of this connection was answered, so the next one on the same key may begin. */
-    void answered(Key key, Operation operation, ClientReply reply, long startNs) {
+    /** A request of this connection was answered, so the next one on the same key may begin. Returns the time. */
+    long answered(Key key, Operation operation, ClientReply reply, long startNs) {
         open--;
         if (hotRead != null && key.equals(hotKey)) {
             hotRead = null;
@@ -193,7 +218,7 @@ public final class Pipeline {
         long nowNs = System.nanoTime();
         caller.answered(nowNs / 1_000_000, Gate.bytesOf(key.bytes(), operation), reply);
         try {
-            order.pass(key, endOf(reply));
+            order.pass(KeyOrder.lineOf(key), endOf(reply));
             beginUnfinished();
             beginAlone();
             loop.meter().finished(operation, reply, startNs, nowNs);
@@ -202,6 +227,7 @@ public final class Pipeline {
             connection.fail(bug);
         }
         connection.advance();
+        return nowNs;
     }
 
     /**

@@ -68,7 +68,8 @@ public final class RespConnection {
                 String.valueOf(socket.remoteAddress()), String.valueOf(socket.localAddress()), lastReadMs);
         this.parser = new RespParser(
                 loop.config().respArrayElements(),
-                new EarlyArguments(loop.budget(), loop.shared(), loop.config().halfRequestBytes()));
+                new EarlyArguments(loop.budget(), loop.shared(), loop.config().halfRequestBytes()),
+                loop.commands()::argumentMostBytes);
         this.arguments = new Arguments(parser);
         this.input = new InputBuffer(loop.shared(), loop.budget().clients());
         this.output = new RespOutput(socket, client, loop, loop.onLoop(this::onDrained));

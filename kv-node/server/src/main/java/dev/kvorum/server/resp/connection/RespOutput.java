@@ -1,5 +1,8 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.wire.RespClient;
@@ -108,6 +111,19 @@ final class RespOutput {
         asked--;
         int largest = Math.max(Math.max(bytes, EXPECTED_LEAST_BYTES), expectedBytes - expectedBytes / 8);
         expectedBytes = Math.min(largest, mostBytes / 2);
+    }
+
+    /** Whether there is memory for a reply, which may be far larger than its estimate. If so, {@link #keep} follows. */
+    boolean mayKeep(int bytes) {
+        return bytes <= TIGHT_BYTES || ((bytes <= mostBytes || !budget.isTight()) && kept.tryResize(keptBytes + bytes));
+    }
+
+    /** What the client gets in place of a reply for which there is no memory. */
+    static ClientReply.Failed noRoomFor(Operation operation) {
+        String detail = "this node has no memory for the reply; ask for less at a time";
+        return operation.onlyReads()
+                ? ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, detail)
+                : ClientReply.Failed.unknown(ErrorCode.OVERLOADED, detail);
     }
 
     /** Counts a reply that is known but cannot be encoded yet. */

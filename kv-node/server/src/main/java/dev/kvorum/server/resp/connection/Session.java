@@ -1,15 +1,26 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
+import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.Requests;
+import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.resp.wire.RespClient;
 import dev.kvorum.server.value.Chosen;
 import dev.kvorum.server.value.Options;
+import dev.kvorum.server.value.Unit;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -144,7 +155,80 @@ public final class Session {
         }
         ClientRequest request = options()
                 .request(bucket, named, operation, connection.loop().config().requestTimeoutMs());
-        connection.pipeline().submit(request, new KeyReply(connection, named, operation, shape, connection.turnNs()));
+        KeyReply reply = new KeyReply(connection, named, operation, shape, connection.turnNs());
+        if (shape.showsVersion()) {
+            connection.pipeline().submit(request, reply);
+        } else {
+            connection.pipeline().submitJoined(request, reply);
+        }
+    }
+
+    /** A command as the home runs it, with the user's present rights. Without keys, it runs at the bucket's name. */
+    public Step step(CurrentRing.Bucket bucket, Spec spec, Words words) {
+        List<Key> keys = new ArrayList<>();
+        for (byte[] name : spec.keys(words)) {
+            Arguments.checkKeyLength(name.length);
+            keys.add(bucket.key(name));
+        }
+        User user = connection.visitor().user();
+        Grant grant = user == null
+                ? Grant.ALL
+                : new Grant(
+                        user.rights().prefixes(Access.READ, bucket.name()),
+                        user.rights().prefixes(Access.WRITE, bucket.name()));
+        Key first = keys.isEmpty() ? bucket.key(bucket.name().getBytes(StandardCharsets.UTF_8)) : keys.getFirst();
+        return new Step(first, new Operation.Call(words, keys, spec.onlyReads(), grant));
+    }
+
+    /** Submits a command of the home's table, unless the event loop is overloaded. */
+    public void call(CurrentRing.Bucket bucket, Spec spec, Words words) {
+        Step step = step(bucket, spec, words);
+        if (!admit(bucket, step.operation())) {
+            return;
+        }
+        connection.visitor().chargeTokens(step.operation().weight() - 1);
+        if (isQueueing()) {
+            transaction().queue(bucket, List.of(step), answers -> Shape.ANSWER.of(answers.getFirst()));
+        } else {
+            Unit unit = new Unit(bucket);
+            unit.add(step);
+            submitCall(unit, step);
+        }
+    }
+
+    private void submitCall(Unit unit, Step step) {
+        Holding holding = new Holding(connection.loop().budget().clients());
+        if (unit.heapBytes() > Gate.REQUEST_BYTES && !holding.tryResize(unit.heapBytes())) {
+            throw new Refusal(RespConnection.NO_ROOM);
+        }
+        int timeoutMs = connection.loop().config().requestTimeoutMs();
+        ClientRequest request = options().request(unit.bucket(), step.key(), step.operation(), timeoutMs);
+        KeyReply reply = new KeyReply(connection, step.key(), step.operation(), Shape.ANSWER, connection.turnNs());
+        if (unit.keys().size() <= 1 || unit.bucket().oneSlot()) {
+            connection.pipeline().submitJoined(request, answer -> {
+                holding.release();
+                reply.reply(answer);
+            });
+        } else {
+            Requests store = connection.loop().requests().admitted();
+            connection.pipeline().submitProgram(request, unit.keys(), store, answer -> {
+                holding.release();
+                reply.show(answer);
+                reply.ended(System.nanoTime());
+            });
+        }
+    }
+
+    /** The user is the one that sent the command: the connection may have logged in as another since. */
+    void noteIfSlow(String user, String command, @Nullable Key key, long startNs, long endNs) {
+        SlowLog log = connection.loop().commands().slowLog();
+        if (log.takes(startNs, endNs)) {
+            List<String> words = key == null
+                    ? List.of(command)
+                    : List.of(command, new String(key.bytes(), StandardCharsets.ISO_8859_1));
+            RespClient client = connection.client();
+            log.add(new SlowLog.Sent(user, client.address(), client.name(), words), startNs, endNs);
+        }
     }
 
     /** Submits a command on several keys that was {@linkplain #admit admitted}. The client gets one reply for all. */

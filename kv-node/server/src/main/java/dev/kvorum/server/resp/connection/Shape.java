@@ -6,7 +6,25 @@ import dev.kvorum.server.resp.wire.Reply;
 /** Turns an answer of the store, other than a failure, into a RESP reply. */
 public interface Shape {
 
+    /** The reply to a call, which the home has worded. */
+    Shape ANSWER = new Shape() {
+        @Override
+        public Reply of(ClientReply answer) {
+            return Reply.of(((ClientReply.Answered) answer).answer());
+        }
+
+        @Override
+        public boolean showsValue() {
+            return true;
+        }
+    };
+
     Reply of(ClientReply answer);
+
+    /** Whether the reply holds a revision or an ETag, which two writes must then not share. */
+    default boolean showsVersion() {
+        return !this.equals(ANSWER);
+    }
 
     /** Whether the reply holds a value, for which room in the client's output is reserved. */
     default boolean showsValue() {

@@ -13,10 +13,12 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.resp.order.Parts;
 import dev.kvorum.server.resp.wire.EarlyArguments;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespWriter;
+import dev.kvorum.server.value.Options;
 import dev.kvorum.server.value.Unit;
 import dev.kvorum.server.web.Refused;
 import java.util.ArrayList;
@@ -25,12 +27,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the watched keys and the commands of one transaction, and runs them as one program. Their memory is charged
- * to the node's budget until it is answered or discarded.
+ * Collects the watched keys and the commands of one transaction, and runs them as one program, or with {@code
+ * splitTransactions} as one for each unit. Their memory is charged to the node's budget until it is answered or
+ * discarded.
  */
 public final class Transaction {
 
@@ -52,6 +56,7 @@ public final class Transaction {
     private long replyBytes;
     private boolean queueing;
     private boolean spoiled;
+    private boolean watches;
     private boolean submitted;
 
     Transaction(RespConnection connection) {
@@ -85,6 +90,7 @@ public final class Transaction {
         }
         Operation[] reads = new Operation[keys.length];
         Arrays.fill(reads, READ);
+        watches = true;
         count(bucket, Session.steps(bucket, keys, reads));
         connection.visitor().chargeTokens(keys.length - 1);
         ManyKeysReply pending = new ManyKeysReply(connection, bucket, ManyKeysReply.Total.OK, keys, reads);
@@ -123,7 +129,7 @@ public final class Transaction {
             unit = new Unit(bucket);
         }
         try {
-            more.forEach(unit::add);
+            more.forEach(watches ? unit::add : unit::addUnwatched);
             takeMemory(more.size());
         } catch (Refused | Refusal refused) {
             // The keys that it has taken in are not charged.
@@ -136,7 +142,7 @@ public final class Transaction {
         if (commands.size() == Programs.STEPS_MOST || replyBytes > Draft.MOST_BYTES) {
             throw Unit.tooLarge();
         }
-        long ofKeys = unit == null ? 0 : EarlyArguments.chargeOf(unit.keys().size(), unit.sizeBytes());
+        long ofKeys = unit == null ? 0 : EarlyArguments.chargeOf(unit.keys().size(), unit.heapBytes());
         if (!holding.tryResize(
                 ofKeys + EarlyArguments.chargeOf(commands.size() + steps.size() + moreSteps, replyBytes))) {
             throw new Refusal(RespConnection.NO_ROOM);
@@ -166,17 +172,33 @@ public final class Transaction {
         submitted = true;
         Manner manner = connection.session().manner();
         PendingReply.Later pending = connection.replyLater();
-        // A retry may come without its WATCH, and must still have the same key.
-        Key first = steps.isEmpty() ? all.keys().getFirst() : steps.getFirst().key();
-        int timeoutMs = connection.loop().config().requestTimeoutMs();
-        ClientRequest request = connection.session().options().request(all.bucket(), first, program, timeoutMs);
-        steps.forEach(step -> connection.output().ask());
-        connection.pipeline().submitProgram(request, all.keys(), this::send, answer -> {
+        String user = connection.userName();
+        long startNs = connection.turnNs();
+        RespOutput output = connection.output();
+        steps.forEach(step -> output.ask());
+        submitParts(all, answer -> {
             holding.release();
             Reply reply = manner.reply(this::shaped, answer);
-            steps.forEach(step -> connection.output().arrived(reply.sizeBytes() / steps.size()));
-            pending.set(reply);
+            steps.forEach(step -> output.arrived(reply.sizeBytes() / steps.size()));
+            boolean fits = output.mayKeep(reply.sizeBytes());
+            pending.set(fits ? reply : manner.reply(this::shaped, RespOutput.noRoomFor(program)));
+            connection.session().noteIfSlow(user, "exec", null, startNs, System.nanoTime());
         });
+    }
+
+    private void submitParts(Unit all, ReplySink sink) {
+        int timeoutMs = connection.loop().config().requestTimeoutMs();
+        Options options = connection.session().options();
+        Parts parts = new Parts(all, steps, sink);
+        for (Parts.Part part : parts.all()) {
+            Operation.Program program = part.program();
+            Set<Key> keys = watches ? all.keys() : program.keys();
+            ClientRequest request = options.request(all.bucket(), part.key(), program, timeoutMs);
+            connection.pipeline().submitProgram(request, keys, this::send, answer -> {
+                boolean fits = parts.all().size() == 1 || holding.tryResize(holding.bytes() + Parts.heapBytes(answer));
+                parts.onReply(part, fits ? answer : RespOutput.noRoomFor(program));
+            });
+        }
     }
 
     /** The program has had its turn on the watched keys too, so even a pipelined {@code WATCH} is answered by now. */
@@ -185,7 +207,8 @@ public final class Transaction {
             sink.reply(failedWatch);
             return;
         }
-        var program = new Operation.Program(steps, List.copyOf(watched.values()), Operation.Program.OnUnmet.GO_ON);
+        List<Step> ofPart = ((Operation.Program) asked.operation()).steps();
+        var program = new Operation.Program(ofPart, List.copyOf(watched.values()), Operation.Program.OnUnmet.GO_ON);
         var request = new ClientRequest(
                 asked.key(), program, asked.levels(), null, 0, asked.timeoutMs(), asked.id(), asked.explain());
         connection.loop().requests().admitted().submit(request, sink);

@@ -23,7 +23,7 @@ public final class ErrorLines {
     private static String prefix(ErrorCode code, Outcome outcome) {
         boolean unknown = outcome == Outcome.UNKNOWN;
         return switch (code) {
-            case CROSS_SLOT -> "CROSSSLOT";
+            case CROSS_SLOT -> unknown ? "ERR" : "CROSSSLOT";
             case IDEMPOTENCY_MISMATCH, NODES_TOO_OLD -> "ERR";
             case QUORUM_UNAVAILABLE -> unknown ? "NOQUORUM" : "CLUSTERDOWN";
             case STARTING, FENCED -> unknown ? "ERR" : "LOADING";

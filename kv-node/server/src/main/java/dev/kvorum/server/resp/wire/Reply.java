@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.wire;
 
+import dev.kvorum.core.redis.Answer;
 import java.util.List;
 
 /** A reply whose content is known, so that it can be written to the client at any time. */
@@ -22,6 +23,22 @@ public interface Reply {
     /** The bytes that this reply keeps in memory until it is written; 0 if they are few. */
     default int sizeBytes() {
         return 0;
+    }
+
+    static Reply of(Answer answer) {
+        return new Sized(Math.clamp(heapBytes(answer), 0, Integer.MAX_VALUE), out -> out.answer(answer));
+    }
+
+    private static long heapBytes(Answer answer) {
+        List<Answer> elements = answer instanceof Answer.Array it
+                ? it.elements()
+                : answer instanceof Answer.Members it
+                        ? it.elements()
+                        : answer instanceof Answer.Pairs it ? it.elements() : List.of();
+        return 32
+                + (elements.isEmpty()
+                        ? answer.sizeBytes()
+                        : elements.stream().mapToLong(Reply::heapBytes).sum());
     }
 
     static Reply error(String line) {

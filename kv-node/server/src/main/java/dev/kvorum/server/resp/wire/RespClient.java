@@ -18,6 +18,8 @@ public final class RespClient {
     private final long sinceMs;
     private final Routing routing = new Routing();
     private int version = 2;
+    private int askedVersion = 2;
+    private String command = "NULL";
     private String name = "";
     private String library = "";
     private String libraryVersion = "";
@@ -53,7 +55,26 @@ public final class RespClient {
         return introduced;
     }
 
+    public String address() {
+        return address;
+    }
+
+    /** The name of the present or last command. */
+    public String command() {
+        return command;
+    }
+
+    /** The protocol version of the present command's reply. Earlier replies may still be due in another. */
+    public int askedVersion() {
+        return askedVersion;
+    }
+
+    public void askVersion(int asked) {
+        askedVersion = asked;
+    }
+
     public void onCommand(String command) {
+        this.command = command;
         onlyScanned = onlyScanned
                 && (command.equals("scan")
                         || command.equals("cluster")
@@ -108,7 +129,8 @@ public final class RespClient {
     public String line(String user, String state, long nowMs, long idleMs) {
         return "id=" + id + " addr=" + address + " laddr=" + localAddress + " name=" + name + " age="
                 + (nowMs - sinceMs) / 1_000 + " idle=" + idleMs / 1_000 + ' ' + state
-                + " user=" + user + " lib-name=" + library + " lib-ver=" + libraryVersion + " resp=" + version;
+                + " cmd=" + command + " user=" + user + " lib-name=" + library + " lib-ver=" + libraryVersion + " resp="
+                + version;
     }
 
     private static String plain(String what, String text) {

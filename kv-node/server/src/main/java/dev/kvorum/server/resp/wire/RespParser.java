@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.wire;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.IntSupplier;
 
 /**
  * Finds commands in the bytes of one connection, which arrive in pieces. The parser notes the positions of arguments in
@@ -44,7 +45,7 @@ public final class RespParser {
         NO_ROOM
     }
 
-    /** The longest argument. No key or value may be longer. */
+    /** The longest argument, unless a bucket allows larger pairs or scripts. */
     public static final int ARGUMENT_MOST_BYTES = 10_240;
 
     /** The longest inline command, with room for escaped characters. */
@@ -61,6 +62,7 @@ public final class RespParser {
 
     private final int elementsMost;
     private final EarlyArguments early;
+    private final IntSupplier argumentMostBytes;
     private int[] spans = new int[16];
     private int count;
     private int expected = -1;
@@ -77,6 +79,11 @@ public final class RespParser {
     private int start;
 
     public RespParser(int elementsMost, EarlyArguments early) {
+        this(elementsMost, early, () -> ARGUMENT_MOST_BYTES);
+    }
+
+    public RespParser(int elementsMost, EarlyArguments early, IntSupplier argumentMostBytes) {
+        this.argumentMostBytes = argumentMostBytes;
         this.elementsMost = elementsMost;
         this.early = early;
     }
@@ -263,9 +270,9 @@ public final class RespParser {
 
     /** Whether a next argument of this length makes the command too large; if so, sets {@link #problem}. */
     private boolean exceedsLimit(int length) {
-        if (length > ARGUMENT_MOST_BYTES) {
+        if (length > ARGUMENT_MOST_BYTES && length > argumentMostBytes.getAsInt()) {
             problem = "value_too_large argument of " + length + " bytes; key and value together have at most "
-                    + ARGUMENT_MOST_BYTES;
+                    + argumentMostBytes.getAsInt() + " (maxPairBytes)";
             return true;
         }
         if (!early.canEverHold(count + 1, argumentBytes + length)) {

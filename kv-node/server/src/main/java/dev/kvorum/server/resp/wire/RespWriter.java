@@ -1,7 +1,10 @@
 package dev.kvorum.server.resp.wire;
 
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.Numbers;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Writes replies into one buffer, in the protocol version that the connection has chosen. */
 public final class RespWriter {
@@ -33,16 +36,20 @@ public final class RespWriter {
     }
 
     public void simple(String text) {
-        out.writeByte('+').writeBytes(ascii(text)).writeShort(CRLF);
+        line('+', text);
     }
 
     /** An error line: a prefix in capitals, a blank, the message. Line breaks in it are replaced by blanks. */
     public void error(String line) {
+        line('-', line);
+    }
+
+    private void line(char type, String line) {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = bytes[i] == '\r' || bytes[i] == '\n' ? (byte) ' ' : bytes[i];
         }
-        out.writeByte('-').writeBytes(bytes).writeShort(CRLF);
+        out.writeByte(type).writeBytes(bytes).writeShort(CRLF);
     }
 
     public void number(long value) {
@@ -73,13 +80,52 @@ public final class RespWriter {
 
     /** Writes human-readable text: as a verbatim string in RESP3, and as a bulk string in RESP2. */
     void verbatim(String text) {
+        verbatim("txt", text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void verbatim(String format, byte[] bytes) {
         if (client.version() == 2) {
-            bulk(text);
+            bulk(bytes);
             return;
         }
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         header('=', bytes.length + 4L);
-        out.writeBytes(ascii("txt:")).writeBytes(bytes).writeShort(CRLF);
+        out.writeBytes(ascii(format + "   "), 0, 3)
+                .writeByte(':')
+                .writeBytes(bytes)
+                .writeShort(CRLF);
+    }
+
+    void answer(Answer answer) {
+        boolean isOld = client.version() == 2;
+        switch (answer) {
+            case Answer.Status(String text) -> simple(text);
+            case Answer.Failure(String line) -> error(line);
+            case Answer.Int(long value) -> number(value);
+            case Answer.Real(double value) -> numeral(',', Numbers.format(value));
+            case Answer.BigNumber(String text) -> numeral('(', text);
+            case Answer.Bool(boolean value) when isOld -> number(value ? 1 : 0);
+            case Answer.Bool(boolean value) -> line('#', value ? "t" : "f");
+            case Answer.Bulk(byte[] bytes) -> bulk(bytes);
+            case Answer.Verbatim(String format, Answer.Bulk text) -> verbatim(format, text.bytes());
+            case Answer.Nil() -> nothing();
+            case Answer.NilArray() -> noArray();
+            case Answer.Array(List<Answer> all) -> elements('*', all.size(), all);
+            case Answer.Members(List<Answer> all) -> elements(isOld ? '*' : '~', all.size(), all);
+            case Answer.Pairs(List<Answer> all) -> elements(isOld ? '*' : '%', all.size() / (isOld ? 1 : 2), all);
+        }
+    }
+
+    private void numeral(char type, String text) {
+        if (client.version() == 2) {
+            bulk(text);
+        } else {
+            line(type, text);
+        }
+    }
+
+    private void elements(char type, int count, List<Answer> all) {
+        header(type, count);
+        all.forEach(this::answer);
     }
 
     /** Begins an array; the elements follow. */

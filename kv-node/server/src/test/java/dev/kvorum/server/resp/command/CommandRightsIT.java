@@ -88,7 +88,7 @@ class CommandRightsIT {
                             .forEach((name, need) -> requireExample(command.name() + ' ' + name, need));
                     assertThat(isOnKeys(command.needs().alone()))
                             .as(command.name())
-                            .isEqualTo(command.keys().first() > 0);
+                            .isEqualTo(command.hasKeys());
                 });
     }
 

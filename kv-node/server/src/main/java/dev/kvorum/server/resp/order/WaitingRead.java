@@ -1,4 +1,4 @@
-package dev.kvorum.server.resp.connection;
+package dev.kvorum.server.resp.order;
 
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A read that waits for its connection's earlier commands on the same key. Reads that line up just behind it get its
  * reply, if their bytes had arrived before it began. Otherwise a pipeline would read a hot key once per round trip.
  */
-final class WaitingRead implements KeyOrder.Turn {
+public final class WaitingRead implements KeyOrder.Turn {
 
     /** Reads that share the first value that one of them gets. */
     private static final class Run {
@@ -32,7 +32,7 @@ final class WaitingRead implements KeyOrder.Turn {
      * @param turns makes the turn that submits this read by itself, with the given sink
      * @param arrivals how often bytes have arrived on the connection
      */
-    WaitingRead(
+    public WaitingRead(
             ClientRequest request,
             ReplySink sink,
             KeyOrder.@Nullable Turn before,

@@ -1,4 +1,4 @@
-package dev.kvorum.server.resp.connection;
+package dev.kvorum.server.resp.order;
 
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayDeque;
@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
  * ended. Commands on other keys do not wait. As long as no two pending commands name the same key, this is only a hash
  * table of the keys in use, without an allocation per command.
  */
-final class KeyOrder {
+public final class KeyOrder {
 
+    private static final byte[] WHOLE_BUCKET = {0};
     private static final int FIRST_CELLS = 32;
     private static final int KEPT_CELLS = 4_096;
 
     /** How the previous command on a key ended. The next command on that key gets this value when it begins. */
-    enum Former {
+    public enum Former {
         ANSWERED,
         /**
          * The previous command on the key timed out. The connection's next command on that key then fails without being
@@ -29,7 +30,7 @@ final class KeyOrder {
 
     /** A command that waits until the connection's earlier commands on the same key have ended. */
     @FunctionalInterface
-    interface Turn {
+    public interface Turn {
         /** Begins the command. The key is now reserved for it. */
         void begin(Former former);
     }
@@ -67,11 +68,21 @@ final class KeyOrder {
     private int used;
     private boolean beginning;
 
+    /** Whether the key's bucket has one slot. As in a single Redis, all its commands then keep their order. */
+    public static boolean hasOneLine(Key key) {
+        return key.bucket() != key.baseBucket();
+    }
+
+    /** The key for which a command on this key has to queue. */
+    public static Key lineOf(Key key) {
+        return hasOneLine(key) ? key.beside(WHOLE_BUCKET) : key;
+    }
+
     /**
      * Reserves a key for a command, so that later commands of the same connection on that key wait for it. Returns
      * false if an earlier command holds the key; the caller must then {@link #await} it.
      */
-    boolean take(Key key) {
+    public boolean take(Key key) {
         int cell = cellOf(key);
         if (cells[cell] != null) {
             return false;
@@ -87,13 +98,12 @@ final class KeyOrder {
     /**
      * Queues a command for a key that another command has. It begins when all earlier commands on the key have ended.
      */
-    void await(Key key, Turn turn) {
+    public void await(Key key, Turn turn) {
         waiting.computeIfAbsent(key, first -> new ArrayDeque<>(2)).add(turn);
     }
 
     /** The last command that waits for the key; null if none does. */
-    @Nullable
-    Turn last(Key key) {
+    public @Nullable Turn last(Key key) {
         ArrayDeque<Turn> line = waiting.get(key);
         return line == null ? null : line.getLast();
     }
@@ -102,7 +112,7 @@ final class KeyOrder {
      * Begins a command when it holds all these keys, perhaps at once. It queues for all of them now, so it waits only
      * for earlier commands, and no two can wait for each other.
      */
-    void awaitAll(Set<Key> keys, Turn turn) {
+    public void awaitAll(Set<Key> keys, Turn turn) {
         Turn all = new AllKeys(keys.size(), turn);
         for (Key key : keys) {
             if (take(key)) {
@@ -118,7 +128,7 @@ final class KeyOrder {
      * Normally that command starts within this call. If another waiting command is just being started further up the
      * stack, the start is deferred until that call returns, to avoid recursion.
      */
-    void pass(Key key, Former former) {
+    public void pass(Key key, Former former) {
         ArrayDeque<Turn> line = waiting.isEmpty() ? null : waiting.get(key);
         if (line == null) {
             remove(key);

@@ -1,4 +1,4 @@
-package dev.kvorum.server.resp.connection;
+package dev.kvorum.server.resp.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,35 @@
+package dev.kvorum.server.resp.command;
+
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.server.resp.connection.Command;
+import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.Refusal;
+
+/** Sends commands of the home's table to the home as they are. */
+final class Calls {
+
+    private final KeyCommands keys;
+
+    Calls(KeyCommands keys) {
+        this.keys = keys;
+    }
+
+    Command.Handler handler(Spec spec) {
+        return (connection, arguments) -> run(connection, spec, arguments.words(connection));
+    }
+
+    /** Submits the command, or queues it after {@code MULTI}. */
+    void run(RespConnection connection, Spec spec, Words words) {
+        requireLevel(spec.name());
+        connection.session().call(keys.bucket(connection), spec, words);
+    }
+
+    void requireLevel(String command) {
+        if (!keys.founded().has(Feature.REDIS)) {
+            throw new Refusal("ERR nodes_too_old " + command + " needs feature level " + Feature.REDIS.level()
+                    + ": update all nodes");
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.kvorum.server.resp.order;
+
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.Step;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.value.Unit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Divides the steps of a transaction into one program for each unit, and joins their replies. Mostly there is one. */
+public final class Parts {
+
+    /** The steps of one unit, and their places in the transaction. */
+    public record Part(Key key, List<Step> steps, List<Integer> places) {
+        public Operation.Program program() {
+            return new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
+        }
+    }
+
+    private final Map<Object, Part> byUnit = new LinkedHashMap<>();
+    private final Map<Integer, ClientReply> replies = new TreeMap<>();
+    private final boolean isLed;
+    private final ReplySink sink;
+    private ClientReply.@Nullable Failed failure;
+    private boolean mayBeApplied;
+    private int answered;
+
+    /** A step without keys, such as {@code PUBLISH}, runs with the step before it, or else in the first unit. */
+    public Parts(Unit all, List<Step> steps, ReplySink sink) {
+        this.isLed = all.bucket().isLed();
+        this.sink = sink;
+        // A retry may come without its WATCH, and must still have the same key.
+        Part part =
+                partOf(Stream.concat(steps.stream().flatMap(step -> Unit.keysOf(step).stream()), all.keys().stream())
+                        .findFirst()
+                        .orElseGet(() -> steps.getFirst().key()));
+        for (int place = 0; place < steps.size(); place++) {
+            Step step = steps.get(place);
+            boolean isKeyless = Unit.keysOf(step).isEmpty();
+            part = isKeyless ? part : partOf(step.key());
+            part.steps.add(isKeyless ? new Step(part.key, step.operation()) : step);
+            part.places.add(place);
+        }
+    }
+
+    public Collection<Part> all() {
+        return byUnit.values();
+    }
+
+    /** With the last part's reply, the sink gets that of the whole. */
+    public void onReply(Part part, ClientReply reply) {
+        if (byUnit.size() == 1) {
+            sink.reply(reply);
+            return;
+        }
+        if (reply instanceof ClientReply.Ran ran) {
+            for (int at = 0; at < part.places.size(); at++) {
+                replies.put(part.places.get(at), ran.steps().get(at));
+            }
+            mayBeApplied |= !part.program().onlyReads();
+        } else if (reply instanceof ClientReply.Failed failed) {
+            failure = failure == null ? failed : failure;
+            mayBeApplied |= failed.outcome() == Outcome.UNKNOWN;
+        }
+        if (++answered == byUnit.size()) {
+            sink.reply(whole());
+        }
+    }
+
+    /** About the memory that a part's reply takes while it waits for the others. */
+    public static long heapBytes(ClientReply reply) {
+        return switch (reply) {
+            case ClientReply.Ran ran ->
+                ran.steps().stream().mapToLong(Parts::heapBytes).sum();
+            case ClientReply.Answered it -> Reply.of(it.answer()).sizeBytes();
+            case ClientReply.Value it -> it.object().valueBytes();
+            case ClientReply.ConditionFailed it -> it.object().valueBytes();
+            case ClientReply.Written it ->
+                it.result().previous() == null ? 0 : it.result().previous().value().length;
+            case ClientReply.Failed _ -> 0;
+        };
+    }
+
+    private Part partOf(Key key) {
+        return byUnit.computeIfAbsent(
+                isLed ? key.slot() : key, _ -> new Part(key, new ArrayList<>(), new ArrayList<>()));
+    }
+
+    private ClientReply whole() {
+        if (failure == null) {
+            return new ClientReply.Ran(ClientReply.Ran.End.DONE, List.copyOf(replies.values()), Achieved.NOTHING);
+        }
+        return mayBeApplied
+                ? ClientReply.Failed.unknown(
+                        failure.code(), failure.detail() + "; the transaction was split, and its outcome is unknown")
+                : failure;
+    }
+}
