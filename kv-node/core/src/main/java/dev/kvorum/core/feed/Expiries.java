@@ -67,7 +67,7 @@ final class Expiries {
         }
     }
 
-    private void remove(KeyState state) {
+    void remove(KeyState state) {
         byKey.remove(state.key());
         byTime.remove(state);
         bytes -= Feed.weight(state);

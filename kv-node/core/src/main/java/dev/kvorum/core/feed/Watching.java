@@ -24,16 +24,21 @@ public final class Watching {
     private final MajorityScans scans;
     private final Feeds feeds;
     private final Polls polls;
+    private final DueKeys dueKeys;
+    private final Leading leading;
     private long nextLookMs = Long.MIN_VALUE;
 
     public Watching(LaneState here, Leading leading) {
         this.here = here;
+        this.leading = leading;
         questions = new Questions(here, this::send);
         reads = new StateReads(here, this::send);
         scans = new MajorityScans(here, leading, this::send);
         feeds = new Feeds(here, leading);
         polls = new Polls(here, leading, feeds, scans);
+        dueKeys = new DueKeys(here);
         leading.listen(feeds);
+        leading.listen(dueKeys);
     }
 
     /** The shard that holds all of these slots; -1 if there is none, as after a split that the asker has not seen. */
@@ -75,6 +80,7 @@ public final class Watching {
             questions.look();
             scans.look();
             feeds.look();
+            dueKeys.look(leading);
         }
     }
 

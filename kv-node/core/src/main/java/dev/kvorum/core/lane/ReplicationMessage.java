@@ -242,6 +242,15 @@ public sealed interface ReplicationMessage {
      */
     sealed interface Upkeep extends ReplicationMessage {}
 
+    /** A message of pub/sub. It shares the link, but the shell hands it to the node's broker instead of a lane. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record ForBroker(byte[] encoded) implements Upkeep {
+        @Override
+        public long id() {
+            return 0;
+        }
+    }
+
     /** The messages of leader mode. */
     sealed interface OfLeader extends ReplicationMessage permits LeaderMessage {}
 

@@ -25,6 +25,7 @@ final class UpkeepCodec {
     private static final int HINTS_DROPPED = 23;
     private static final int SWEEP_STEP = 24;
     private static final int SWEEP_DONE = 25;
+    private static final int FOR_BROKER = 101;
 
     private UpkeepCodec() {}
 
@@ -32,6 +33,8 @@ final class UpkeepCodec {
         switch (message) {
             case Comparing comparing -> RepairCodec.write(comparing, out);
             case WatchMessage watch -> WatchCodec.write(watch, out);
+            case ReplicationMessage.ForBroker(byte[] encoded) ->
+                out.putByte(FOR_BROKER).putLong(message.id()).putBytes(encoded);
             case KeepHint hint -> {
                 hint.replica().write(out.putByte(KEEP_HINT).putLong(hint.id()));
                 hint.key().write(out);
@@ -67,6 +70,7 @@ final class UpkeepCodec {
                         in.getVar(),
                         readKeys(in));
             case SWEEP_DONE -> new SweepDone(id, readKeys(in));
+            case FOR_BROKER -> new ReplicationMessage.ForBroker(in.getBytes());
             case WatchCodec.KIND -> WatchCodec.read(id, in);
             default -> RepairCodec.read(kind, id, in);
         };

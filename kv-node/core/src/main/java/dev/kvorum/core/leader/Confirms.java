@@ -45,7 +45,10 @@ final class Confirms {
     /** Saves a round trip where this node and the one that forwarded the request are a majority. */
     private boolean leavesToForwarder(Leading.Forwardable call, Job job) {
         NodeId forwarder = call.forwarder();
-        if (forwarder == null || job.round > leader.rounds.decided() || !leader.rounds.isFollowedBy(forwarder)) {
+        if (forwarder == null
+                || job.hasNotices()
+                || job.round > leader.rounds.decided()
+                || !leader.rounds.isFollowedBy(forwarder)) {
             return false;
         }
         int both = leader.majority.of(here.self) | leader.majority.of(forwarder);

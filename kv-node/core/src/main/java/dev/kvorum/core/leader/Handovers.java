@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.lane.LeaderMessage.Started;
 import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.request.Achieved;
@@ -20,14 +21,14 @@ final class Handovers {
         open.add(new Open(term, job));
     }
 
-    void onStarted(Started news) {
+    void onStarted(Started news, Audience audience) {
         var achieved = new Achieved(
                 news.replicas(), news.zones(), Durability.FSYNC, news.term().epoch(), Achieved.Repair.NONE_NEEDED);
         for (Open write : open) {
             if (write.term.equals(news.adopted())
                     && news.slots().contains(write.job.call.request().key().slot())) {
                 if (write.job.round <= news.round()) {
-                    write.job.answer(achieved);
+                    write.job.answer(achieved, audience);
                 } else {
                     write.job.call.routeAnew();
                 }

@@ -1,10 +1,12 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.explain.Recorder;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Notice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +27,9 @@ final class Job {
 
     boolean writes;
 
+    /** The events of the expired values that the request deletes. */
+    List<Notice> expired = List.of();
+
     /** The round that holds the request's changes, or the latest change that it has seen. */
     long round;
 
@@ -42,7 +47,17 @@ final class Job {
         return call.isAnswered();
     }
 
-    void answer(Achieved achieved) {
+    boolean hasNotices() {
+        return !Objects.requireNonNull(reply).notices().isEmpty();
+    }
+
+    void answer(Achieved achieved, Audience audience) {
+        if (!expired.isEmpty()) {
+            audience.hear(call.request().key().baseBucket(), expired);
+        }
+        if (writes || hasNotices()) {
+            audience.onAcknowledged(call.request(), Objects.requireNonNull(reply));
+        }
         call.answer(Objects.requireNonNull(reply).with(achieved));
     }
 }

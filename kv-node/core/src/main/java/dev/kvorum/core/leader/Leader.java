@@ -14,12 +14,17 @@ import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.Claim;
 import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.version.Hlc;
+import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -106,13 +111,13 @@ final class Leader {
                     keys.release(job);
                     job.call.routeAnew();
                 }
-                case Programs.Done done -> onRun(job, done);
+                case Programs.Done done -> onRun(job, done, times.revision());
             }
             shared.large.afterRun(job);
         }
     }
 
-    private void onRun(Job job, Programs.Done done) {
+    private void onRun(Job job, Programs.Done done, long revision) {
         job.reply = done.reply();
         if (done.changed().isEmpty()) {
             confirms.await(job);
@@ -120,6 +125,9 @@ final class Leader {
             job.call.answer(Failed.notApplied(
                     ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full"));
         } else if (rounds.hasRoom()) {
+            if (here.audience.wantsEvents()) {
+                job.expired = expired(job, done, Hlc.millis(revision));
+            }
             done.changed().forEach((key, object) -> job.round = keys.change(new StoredObject(key, object)));
             job.writes = true;
             job.call.onJournaled();
@@ -132,10 +140,21 @@ final class Leader {
         keys.release(job);
     }
 
+    private List<Notice> expired(Job job, Programs.Done done, long nowMs) {
+        List<Notice> events = new ArrayList<>();
+        for (Key key : done.changed().keySet()) {
+            KvObject before = key.isHidden() ? null : keys.show(job, key);
+            if (before != null && before.newest(0) != null && before.newest(nowMs) == null) {
+                events.add(new Notice.Event('x', "expired", key));
+            }
+        }
+        return events;
+    }
+
     /** No answer leaves before all that its request has written or seen is decided (rule 8). */
     void answerWhenDecided(Job job, Achieved achieved) {
         if (job.round <= rounds.decided()) {
-            job.answer(achieved);
+            job.answer(achieved, here.audience);
         } else {
             undecided.add(job);
         }

@@ -211,7 +211,7 @@ public final class Leaders implements Leading {
             case Outbid outbid -> endIfBelow(outbid.shard(), outbid.promised());
             case Started news -> {
                 endIfBelow(here.ring().shardOf(news.slots().first()), news.term());
-                handovers.onStarted(news);
+                handovers.onStarted(news, here.audience);
             }
         }
     }

@@ -135,6 +135,7 @@ final class Mutations {
      * have stored a later value that lacks the write, which would win when that node returns.
      */
     private Result repeat(WriteOperation write, RequestId id, ClientReply former, Receipts receipts) {
+        write.isRepeated = true;
         Sibling newest = Objects.requireNonNull(write.base.latest());
         if (Stamps.isCurrent(here, write, newest)) {
             return new Result.Written(write.base, former);

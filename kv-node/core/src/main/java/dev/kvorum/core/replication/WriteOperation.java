@@ -107,6 +107,9 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
      */
     boolean isHeldHere;
 
+    /** Whether this is a retry that has found its receipt. */
+    boolean isRepeated;
+
     /**
      * The newest epoch of the shard that a replica reported in an acknowledgement. The client is not answered until
      * this node has that ring too, because the quorum must be counted in the newer replica set.

@@ -423,6 +423,9 @@ final class Writes {
                 }
             }
         }
+        if (!write.isRepeated) {
+            here.audience.onAcknowledged(write.request, reply);
+        }
         write.answer(here, reply);
     }
 }

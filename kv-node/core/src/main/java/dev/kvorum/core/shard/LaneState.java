@@ -1,5 +1,6 @@
 package dev.kvorum.core.shard;
 
+import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.command.Host;
 import dev.kvorum.core.explain.Explanations;
 import dev.kvorum.core.lane.Lane;
@@ -42,6 +43,7 @@ public final class LaneState implements ShardOutlook, Host {
     public final ReplicationConfig config;
     public final Timers timers = new Timers();
     public final Clocks clocks = new Clocks();
+    public Audience audience = Audience.NOBODY;
     public final Homes homes;
     public final Horizons horizons = new Horizons();
     public final SlotHashes hashes;
@@ -85,6 +87,11 @@ public final class LaneState implements ShardOutlook, Host {
     @Override
     public BucketSettings settings(Key key) {
         return table().settings(key);
+    }
+
+    @Override
+    public long receivers(int bucket, byte[] channel) {
+        return audience.receivers(bucket, channel);
     }
 
     public void beginStep(long stepNowMs, Consumer<? super ReplicationEffect> sink) {

@@ -193,7 +193,10 @@ final class Samples {
             case 0 -> new KeepHint(id, node(), key(), object());
             case 1 -> new HintKept(id, node());
             case 2 -> new HandOver(new WriteReplica(id, epoch, key(), object(), Durability.FSYNC, 100));
-            case 3 -> new HintsDropped(id, random.nextInt(64));
+            case 3 ->
+                id % 2 == 0
+                        ? new HintsDropped(id, random.nextInt(64))
+                        : new ReplicationMessage.ForBroker(key().bytes());
             case 4 ->
                 new SweepStep(
                         id, epoch, random.nextInt(64), one(SweepStep.Stage.values()), random.nextLong(1L << 45), dead);

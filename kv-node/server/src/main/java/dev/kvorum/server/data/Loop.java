@@ -12,6 +12,8 @@ import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.data.LoopInput;
 import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.node.data.Rows;
+import dev.kvorum.core.pubsub.BrokerInput;
+import dev.kvorum.core.pubsub.BrokerMessage;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
@@ -19,6 +21,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.door.ReplySink;
@@ -59,10 +62,13 @@ import org.slf4j.LoggerFactory;
  * and does no I/O. This class feeds it client requests, messages and time, and performs its disk accesses and sends.
  * Everything runs on the loop's thread unless a comment says otherwise.
  */
-public final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLoop.Shell {
+public final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLoop.Shell, BrokerShell.Sender {
 
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
     private static final int TICK_MS = 10;
+
+    /** Published messages may fill a link only so far, which leaves the rest to replication. */
+    private static final int PUBLISHED_MOST_BYTES = 4 << 20;
 
     /** What an event loop asks of the rest of the node, and reports to it. */
     public interface Node {
@@ -98,6 +104,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         void onStoreTrouble();
 
         Streams streams();
+
+        BrokerShell broker();
     }
 
     private final Vertx vertx;
@@ -151,6 +159,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
      */
     void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, long cacheBytes) {
         data = new LaneLoop(number, lanes, machines, this);
+        machines().forEach(machine -> machine.speakTo(node.broker()));
         store = new StoreAccess(vertx, storage, new ObjectCache(cacheBytes), this, budget.objects());
         onTick();
     }
@@ -394,6 +403,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         tickTimer = vertx.setTimer(TICK_MS, timer -> onTick());
         reportLag();
         step(new ReplicationInput.Tick(Clock.wallMs()));
+        tellBroker(new BrokerInput.Tick());
         sayFalls();
         boolean full = store().isFull();
         if (full != diskFull) {
@@ -433,19 +443,39 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     @Override
     public void onOpened(PeerLink link) {
         outbox.open(link);
+        tellBroker(new BrokerInput.LinkOpened(link.peer));
         step(new ReplicationInput.LinkOpened(link.peer));
     }
 
     @Override
     public void onClosed(PeerLink link) {
         if (outbox.close(link)) {
+            tellBroker(new BrokerInput.LinkClosed(link.peer));
             step(new ReplicationInput.LinkClosed(link.peer));
         }
     }
 
     @Override
     public void onMessage(NodeId from, ReplicationMessage message) {
-        step(new ReplicationInput.Received(from, message));
+        if (message instanceof ReplicationMessage.ForBroker(byte[] encoded)) {
+            node.broker().step(new BrokerInput.Received(from, BrokerMessage.decode(encoded)));
+        } else {
+            step(new ReplicationInput.Received(from, message));
+        }
+    }
+
+    @Override
+    public boolean send(NodeId to, BrokerMessage message) {
+        boolean mayLeave =
+                !(message instanceof BrokerMessage.Published) || outbox.waitingBytes(to) < PUBLISHED_MOST_BYTES;
+        return mayLeave && outbox.send(to, new ReplicationMessage.ForBroker(message.encode()));
+    }
+
+    /** All loops hear of time and links, so only the first passes it on. */
+    private void tellBroker(BrokerInput input) {
+        if (number == 0) {
+            node.broker().step(input);
+        }
     }
 
     private StoreAccess store() {

@@ -77,6 +77,9 @@ public interface NodeView {
     /** Reaches the leaders of shards. Called only when {@link #founded} is not null. */
     ShardLeaders leaders();
 
+    /** Pub/sub, and the lines of blocked clients. */
+    BrokerShell broker();
+
     /** All members including this node, in a stable order. */
     List<MemberRow> members();
 

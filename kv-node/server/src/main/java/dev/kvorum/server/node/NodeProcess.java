@@ -29,6 +29,7 @@ import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.data.Outlooks;
 import dev.kvorum.server.data.Repairs;
 import dev.kvorum.server.data.StreamNews;
+import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.ClusterControl.Founding;
 import dev.kvorum.server.door.ClusterKeys;
@@ -93,6 +94,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private final ControlLoop control;
     private final OwnCluster ownCluster;
     private final Doorkeeper access;
+    private final BrokerShell broker;
     private volatile NodeStanding standing;
     private volatile boolean fenced;
 
@@ -117,6 +119,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             loops.add(
                     new Loop(vertx, context, loops.size(), this, config.doors().budget()));
         }
+        this.broker = new BrokerShell(this::founded, config.doors().budget(), loops.getFirst());
         this.lanes = new Lanes(Lanes.OF_CLUSTERS, loops.size());
         this.outlooks = new Outlooks(loops, lanes);
         this.machine = new NodeMachine(lanes.count());
@@ -338,6 +341,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     @Override
+    public BrokerShell broker() {
+        return broker;
+    }
+
+    @Override
     public Streams streams() {
         return streams;
     }
@@ -489,6 +497,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         List<Reading> readings = NodeReadings.of(loops, links, storage, founded, ownCluster);
         readings.addAll(selfWatch.readings());
         readings.addAll(streams.readings());
+        readings.addAll(broker.readings());
         config.doors()
                 .keyring()
                 .now()

@@ -71,10 +71,17 @@ public final class Outbox {
         return true;
     }
 
-    public void send(NodeId to, ReplicationMessage message) {
+    /** The bytes for this node that its socket has not taken yet. */
+    public long waitingBytes(NodeId to) {
+        Waiting waiting = peers.get(to);
+        return waiting == null ? 0 : waiting.link.waitingBytes();
+    }
+
+    /** Returns false if the message is dropped. */
+    public boolean send(NodeId to, ReplicationMessage message) {
         Waiting waiting = peers.get(to);
         if (waiting == null || !waiting.link.takes(waiting.frame.sizeBytes(), allowance)) {
-            return;
+            return false;
         }
         if (!waiting.due) {
             waiting.due = true;
@@ -86,6 +93,7 @@ public final class Outbox {
             write(waiting);
             waiting.frame = new FrameWriter();
         }
+        return true;
     }
 
     /** Runs the task at the end of this turn, so that its messages join the turn's frames. */

@@ -4,6 +4,7 @@ import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.rules.Rules;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.pubsub.BrokerMessage;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
@@ -15,7 +16,9 @@ import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.server.access.Doorkeeper;
 import dev.kvorum.server.script.NodeScripts;
+import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.thread.Clock;
+import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,6 +39,7 @@ public final class FakeNode implements NodeView {
     private volatile boolean isFull;
     private volatile List<MemberRow> unlinked = List.of();
     private volatile List<NodeId> gone = List.of();
+    private final BrokerShell broker = new BrokerShell(this::founded, Budget.of(256 << 20, 0), new NoLinks());
     private final FakeKeys keys = new FakeKeys();
     private volatile @Nullable Users users = Users.NONE;
     private volatile ClusterKeys clusterKeys = keys::list;
@@ -274,6 +278,23 @@ public final class FakeNode implements NodeView {
         return List.of(
                 Reading.of("ring_epoch", "The epoch of the ring in force.", 1),
                 Reading.of("queue_bytes", "Bytes that wait.", "queue", "committer", 4_096));
+    }
+
+    @Override
+    public BrokerShell broker() {
+        return broker;
+    }
+
+    private static final class NoLinks implements BrokerShell.Sender {
+        @Override
+        public Context context() {
+            throw new AssertionError("a fake node has no links");
+        }
+
+        @Override
+        public boolean send(NodeId to, BrokerMessage message) {
+            return false;
+        }
     }
 
     @Override

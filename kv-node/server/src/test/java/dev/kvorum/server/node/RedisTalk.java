@@ -25,6 +25,15 @@ final class RedisTalk implements AutoCloseable {
 
     /** Sends all commands at once and waits for their replies. */
     List<String> ask(List<List<String>> commands) throws IOException {
+        send(commands);
+        List<String> replies = new ArrayList<>();
+        while (replies.size() < commands.size()) {
+            replies.add(reply());
+        }
+        return replies;
+    }
+
+    void send(List<List<String>> commands) throws IOException {
         StringBuilder request = new StringBuilder();
         for (List<String> command : commands) {
             request.append('*').append(command.size()).append("\r\n");
@@ -38,14 +47,9 @@ final class RedisTalk implements AutoCloseable {
         while (bytes.hasRemaining()) {
             channel.write(bytes);
         }
-        List<String> replies = new ArrayList<>();
-        while (replies.size() < commands.size()) {
-            replies.add(reply());
-        }
-        return replies;
     }
 
-    private String reply() throws IOException {
+    String reply() throws IOException {
         String line = line();
         int count = "$*".indexOf(line.charAt(0)) < 0 ? 0 : Integer.parseInt(line.substring(1));
         if (line.charAt(0) == '$') {

@@ -154,6 +154,7 @@ final class MessageRouting {
             case Comparing comparing -> repair.onMessage(from, comparing);
             case Sweeping sweeping -> removal.onMessage(from, sweeping);
             case WatchMessage watch -> watching.onMessage(from, watch);
+            case ReplicationMessage.ForBroker _ -> {}
             case KeepHint hint -> hints.onKeepHint(from, hint);
             case HintKept kept -> {
                 hints.onHintKept(kept);

@@ -1,5 +1,6 @@
 package dev.kvorum.core.node.data;
 
+import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.explain.Explanations;
 import dev.kvorum.core.feed.Watching;
 import dev.kvorum.core.handoff.Hints;
@@ -141,6 +142,11 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
                 here.horizons.restore(note);
             }
         }
+    }
+
+    /** Sets who hears of the lane's messages and changes. Must be called before the first {@link #step}. */
+    public void speakTo(Audience audience) {
+        here.audience = audience;
     }
 
     /** The number of client requests that are not answered yet. */

@@ -1,0 +1,48 @@
+package dev.kvorum.core.command;
+
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Notice;
+import java.util.List;
+
+/** The subscribers and blocked clients of the cluster, as a home sees them. Called within a step; never throws. */
+public interface Audience {
+    /** For a lane without clients that listen. */
+    Audience NOBODY = new Audience() {
+        @Override
+        public long receivers(int bucket, byte[] channel) {
+            return 0;
+        }
+
+        @Override
+        public boolean wantsEvents() {
+            return false;
+        }
+
+        @Override
+        public boolean wantsExpiries(int bucket) {
+            return false;
+        }
+
+        @Override
+        public void hear(int bucket, List<Notice> notices) {}
+    };
+
+    /** How many subscriptions would get a message on this channel. */
+    long receivers(int bucket, byte[] channel);
+
+    /** Whether any bucket has keyspace notifications. Asked for every write, so it must be cheap. */
+    boolean wantsEvents();
+
+    boolean wantsExpiries(int bucket);
+
+    void hear(int bucket, List<Notice> notices);
+
+    /** Hears what an acknowledged request has done. */
+    default void onAcknowledged(ClientRequest request, ClientReply reply) {
+        List<Notice> all = wantsEvents() ? Events.of(request.key(), request.operation(), reply) : reply.notices();
+        if (!all.isEmpty()) {
+            hear(request.key().baseBucket(), all);
+        }
+    }
+}

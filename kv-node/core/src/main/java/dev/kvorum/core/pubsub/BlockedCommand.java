@@ -1,0 +1,206 @@
+package dev.kvorum.core.pubsub;
+
+import dev.kvorum.core.command.Draft;
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.Blocking;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.RequestId;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One blocking command at its door. It tries its keys in turn, waits, and tries a key again when that is woken. The
+ * shell reports each event, and then asks for what comes {@link #next}.
+ *
+ * <p>All pops of one key have the same id. A pop whose outcome is unknown is repeated before anything else happens,
+ * even beyond the timeout, because only its receipt may hold the element.
+ */
+public final class BlockedCommand {
+    public static final long NEVER = Long.MAX_VALUE;
+
+    static final int PAUSE_MS = 100;
+    static final int DOUBT_MOST_MS = 60_000;
+
+    private static final List<ErrorCode> PASSING =
+            List.of(ErrorCode.QUORUM_UNAVAILABLE, ErrorCode.TIMEOUT, ErrorCode.OVERLOADED, ErrorCode.STARTING);
+
+    /** What the shell does next. */
+    public sealed interface Next {}
+
+    /** Submits this command, and reports its reply. */
+    public record Try(Words words, @Nullable RequestId id) implements Next {}
+
+    /** Joins the lines of the {@link #topics}, and asks again. */
+    public record Join() implements Next {}
+
+    /** Asks again at this time, or after the next event. */
+    public record Rest(long untilMs) implements Next {}
+
+    /** Ends the command with this answer. */
+    public record End(Answer answer) implements Next {}
+
+    /** Ends the command with this failure. */
+    public record Fail(Failed failed) implements Next {}
+
+    private final Spec spec;
+    private final Blocking blocking;
+    private final List<Topic> topics;
+    private final BitSet due = new BitSet();
+    private Words words;
+    private @Nullable RequestId series;
+    private long deadlineMs;
+    private Answer atDeadline = Answer.NIL_ARRAY;
+    private int pinnedKeys;
+    private int present;
+    private boolean isTrying;
+    private boolean hasJoined;
+    private long pausedUntilMs = Long.MIN_VALUE;
+    private @Nullable Failed doubt;
+    private long doubtEndsMs;
+    private @Nullable Answer read;
+    private @Nullable Next end;
+
+    /**
+     * Throws {@link CommandError} if the words are wrong.
+     *
+     * @param series unique to this command; null if its tries get no ids
+     */
+    public BlockedCommand(long nowMs, int bucket, Spec spec, Words words, @Nullable RequestId series) {
+        this.spec = spec;
+        this.blocking = Objects.requireNonNull(spec.blocking());
+        this.words = words;
+        this.series = spec.onlyReads() ? null : series;
+        long timeoutMs = blocking.timeoutMs(words);
+        this.deadlineMs = timeoutMs == 0 ? NEVER : nowMs + Math.min(timeoutMs, Expiry.MOST_MS);
+        Topic.Kind ofPop = spec.group() == Spec.Group.LIST ? Topic.Kind.LIST : Topic.Kind.ZSET;
+        Topic.Kind kind = spec.onlyReads() ? Topic.Kind.STREAM : ofPop;
+        this.topics = blocking.keys(words).stream()
+                .map(key -> Topic.of(bucket, kind, key))
+                .toList();
+        due.set(0, topics.size());
+    }
+
+    public List<Topic> topics() {
+        return topics;
+    }
+
+    public boolean hasJoined() {
+        return hasJoined;
+    }
+
+    public void onWake(Topic key) {
+        int index = topics.indexOf(key);
+        if (index >= 0) {
+            due.set(index);
+        }
+    }
+
+    /** Ends the wait with this answer, unless a try that is under way finds an element. */
+    public void stop(Answer answer) {
+        deadlineMs = Long.MIN_VALUE;
+        atDeadline = answer;
+    }
+
+    public void onReply(long nowMs, ClientReply reply) {
+        isTrying = false;
+        if (reply instanceof Failed failed) {
+            onFailure(nowMs, failed);
+        } else {
+            doubt = null;
+            onAnswer(((ClientReply.Answered) reply).answer());
+        }
+    }
+
+    public Next next(long nowMs) {
+        if (end != null) {
+            return end;
+        } else if (isTrying || nowMs < pausedUntilMs) {
+            return new Rest(isTrying ? NEVER : pausedUntilMs);
+        } else if (doubt != null) {
+            return nowMs < doubtEndsMs ? attempt(present) : new Fail(doubt);
+        }
+        for (; pinnedKeys < topics.size(); pinnedKeys++) {
+            Words pinning = blocking.pinning(words, pinnedKeys);
+            if (pinning != null) {
+                isTrying = true;
+                return new Try(pinning, null);
+            }
+        }
+        if (read != null && read.sizeBytes() > Draft.MOST_BYTES) {
+            due.clear();
+        }
+        int index = due.nextSetBit(read == null ? 0 : present + 1);
+        return index >= 0 && (!hasJoined || nowMs < deadlineMs) ? attempt(index) : afterTries(nowMs);
+    }
+
+    private Next afterTries(long nowMs) {
+        if (read != null || nowMs >= deadlineMs) {
+            return new End(read != null ? read : atDeadline);
+        } else if (hasJoined) {
+            return new Rest(deadlineMs);
+        }
+        hasJoined = true;
+        return new Join();
+    }
+
+    private Try attempt(int index) {
+        present = index;
+        isTrying = true;
+        due.clear(index);
+        RequestId id = series == null ? null : new RequestId(series.seriesHigh(), series.seriesLow(), index, 0);
+        return new Try(blocking.alone(words, index), id);
+    }
+
+    private void onAnswer(Answer answer) {
+        if (answer instanceof Answer.Failure(String line)) {
+            // As in Redis, a value of another kind does not end the wait. But it may be that of a move's destination.
+            boolean waitsOn = hasJoined
+                    && line.startsWith("WRONGTYPE")
+                    && spec.keys(words).size() == topics.size();
+            end = waitsOn ? null : new End(answer);
+        } else if (pinnedKeys < topics.size()) {
+            words = blocking.pinned(words, pinnedKeys++, answer);
+        } else if (!answer.equals(Answer.NIL) && !answer.equals(Answer.NIL_ARRAY)) {
+            read = read == null ? answer : joined(read, answer);
+            end = spec.onlyReads() ? null : new End(answer);
+        }
+    }
+
+    /** A key that has failed for a passing reason is left to its next wake-up, so that the others are still served. */
+    private void onFailure(long nowMs, Failed failed) {
+        boolean isUnknown = failed.outcome() == Outcome.UNKNOWN && !spec.onlyReads();
+        if (doubt != null) {
+            pausedUntilMs = nowMs + PAUSE_MS;
+        } else if (isUnknown && series != null) {
+            doubt = failed;
+            doubtEndsMs = nowMs + DOUBT_MOST_MS;
+        } else if (failed.code() == ErrorCode.VALUE_TOO_LARGE && series != null) {
+            // The reply may be too large only for a receipt.
+            series = null;
+            due.set(present);
+        } else if (isUnknown || !PASSING.contains(failed.code())) {
+            end = new Fail(failed);
+        } else if (pinnedKeys < topics.size()) {
+            pausedUntilMs = nowMs + PAUSE_MS;
+            end = nowMs < deadlineMs ? null : new End(atDeadline);
+        }
+    }
+
+    /** The entries of several streams as one answer. */
+    private static Answer joined(Answer first, Answer second) {
+        List<Answer> all = new ArrayList<>();
+        for (Answer part : List.of(first, second)) {
+            all.addAll(part instanceof Answer.Pairs pairs ? pairs.elements() : ((Answer.Array) part).elements());
+        }
+        return first instanceof Answer.Pairs ? new Answer.Pairs(all) : Answer.array(all);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.kvorum.core.pubsub;
+
+import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.NodeId;
+import java.util.List;
+
+/** What happens to a {@link Broker}. A client is the id of a connection to this node. */
+public sealed interface BrokerInput {
+    record Tick() implements BrokerInput {}
+
+    /** The cluster's feature level allows the broker's messages from now on. */
+    record Enabled() implements BrokerInput {}
+
+    record LinkOpened(NodeId node) implements BrokerInput {}
+
+    record LinkClosed(NodeId node) implements BrokerInput {}
+
+    /** The link had no room for this message. */
+    record Dropped(NodeId to, BrokerMessage message) implements BrokerInput {}
+
+    record Received(NodeId from, BrokerMessage message) implements BrokerInput {}
+
+    /** The client subscribes to these topics, or joins the lines of these keys. */
+    record Join(long client, List<Topic> topics) implements BrokerInput {}
+
+    record Leave(long client, List<Topic> topics) implements BrokerInput {}
+
+    /** Sets a bucket's {@code notify-keyspace-events}, at this time of the cluster's clock. */
+    record Configure(int bucket, EventFlags flags, long wallMs) implements BrokerInput {}
+
+    /** Asks for {@link BrokerEffect.Synced} when the other nodes know of all changes so far. */
+    record Sync(long client) implements BrokerInput {}
+
+    record Publish(BrokerMessage.Published message) implements BrokerInput {}
+
+    /** This node, as the home, has acknowledged a request with these notices. */
+    record Noticed(int bucket, int database, List<Notice> notices) implements BrokerInput {}
+}

@@ -1,0 +1,84 @@
+package dev.kvorum.core.pubsub;
+
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+
+/** A message between the brokers of two nodes. Links keep their order. */
+public sealed interface BrokerMessage {
+    /** The sender is about to tell all its counts, so the former ones are void. */
+    record Reset() implements BrokerMessage {}
+
+    /** So many clients of the sender listen to the topic now. */
+    record Count(Topic topic, int clients) implements BrokerMessage {}
+
+    /** A bucket's {@code notify-keyspace-events}. The highest version wins. */
+    record Setting(int bucket, long version, EventFlags flags) implements BrokerMessage {
+        boolean replaces(Setting other) {
+            return version == other.version ? flags.bits() > other.flags.bits() : version > other.version;
+        }
+    }
+
+    /** Asks for {@link Seen}. */
+    record Mark(long number) implements BrokerMessage {}
+
+    /** The sender has taken all messages before this {@link Mark}. */
+    record Seen(long number) implements BrokerMessage {}
+
+    /**
+     * A message for subscribers.
+     *
+     * @param subject what a subscriber must have the right to read: the channel, or the key of a notification
+     */
+    @SuppressWarnings("ArrayRecordComponent") // the arrays are shared by all subscribers, and never compared
+    record Published(Topic channel, byte[] subject, byte[] content) implements BrokerMessage {
+        public static Published on(Topic channel, byte[] content) {
+            return new Published(channel, channel.bytes(), content);
+        }
+
+        public int sizeBytes() {
+            return 128 + channel.name().length() + subject.length + content.length;
+        }
+    }
+
+    /** The key has got elements. */
+    record Filled(Topic key) implements BrokerMessage {}
+
+    default byte[] encode() {
+        WireWriter out = new WireWriter();
+        switch (this) {
+            case Reset() -> out.putByte(0);
+            case Count(Topic topic, int clients) -> {
+                topic.write(out.putByte(1));
+                out.putVar(clients);
+            }
+            case Setting(int bucket, long version, EventFlags flags) ->
+                out.putByte(2).putVar(bucket).putVar(version).putVar(flags.bits());
+            case Mark(long number) -> out.putByte(3).putVar(number);
+            case Seen(long number) -> out.putByte(4).putVar(number);
+            case Published(Topic channel, byte[] subject, byte[] content) -> {
+                channel.write(out.putByte(5));
+                out.putBytes(subject).putBytes(content);
+            }
+            case Filled(Topic key) -> key.write(out.putByte(6));
+        }
+        return out.toBytes();
+    }
+
+    /** Throws {@link MalformedException} unless {@link #encode} has made the bytes. */
+    static BrokerMessage decode(byte[] bytes) {
+        WireReader in = new WireReader(bytes);
+        BrokerMessage message = switch (in.getByte()) {
+            case 0 -> new Reset();
+            case 1 -> new Count(Topic.read(in), (int) in.getVar());
+            case 2 -> new Setting((int) in.getVar(), in.getVar(), new EventFlags((int) in.getVar()));
+            case 3 -> new Mark(in.getVar());
+            case 4 -> new Seen(in.getVar());
+            case 5 -> new Published(Topic.read(in), in.getBytes(), in.getBytes());
+            case 6 -> new Filled(Topic.read(in));
+            default -> throw new MalformedException("unknown kind of pub/sub message " + bytes[0]);
+        };
+        in.end();
+        return message;
+    }
+}

@@ -1,0 +1,113 @@
+package dev.kvorum.core.pubsub;
+
+import dev.kvorum.core.redis.Glob;
+import dev.kvorum.core.ring.NodeId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Who listens to each topic: this node's clients in the order of their coming, and a count for each other node. */
+public final class Directory {
+    /** A topic that somebody listens to. */
+    static final class Listeners {
+        final Topic topic;
+        final SequencedSet<Long> own = new LinkedHashSet<>(2);
+        final TreeMap<NodeId, Integer> elsewhere = new TreeMap<>();
+        private final @Nullable Glob pattern;
+
+        Listeners(Topic topic) {
+            this.topic = topic;
+            this.pattern = topic.kind() == Topic.Kind.PATTERN ? new Glob(topic.bytes()) : null;
+        }
+
+        long count() {
+            return own.size()
+                    + elsewhere.values().stream().mapToLong(count -> count).sum();
+        }
+
+        /** What the other nodes are told. Of a key they need only know whether anybody waits. */
+        int toldCount() {
+            return topic.kind().isKey() ? Math.min(1, own.size()) : own.size();
+        }
+    }
+
+    private final TreeMap<Topic, Listeners> topics = new TreeMap<>();
+    private long elsewhereBytes;
+
+    Directory() {}
+
+    public int size() {
+        return topics.size();
+    }
+
+    /** The weight of the other nodes' topics. */
+    public long elsewhereBytes() {
+        return elsewhereBytes;
+    }
+
+    /** How many clients of the cluster listen to exactly this topic. */
+    public long subscribers(Topic topic) {
+        Listeners listeners = topics.get(topic);
+        return listeners == null ? 0 : listeners.count();
+    }
+
+    /** How many subscriptions in the cluster get a message on this channel. */
+    public long receivers(Topic channel) {
+        return matching(channel).stream().mapToLong(Listeners::count).sum();
+    }
+
+    public List<Topic> topics(int bucket, Topic.Kind kind) {
+        return List.copyOf(range(bucket, kind).keySet());
+    }
+
+    Collection<Listeners> all() {
+        return topics.values();
+    }
+
+    /** The listeners of the topic, and for a channel then those of each pattern that matches it. */
+    List<Listeners> matching(Topic topic) {
+        List<Listeners> found = new ArrayList<>(2);
+        Listeners exact = topics.get(topic);
+        if (exact != null) {
+            found.add(exact);
+        }
+        if (topic.kind() == Topic.Kind.CHANNEL && topic.name().length() <= Topic.MOST_BYTES) {
+            byte[] name = topic.bytes();
+            for (Listeners each : range(topic.bucket(), Topic.Kind.PATTERN).values()) {
+                if (Objects.requireNonNull(each.pattern).matches(name)) {
+                    found.add(each);
+                }
+            }
+        }
+        return found;
+    }
+
+    void change(Topic topic, Consumer<Listeners> change) {
+        Listeners listeners = topics.computeIfAbsent(topic, Listeners::new);
+        int nodes = listeners.elsewhere.size();
+        change.accept(listeners);
+        elsewhereBytes += topic.weightBytes() * (listeners.elsewhere.size() - nodes);
+        if (listeners.own.isEmpty() && listeners.elsewhere.isEmpty()) {
+            topics.remove(topic);
+        }
+    }
+
+    void count(NodeId node, Topic topic, int clients) {
+        change(topic, listeners -> listeners.elsewhere.compute(node, (_, _) -> clients > 0 ? clients : null));
+    }
+
+    void forget(NodeId node) {
+        List.copyOf(topics.keySet()).forEach(topic -> count(node, topic, 0));
+    }
+
+    private SortedMap<Topic, Listeners> range(int bucket, Topic.Kind kind) {
+        return topics.subMap(new Topic(bucket, kind, ""), new Topic(bucket, kind, String.valueOf(Character.MAX_VALUE)));
+    }
+}

@@ -1,0 +1,63 @@
+package dev.kvorum.core.pubsub;
+
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * What a client can listen to: a channel, a pattern of channels, or a key on which it is blocked.
+ *
+ * @param name has one character for each byte
+ */
+public record Topic(int bucket, Kind kind, String name) implements Comparable<Topic> {
+    /** The longest name. It leaves room for the prefix of a key's notifications. */
+    public static final int MOST_BYTES = Key.MAX_BYTES + 32;
+
+    private static final Comparator<Topic> ORDER =
+            Comparator.comparingInt(Topic::bucket).thenComparing(Topic::kind).thenComparing(Topic::name);
+
+    /** The last three are keys, and are named as {@code TYPE} names the value that the client waits for. */
+    public enum Kind {
+        CHANNEL,
+        PATTERN,
+        SHARD_CHANNEL,
+        LIST,
+        ZSET,
+        STREAM;
+
+        static final List<Kind> OF_KEYS = List.of(LIST, ZSET, STREAM);
+
+        boolean isKey() {
+            return OF_KEYS.contains(this);
+        }
+    }
+
+    public static Topic of(int bucket, Kind kind, byte[] name) {
+        return new Topic(bucket, kind, new String(name, StandardCharsets.ISO_8859_1));
+    }
+
+    static Topic read(WireReader in) {
+        return of((int) in.getVar(), in.getEnum(Kind.values()), in.getBytes());
+    }
+
+    void write(WireWriter out) {
+        out.putVar(bucket).putEnum(kind).putBytes(bytes());
+    }
+
+    public byte[] bytes() {
+        return name.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** What a subscription is charged. A pattern pays for time too, because each message is matched against it. */
+    public long weightBytes() {
+        return kind == Kind.PATTERN ? 2_048 + 128L * name.length() : 512 + 2L * name.length();
+    }
+
+    @Override
+    public int compareTo(Topic other) {
+        return ORDER.compare(this, other);
+    }
+}

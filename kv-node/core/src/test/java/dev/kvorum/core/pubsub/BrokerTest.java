@@ -1,0 +1,167 @@
+package dev.kvorum.core.pubsub;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.pubsub.Topic.Kind;
+import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Three brokers, whose messages wait until the test lets them pass. */
+class BrokerTest {
+    private static final List<NodeId> IDS = Stream.of("a", "b", "c")
+            .map(digit -> NodeId.parse(digit.repeat(2 * NodeId.BYTES)))
+            .toList();
+    private static final Topic NEWS = new Topic(0, Kind.CHANNEL, "news");
+    private static final Topic JOBS = new Topic(0, Kind.LIST, "jobs");
+    private static final Key KEY = new Key(0, JOBS.bytes());
+
+    private record Sent(int from, int to, BrokerMessage message) {}
+
+    private final List<Broker> brokers = Stream.generate(Broker::new).limit(3).toList();
+    private final ArrayDeque<Sent> wire = new ArrayDeque<>();
+    private final List<String> told = new ArrayList<>();
+    private long nowMs;
+
+    BrokerTest() {
+        for (int node = 0; node < 3; node++) {
+            step(node, new BrokerInput.Enabled());
+            step(node, new BrokerInput.LinkOpened(IDS.get((node + 1) % 3)));
+            step(node, new BrokerInput.LinkOpened(IDS.get((node + 2) % 3)));
+        }
+        pass();
+    }
+
+    @Test
+    void nothingIsSentBelowTheFeatureLevel() {
+        Broker broker = new Broker();
+        List<BrokerEffect> effects = new ArrayList<>();
+        broker.step(0, new BrokerInput.LinkOpened(IDS.get(1)), effects::add);
+        broker.step(0, new BrokerInput.Tick(), effects::add);
+        assertThat(effects).isEmpty();
+    }
+
+    @Test
+    void subscriptionIsConfirmedOnlyWhenAllNodesKnowIt() {
+        join(0, 1, NEWS);
+        step(0, new BrokerInput.Sync(1));
+        assertThat(told).isEmpty();
+        assertThat(pass()).containsExactly("synced 1");
+        assertThat(brokers).allMatch(broker -> broker.directory().subscribers(NEWS) == 1);
+    }
+
+    @Test
+    void silentNodeDelaysOnlyOneSubscription() {
+        join(0, 1, NEWS);
+        step(0, new BrokerInput.Sync(1));
+        wire.removeIf(sent -> sent.to() == 2);
+        assertThat(pass()).isEmpty();
+        nowMs += Announcements.PATIENCE_MS;
+        step(0, new BrokerInput.Tick());
+        join(0, 2, NEWS);
+        step(0, new BrokerInput.Sync(2));
+        wire.removeIf(sent -> sent.to() == 2);
+        assertThat(pass()).containsExactly("synced 1", "synced 2");
+    }
+
+    @Test
+    void messageTravelsOnceToEachNodeWithSubscribersInItsBucket() {
+        join(1, 1, NEWS);
+        join(1, 2, new Topic(0, Kind.PATTERN, "n*"));
+        join(2, 3, new Topic(1, Kind.PATTERN, "*"));
+        join(2, 4, new Topic(0, Kind.SHARD_CHANNEL, "news"));
+        pass();
+        notice(0, new Notice.Message(NEWS.bytes(), "hi".getBytes(UTF_8)));
+        assertThat(wire).extracting(Sent::to).containsExactly(1);
+        assertThat(pass()).containsExactly("[1] news hi", "[2] news hi");
+        assertThat(brokers.get(0).directory().receivers(NEWS)).isEqualTo(2);
+    }
+
+    @Test
+    void countsAreMendedAfterADropAndForgottenWithTheLink() {
+        join(0, 1, NEWS);
+        step(0, new BrokerInput.Dropped(IDS.get(1), wire.remove().message()));
+        step(0, new BrokerInput.Tick());
+        pass();
+        Directory directory = brokers.get(1).directory();
+        assertThat(directory.subscribers(NEWS)).isEqualTo(1);
+        step(1, new BrokerInput.LinkClosed(IDS.get(0)));
+        assertThat(directory.size()).isZero();
+        assertThat(directory.elsewhereBytes()).isZero();
+    }
+
+    @Test
+    void elementThatComesBeforeTheHomeKnowsTheLineIsNotMissed() {
+        join(0, 1, JOBS);
+        notice(1, new Notice.Filled(KEY, 1));
+        assertThat(told).isEmpty();
+        assertThat(pass()).containsExactly("wake [1]");
+    }
+
+    @Test
+    void lineIsWokenOneByOneButReadersOfAStreamTogether() {
+        List.of(3, 1, 2).forEach(client -> join(0, client, JOBS));
+        List.of(4, 5).forEach(client -> join(0, client, new Topic(0, Kind.STREAM, "jobs")));
+        pass();
+        notice(1, new Notice.Filled(KEY, 2));
+        assertThat(pass()).containsExactly("wake [3]", "wake [4, 5]");
+        step(0, new BrokerInput.Leave(3, List.of(JOBS)));
+        assertThat(pass()).containsExactly("wake [1]");
+        step(0, new BrokerInput.Tick());
+        assertThat(pass()).containsExactly("wake [1]", "wake [4, 5]");
+    }
+
+    @Test
+    void laterSettingWinsUnderASlowerClockAndChoosesTheEvents() {
+        step(0, new BrokerInput.Configure(0, Objects.requireNonNull(EventFlags.parse("KEA")), 9_000));
+        join(0, 1, new Topic(0, Kind.PATTERN, "*"));
+        pass();
+        assertThat(brokers.get(2).flags(0).text()).isEqualTo("AKE");
+        step(1, new BrokerInput.Configure(0, Objects.requireNonNull(EventFlags.parse("El")), 1_000));
+        pass();
+        notice(2, new Notice.Event('l', "lpush", KEY));
+        notice(2, new Notice.Event('g', "del", KEY));
+        assertThat(pass()).containsExactly("[1] __keyevent@7__:lpush jobs");
+    }
+
+    private void join(int node, long client, Topic topic) {
+        step(node, new BrokerInput.Join(client, List.of(topic)));
+    }
+
+    private void notice(int node, Notice notice) {
+        step(node, new BrokerInput.Noticed(0, 7, List.of(notice)));
+    }
+
+    /** Delivers all messages, and returns what clients were told since the last call. */
+    private List<String> pass() {
+        for (Sent sent = wire.poll(); sent != null; sent = wire.poll()) {
+            step(
+                    sent.to(),
+                    new BrokerInput.Received(
+                            IDS.get(sent.from()),
+                            BrokerMessage.decode(sent.message().encode())));
+        }
+        List<String> news = List.copyOf(told);
+        told.clear();
+        return news;
+    }
+
+    private void step(int node, BrokerInput input) {
+        brokers.get(node).step(nowMs, input, effect -> {
+            switch (effect) {
+                case BrokerEffect.Send(var to, var message) -> wire.add(new Sent(node, IDS.indexOf(to), message));
+                case BrokerEffect.Deliver(var clients, var _, var it) ->
+                    told.add(clients + " " + it.channel().name() + " " + new String(it.content(), UTF_8));
+                case BrokerEffect.Wake(var clients, var _) -> told.add("wake " + clients);
+                case BrokerEffect.Synced(long client) -> told.add("synced " + client);
+            }
+        });
+    }
+}

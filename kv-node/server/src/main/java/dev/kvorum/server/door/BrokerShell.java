@@ -1,0 +1,248 @@
+package dev.kvorum.server.door;
+
+import dev.kvorum.core.command.Audience;
+import dev.kvorum.core.pubsub.Broker;
+import dev.kvorum.core.pubsub.BrokerEffect;
+import dev.kvorum.core.pubsub.BrokerInput;
+import dev.kvorum.core.pubsub.BrokerMessage;
+import dev.kvorum.core.pubsub.BrokerMessage.Published;
+import dev.kvorum.core.pubsub.Topic;
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.memory.Allowance;
+import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.thread.Clock;
+import io.vertx.core.Context;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the node's {@link Broker} for all event loops, under one lock: a script needs the number of its message's
+ * receivers at once, on the loop of its lane. Effects are handed to the loops in their order, and run without the lock.
+ */
+public final class BrokerShell implements Audience {
+    /** Publishers are slowed down while more than this waits for other loops or nodes. */
+    private static final int BUSY_BYTES = 1 << 20;
+
+    /** A connection that listens to topics. Called on its event loop. */
+    public interface Client {
+        Context context();
+
+        void onMessage(Topic subscribed, Published message);
+
+        void onWake(Topic key);
+
+        void onSynced();
+
+        /** A message for this client was dropped, because its event loop is too far behind. */
+        void onMissed();
+
+        /** Ends the blocking command with this answer. */
+        void unblock(Answer answer);
+    }
+
+    /** The event loop that sends to other nodes. */
+    public interface Sender {
+        Context context();
+
+        /** Returns false if the link has no room. */
+        boolean send(NodeId to, BrokerMessage message);
+    }
+
+    private final Broker broker = new Broker();
+    private final Supplier<@Nullable CurrentRing> ring;
+    private final Budget budget;
+    private final Sender sender;
+    private final Allowance topics;
+    private final Allowance queued;
+    private final Holding elsewhere;
+    private final Map<Long, Client> clients = new HashMap<>();
+    private final Map<Long, String> blockedUsers = new HashMap<>();
+    private volatile boolean isIdle = true;
+    private volatile boolean hasEvents;
+    private long delivered;
+    private long dropped;
+    private long disconnected;
+
+    public BrokerShell(Supplier<@Nullable CurrentRing> ring, Budget budget, Sender sender) {
+        this.ring = ring;
+        this.budget = budget;
+        this.sender = sender;
+        this.topics = new Allowance(budget.clients().mostBytes() / 4);
+        this.queued = new Allowance(budget.clients().mostBytes() / 8);
+        this.elsewhere = new Holding(topics);
+    }
+
+    /** The memory for this node's subscriptions and blocked clients, and for what it knows of the others'. */
+    public Allowance topics() {
+        return topics;
+    }
+
+    public boolean isBusy() {
+        return queued.usedBytes() + budget.peers().usedBytes() > BUSY_BYTES;
+    }
+
+    public synchronized void step(BrokerInput input) {
+        CurrentRing current = ring.get();
+        if (!broker.isEnabled() && current != null && current.has(Feature.REDIS)) {
+            broker.step(Clock.nowMs(), new BrokerInput.Enabled(), this::perform);
+        }
+        broker.step(Clock.nowMs(), input, this::perform);
+        elsewhere.resize(broker.directory().elsewhereBytes());
+        isIdle = broker.directory().size() == 0;
+        hasEvents = broker.hasEvents();
+    }
+
+    public synchronized <T> T read(Function<Broker, T> question) {
+        return question.apply(broker);
+    }
+
+    /** Returns the number of receivers in the cluster. */
+    public synchronized long publish(Published message) {
+        step(new BrokerInput.Publish(message));
+        return broker.directory().receivers(message.channel());
+    }
+
+    public synchronized void enter(long id, Client client) {
+        clients.put(id, client);
+    }
+
+    public synchronized void forget(long id) {
+        clients.remove(id);
+    }
+
+    public synchronized void onBlocked(long id, String user, List<Topic> keys) {
+        blockedUsers.put(id, user);
+        step(new BrokerInput.Join(id, keys));
+    }
+
+    public synchronized void onUnblocked(long id, List<Topic> keys) {
+        blockedUsers.remove(id);
+        step(new BrokerInput.Leave(id, keys));
+    }
+
+    /** Returns false unless the client is blocked, and logged in as this user. */
+    public synchronized boolean unblock(long id, String user, Answer answer) {
+        boolean isBlocked = blockedUsers.remove(id, user);
+        if (isBlocked) {
+            tell(List.of(id), 0, client -> client.unblock(answer));
+        }
+        return isBlocked;
+    }
+
+    public synchronized int blockedClients() {
+        return blockedUsers.size();
+    }
+
+    public synchronized void onTooSlow() {
+        disconnected++;
+    }
+
+    public synchronized List<Reading> readings() {
+        return List.of(
+                Reading.of("blocked_clients", "Connections that wait in a blocking command.", blockedUsers.size()),
+                Reading.of("pubsub_topic_bytes", "Memory for subscriptions and blocked clients.", topics.usedBytes()),
+                Reading.of("pubsub_delivered_total", "Messages handed to this node's subscribers.", delivered),
+                Reading.of("pubsub_dropped_total", "Messages for other nodes that found no room.", dropped),
+                Reading.of("pubsub_disconnects_total", "Subscribers closed because they fell behind.", disconnected));
+    }
+
+    // ---- for the lanes
+
+    @Override
+    public synchronized long receivers(int bucket, byte[] channel) {
+        return broker.directory().receivers(Topic.of(bucket, Topic.Kind.CHANNEL, channel));
+    }
+
+    @Override
+    public boolean wantsEvents() {
+        return hasEvents;
+    }
+
+    @Override
+    public synchronized boolean wantsExpiries(int bucket) {
+        return broker.flags(bucket).has('x');
+    }
+
+    @Override
+    public void hear(int bucket, List<Notice> notices) {
+        CurrentRing current = ring.get();
+        if (!isIdle && current != null && bucket < current.buckets().size()) {
+            BucketSettings settings = current.buckets().get(bucket);
+            step(new BrokerInput.Noticed(bucket, settings.hasDatabase() ? settings.database() : 0, notices));
+        }
+    }
+
+    // ---- effects
+
+    private void perform(BrokerEffect effect) {
+        switch (effect) {
+            case BrokerEffect.Send(NodeId to, BrokerMessage message) -> send(to, message);
+            case BrokerEffect.Deliver(var ids, Topic topic, Published message) -> {
+                delivered += ids.size();
+                tell(ids, message.sizeBytes() + 8 * ids.size(), client -> client.onMessage(topic, message));
+            }
+            case BrokerEffect.Wake(var ids, Topic key) -> tell(ids, 0, client -> client.onWake(key));
+            case BrokerEffect.Synced(long id) -> tell(List.of(id), 0, Client::onSynced);
+        }
+    }
+
+    private void send(NodeId to, BrokerMessage message) {
+        Runnable sending = () -> {
+            if (!sender.send(to, message)) {
+                onDropped(to, message);
+            }
+        };
+        if (!hand(sender.context(), message instanceof Published it ? it.sizeBytes() : 0, sending)) {
+            dropped++;
+        }
+    }
+
+    private synchronized void onDropped(NodeId to, BrokerMessage message) {
+        dropped++;
+        step(new BrokerInput.Dropped(to, message));
+    }
+
+    private void tell(List<Long> ids, int bytes, Consumer<Client> news) {
+        Map<Context, Map<Long, Client>> byLoop = new HashMap<>();
+        for (Long id : ids) {
+            Client client = clients.get(id);
+            if (client != null) {
+                byLoop.computeIfAbsent(client.context(), _ -> new HashMap<>()).put(id, client);
+            }
+        }
+        byLoop.forEach((loop, told) -> {
+            List<Client> all = List.copyOf(told.values());
+            if (!hand(loop, bytes, () -> all.forEach(news))) {
+                told.keySet().forEach(clients::remove);
+                hand(loop, 0, () -> all.forEach(Client::onMissed));
+            }
+        });
+    }
+
+    /** Returns false if the task holds more bytes than may wait, or the loop has stopped. */
+    private boolean hand(Context loop, int bytes, Runnable task) {
+        if (!queued.take(bytes)) {
+            return false;
+        }
+        try {
+            loop.runOnContext(here -> {
+                queued.add(-bytes);
+                task.run();
+            });
+            return true;
+        } catch (RejectedExecutionException stopping) {
+            return false;
+        }
+    }
+}
