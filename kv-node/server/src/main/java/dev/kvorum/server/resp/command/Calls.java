@@ -3,16 +3,21 @@ package dev.kvorum.server.resp.command;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.pubsub.BlockedCall;
 import dev.kvorum.server.resp.wire.Refusal;
 
 /** Sends commands of the home's table to the home as they are. */
 final class Calls {
 
+    private final NodeView node;
     private final KeyCommands keys;
 
-    Calls(KeyCommands keys) {
+    Calls(NodeView node, KeyCommands keys) {
+        this.node = node;
         this.keys = keys;
     }
 
@@ -23,7 +28,16 @@ final class Calls {
     /** Submits the command, or queues it after {@code MULTI}. */
     void run(RespConnection connection, Spec spec, Words words) {
         requireLevel(spec.name());
-        connection.session().call(keys.bucket(connection), spec, words);
+        if (BlockedCall.waits(connection, spec, words)) {
+            BlockedCall.run(connection, node, keys.bucket(connection), spec, words);
+        } else {
+            connection.session().call(keys.bucket(connection), spec, words);
+        }
+    }
+
+    CurrentRing.Bucket bucketOfChannels(RespConnection connection) {
+        requireLevel("pub/sub");
+        return keys.bucket(connection);
     }
 
     void requireLevel(String command) {

@@ -17,6 +17,7 @@ import dev.kvorum.server.resp.connection.Interpreter;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.pubsub.ChannelCommands;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.RespParser;
@@ -57,16 +58,19 @@ public final class Commands implements Interpreter {
         HostNames hosts = new HostNames(vertx);
         this.redirects = new Redirects(node, hosts);
         KeyCommands keys = new KeyCommands(node);
-        Calls calls = new Calls(keys);
-        ConnectionCommands connection = new ConnectionCommands();
+        Calls calls = new Calls(node, keys);
+        ChannelCommands channels = new ChannelCommands(node, calls::bucketOfChannels);
+        ConnectionCommands connection = new ConnectionCommands(node);
         ServerCommands server = new ServerCommands(node, vertx, this::table);
         KeyspaceCommands keyspace = new KeyspaceCommands(node, keys);
         List<Command> all = new ArrayList<>(ofConnection(connection));
-        all.addAll(ofServer(server, new Settings(node), new ClusterCommands(node, hosts, keyspace)));
+        all.addAll(ofServer(server, new Settings(node, channels), new ClusterCommands(node, hosts, keyspace)));
         all.addAll(ofKeyspace(keyspace));
         Map<String, Handler> handlers = ofValues(keys);
         handlers.putAll(ofChanges(new CounterCommands(keys), new ExpiryCommands(keys)));
         handlers.putAll(Map.of("ping", connection::ping, "echo", connection::echo, "time", server::time));
+        handlers.put("publish", channels::publish);
+        all.addAll(channels.commands());
         Specs.all().forEach(spec -> all.add(derived(spec, handlers, calls)));
         all.addAll(ofBuckets(new BucketCommands(keys), new VersionCommands(keys)));
         all.addAll(ofTransactions(new Transactions(keys)));
@@ -266,6 +270,9 @@ public final class Commands implements Interpreter {
     }
 
     private void carryOut(Command command, RespConnection connection, Arguments arguments) {
+        if (connection.listening().isConfined()) {
+            ChannelCommands.requireAllowedWhileSubscribed(command.name());
+        }
         Permissions.require(command.needs().given(arguments), command.keys(), connection, arguments);
         if (connection.session().isQueueing()) {
             Transactions.queue(command, connection, arguments);

@@ -1,15 +1,18 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Admission;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.pubsub.BlockedCall;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
 import dev.kvorum.server.resp.wire.RespWriter;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -19,8 +22,8 @@ final class ConnectionCommands {
     /** The Redis release that is shown to clients. Some of them choose by it which commands they use. */
     static final String REDIS_VERSION = "7.2.0";
 
-    static final Needs CLIENT =
-            Needs.of(Need.LOGIN).with(Need.LOGIN, "id", "getname", "setname", "setinfo", "info", "list");
+    static final Needs CLIENT = Needs.of(Need.LOGIN)
+            .with(Need.LOGIN, "id", "getname", "setname", "setinfo", "info", "list", "reply", "unblock");
     static final Needs ACL = Needs.of(Need.LOGIN).with(Need.LOGIN, "whoami");
 
     /** Where the values of the options {@code AUTH} and {@code SETNAME} begin; 0 for one that is absent. */
@@ -45,6 +48,12 @@ final class ConnectionCommands {
             }
             return new HelloOptions(userAt, nameAt);
         }
+    }
+
+    private final NodeView node;
+
+    ConnectionCommands(NodeView node) {
+        this.node = node;
     }
 
     /** Whether the client means to log in with this command, even if it is malformed. */
@@ -127,6 +136,11 @@ final class ConnectionCommands {
         if (arguments.count() > 2) {
             throw new Refusal("ERR wrong number of arguments for 'ping' command");
         }
+        if (connection.listening().isConfined()) {
+            Reply echo = arguments.count() == 1 ? Reply.bulk("") : Reply.bulk(arguments.bytes(1));
+            connection.reply(Reply.array(List.of(Reply.bulk("pong"), echo)));
+            return;
+        }
         connection.session().reply(arguments.count() == 1 ? out -> out.simple("PONG") : Reply.bulk(arguments.bytes(1)));
     }
 
@@ -145,6 +159,7 @@ final class ConnectionCommands {
 
     void reset(RespConnection connection, Arguments arguments) {
         connection.session().reset();
+        connection.listening().reset();
         connection.visitor().logOut();
         connection.client().askVersion(2);
         connection.reply(out -> {
@@ -170,6 +185,8 @@ final class ConnectionCommands {
             }
             case "info 0" -> connection.reply(Reply.verbatim(connection.clientLine() + '\n'));
             case "list 0" -> connection.reply(Reply.verbatim(linesOfUser(connection)));
+            case "reply 1" -> connection.listening().chooseReplies(arguments.word(2));
+            case "unblock 1", "unblock 2" -> BlockedCall.unblock(connection, node, arguments);
             default -> throw CLIENT.refusal(arguments);
         }
     }

@@ -174,7 +174,7 @@ final class ServerCommands {
             case "server" -> server(connection.client(), text);
             case "clients" -> {
                 line(text, "connected_clients", connection.loop().meter().onAllLoops(RequestMeter::connections));
-                line(text, "blocked_clients", 0);
+                line(text, "blocked_clients", node.broker().blockedClients());
             }
             case "memory" -> memory(text);
             case "persistence" -> line(text, "loading", node.founded() == null ? 1 : 0);

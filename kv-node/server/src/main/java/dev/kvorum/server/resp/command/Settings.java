@@ -10,6 +10,7 @@ import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.pubsub.ChannelCommands;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import java.util.LinkedHashMap;
@@ -27,8 +28,10 @@ final class Settings {
             Pattern.compile("(hash|list|z?set)-max-(listpack|ziplist|intset)-(entries|value|size)|list-compress-depth");
 
     private final NodeView node;
+    private final ChannelCommands channels;
 
-    Settings(NodeView node) {
+    Settings(NodeView node, ChannelCommands channels) {
+        this.channels = channels;
         this.node = node;
     }
 
@@ -37,7 +40,11 @@ final class Settings {
         if (arguments.count() < 3 || (!isGet && arguments.count() % 2 != 0)) {
             throw CONFIG.refusal(arguments);
         }
-        connection.session().reply(isGet ? get(connection, arguments) : set(connection, arguments));
+        if (!isGet && arguments.word(2).equals(ChannelCommands.EVENTS_SETTING)) {
+            channels.configure(connection, arguments);
+        } else {
+            connection.session().reply(isGet ? get(connection, arguments) : set(connection, arguments));
+        }
     }
 
     private Reply get(RespConnection connection, Arguments arguments) {
@@ -93,6 +100,12 @@ final class Settings {
         settings.put("maxclients", Integer.toString(connection.loop().config().connections()));
         settings.put("maxmemory", "0");
         settings.put("maxmemory-policy", "noeviction");
+        settings.put(
+                ChannelCommands.EVENTS_SETTING,
+                bucket == null
+                        ? ""
+                        : node.broker()
+                                .read(broker -> broker.flags(bucket.number()).text()));
         settings.put(
                 "proto-max-bulk-len",
                 Integer.toString(bucket == null ? Limits.ENTRY_MOST_BYTES : bucket.maxPairBytes()));

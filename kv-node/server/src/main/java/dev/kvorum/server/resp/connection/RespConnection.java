@@ -45,6 +45,7 @@ public final class RespConnection {
     private final Pipeline pipeline;
     private final Admission admission;
     private final Session session = new Session(this);
+    private final Listening listening = new Listening(this);
 
     private long lastReadMs;
     private long halfSinceMs;
@@ -102,6 +103,14 @@ public final class RespConnection {
 
     public Session session() {
         return session;
+    }
+
+    public Listening listening() {
+        return listening;
+    }
+
+    boolean owesNothing() {
+        return owed.isEmpty();
     }
 
     public Admission admission() {
@@ -179,6 +188,7 @@ public final class RespConnection {
     /** The node is stopping: closes the connection when everything that the client has sent is answered. */
     public void leave() {
         leaving = true;
+        listening.stopWaiting();
         flush();
     }
 
@@ -190,7 +200,7 @@ public final class RespConnection {
     }
 
     /** Closes the connection after an exception in the door. Pending replies are dropped when they are complete. */
-    void fail(Throwable bug) {
+    public void fail(Throwable bug) {
         if (!closed) {
             DoorBugs.log("the RESP client " + socket.remoteAddress(), bug);
         }
@@ -198,7 +208,7 @@ public final class RespConnection {
     }
 
     /** Closes the connection at once. Vert.x's own close would wait until the client has read all replies. */
-    private void abort() {
+    public void abort() {
         closed = true;
         ending = true;
         output.close();
@@ -210,6 +220,10 @@ public final class RespConnection {
      * client takes no replies while memory is short.
      */
     void sweep(long nowMs) {
+        listening.sweep();
+        if (listening.holds() || listening.isSubscribed()) {
+            lastReadMs = nowMs;
+        }
         long idleMs = loop.config().idleTimeoutMs();
         if (!closed && intake.isHopeless(nowMs)) {
             giveUp(nowMs);
@@ -237,7 +251,7 @@ public final class RespConnection {
     void flush() {
         output.flush();
         boolean isOver = ending || (leaving && !held && !hasInput());
-        if (isOver && !closed && owed.isEmpty() && output.isFlushed()) {
+        if (isOver && !closed && owed.isEmpty() && output.isFlushed() && !listening.holds()) {
             socket.close();
         }
     }
@@ -364,6 +378,7 @@ public final class RespConnection {
             return;
         }
         loop.meter().command();
+        listening.onCommand();
         try {
             loop.commands().run(this, arguments);
         } catch (Refusal refusal) {
@@ -449,6 +464,9 @@ public final class RespConnection {
 
     private void onHalfClosed() {
         halfClosed = true;
+        // A client that has gone looks the same, and its further pops would lose their elements.
+        ending |= listening.isBlocked();
+        listening.stopWaiting();
         endIfAllIsRead();
     }
 
@@ -463,6 +481,7 @@ public final class RespConnection {
     }
 
     private void resume() {
+        listening.runNext();
         if (!held || closed) {
             return;
         }
@@ -497,7 +516,7 @@ public final class RespConnection {
     private boolean mustHold() {
         int most = loop.config().respPipelineDepth();
         // Pausing a socket costs two system calls, so under load pause only a client that has more input waiting.
-        boolean heldBack = admission.isWaiting() || (!input.isEmpty() && pipeline.isHeldBack());
+        boolean heldBack = admission.isWaiting() || (!input.isEmpty() && (listening.holds() || pipeline.isHeldBack()));
         return heldBack || turnReads >= TURN_READS || pipeline.isFull() || owed.size() >= most || !output.hasRoom();
     }
 
@@ -509,6 +528,7 @@ public final class RespConnection {
         output.close();
         pipeline.close();
         session.discard();
+        listening.leave();
         loop.forget(this);
     }
 }

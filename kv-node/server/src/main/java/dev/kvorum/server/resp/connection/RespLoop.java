@@ -65,6 +65,10 @@ public final class RespLoop {
         vertx.cancelTimer(sweepTimer);
     }
 
+    public Context context() {
+        return Objects.requireNonNull(context);
+    }
+
     public DoorConfig config() {
         return config.now();
     }
@@ -112,7 +116,7 @@ public final class RespLoop {
     }
 
     /** Runs the work on this loop after a delay. */
-    void after(long delayMs, Runnable work) {
+    public void after(long delayMs, Runnable work) {
         vertx.setTimer(delayMs, timer -> work.run());
     }
 

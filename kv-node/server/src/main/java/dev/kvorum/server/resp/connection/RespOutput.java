@@ -9,6 +9,7 @@ import dev.kvorum.server.resp.wire.RespClient;
 import dev.kvorum.server.resp.wire.RespParser;
 import dev.kvorum.server.resp.wire.RespWriter;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.vertx.core.internal.net.NetSocketInternal;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,7 @@ final class RespOutput {
     private long movedAtMs;
     private boolean awaited;
     private boolean closed;
+    private boolean muted;
 
     /**
      * Creates the output of one connection.
@@ -68,6 +70,19 @@ final class RespOutput {
     }
 
     RespWriter writer() {
+        return muted ? new RespWriter(Unpooled.buffer(), client) : audibleWriter();
+    }
+
+    /** While the output is muted, all that goes to {@link #writer} is discarded. */
+    void mute(boolean silent) {
+        muted = silent;
+    }
+
+    long keptBytes() {
+        return keptBytes;
+    }
+
+    RespWriter audibleWriter() {
         if (out != null && out.readableBytes() > LAST_MOST_BYTES) {
             // Send a large buffer now, because writing more could make Netty double its size.
             flush();

@@ -266,7 +266,8 @@ public final class Session {
 
     /** This session's part of the line in {@code CLIENT LIST}. */
     String describe() {
-        return "flags=" + (isQueueing() ? 'x' : 'N') + " db=" + database + " sub=0 psub=0 ssub=0 multi="
+        return "flags=" + (isQueueing() ? 'x' : connection.listening().flag()) + " db=" + database
+                + connection.listening().describe() + " multi="
                 + (isQueueing() ? transaction().commands() : -1);
     }
 }

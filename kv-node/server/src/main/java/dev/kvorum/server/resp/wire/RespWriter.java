@@ -128,6 +128,11 @@ public final class RespWriter {
         all.forEach(this::answer);
     }
 
+    /** Begins a message that answers no command; the elements follow. */
+    public void push(int elements) {
+        header(client.version() == 2 ? '*' : '>', elements);
+    }
+
     /** Begins an array; the elements follow. */
     public void array(int elements) {
         header('*', elements);

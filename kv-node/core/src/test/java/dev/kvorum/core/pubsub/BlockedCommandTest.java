@@ -1,0 +1,117 @@
+package dev.kvorum.core.pubsub;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.command.MemoryRedis;
+import dev.kvorum.core.pubsub.BlockedCommand.End;
+import dev.kvorum.core.pubsub.BlockedCommand.Fail;
+import dev.kvorum.core.pubsub.BlockedCommand.Join;
+import dev.kvorum.core.pubsub.BlockedCommand.Next;
+import dev.kvorum.core.pubsub.BlockedCommand.Rest;
+import dev.kvorum.core.pubsub.BlockedCommand.Try;
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.RequestId;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class BlockedCommandTest {
+    private static final RequestId SERIES = new RequestId(1, 2, 0, 0);
+    private static final Failed UNKNOWN = Failed.unknown(ErrorCode.TIMEOUT, "the leader has died");
+    private static final Failed NO_HOME = Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "no home");
+    private static final End SERVED = new End(Answer.array(Answer.bulk("b"), Answer.bulk("job")));
+
+    private final MemoryRedis redis = MemoryRedis.led();
+
+    @Test
+    void waitsThroughAValueOfAnotherKindUntilAKeyIsFilled() {
+        BlockedCommand command = blocked(SERIES, "BLPOP a b 0");
+        assertThat(run(command)).isEqualTo(new Join());
+        redis.call("ZADD", "a", "1", "member");
+        command.onWake(command.topics().get(0));
+        assertThat(run(command)).isEqualTo(new Rest(BlockedCommand.NEVER));
+        redis.call("RPUSH", "b", "job");
+        command.onWake(command.topics().get(1));
+        assertThat(run(command)).isEqualTo(SERVED);
+    }
+
+    @Test
+    void wakeDuringATryIsKept() {
+        BlockedCommand command = blocked(SERIES, "BLPOP b 0");
+        Next first = command.next(0);
+        command.onWake(command.topics().getFirst());
+        command.onReply(0, answered(Answer.NIL_ARRAY));
+        assertThat(command.next(0)).isEqualTo(first);
+    }
+
+    @Test
+    void unknownPopIsRepeatedWithItsIdBeforeOtherKeysAndBeyondTheTimeout() {
+        BlockedCommand command = blocked(SERIES, "BLPOP b c 1");
+        Try first = (Try) command.next(0);
+        assertThat(first.id()).isNotNull();
+        command.onReply(2_000, UNKNOWN);
+        assertThat(command.next(2_000)).isEqualTo(first);
+        command.onReply(2_000, NO_HOME);
+        assertThat(command.next(2_000)).isEqualTo(new Rest(2_000 + BlockedCommand.PAUSE_MS));
+        assertThat(command.next(3_000)).isEqualTo(first);
+        command.onReply(3_000, answered(SERVED.answer()));
+        assertThat(command.next(3_000)).isEqualTo(SERVED);
+    }
+
+    @Test
+    void unknownIsToldWithoutAnIdOrAfterAMinute() {
+        BlockedCommand without = blocked(null, "BLPOP b 0");
+        BlockedCommand with = blocked(SERIES, "BLPOP b 0");
+        for (BlockedCommand command : List.of(without, with)) {
+            assertThat(command.next(0)).isInstanceOf(Try.class);
+            command.onReply(0, UNKNOWN);
+        }
+        assertThat(without.next(0)).isEqualTo(new Fail(UNKNOWN));
+        assertThat(with.next(BlockedCommand.DOUBT_MOST_MS)).isEqualTo(new Fail(UNKNOWN));
+    }
+
+    @Test
+    void shardWithoutAHomeIsWaitedForUntilTheTimeout() {
+        BlockedCommand command = blocked(SERIES, "BZPOPMIN b 1");
+        assertThat(command.next(0)).isInstanceOf(Try.class);
+        command.onReply(0, NO_HOME);
+        assertThat(List.of(command.next(0), command.next(0), command.next(1_000)))
+                .containsExactly(new Join(), new Rest(1_000), new End(Answer.NIL_ARRAY));
+    }
+
+    @Test
+    void readerGetsWhatAllItsStreamsHaveGainedSinceItCame() {
+        redis.call("XADD", "a", "1-0", "old", "1");
+        BlockedCommand command = blocked(SERIES, "XREAD BLOCK 0 STREAMS a b $ $");
+        assertThat(run(command)).isEqualTo(new Join());
+        redis.call("XADD", "a", "2-0", "new", "1");
+        redis.call("XADD", "b", "1-0", "new", "2");
+        command.topics().forEach(command::onWake);
+        assertThat(run(command)).isEqualTo(new End(redis.call("XREAD", "STREAMS", "a", "b", "1-0", "0")));
+    }
+
+    private Next run(BlockedCommand command) {
+        Next next = command.next(0);
+        while (next instanceof Try attempt) {
+            command.onReply(0, answered(redis.call(attempt.words())));
+            next = command.next(0);
+        }
+        return next;
+    }
+
+    private static ClientReply answered(Answer answer) {
+        return new ClientReply.Answered(answer, List.of(), 0, Achieved.NOTHING);
+    }
+
+    private static BlockedCommand blocked(@Nullable RequestId series, String line) {
+        Words words = Words.of(line.split(" ", -1));
+        return new BlockedCommand(0, 0, Objects.requireNonNull(Specs.named(words.name())), words, series);
+    }
+}

@@ -1,0 +1,201 @@
+package dev.kvorum.server.resp.pubsub;
+
+import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.pubsub.BlockedCommand;
+import dev.kvorum.core.pubsub.Topic;
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.Blocking;
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.request.Step;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.connection.Session;
+import dev.kvorum.server.resp.wire.ErrorLines;
+import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.value.Options;
+import dev.kvorum.server.value.Unit;
+import io.vertx.core.Vertx;
+import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one {@link BlockedCommand} on its connection's event loop. */
+public final class BlockedCall {
+    private static final SecureRandom IDS = new SecureRandom();
+
+    private final Subscriber client;
+    private final RespConnection connection;
+    private final BlockedCommand command;
+    private final Function<Words, ClientRequest> requests;
+    private final Holding holding;
+    private long timer = -1;
+    private boolean isDriving;
+    private boolean isOver;
+
+    private BlockedCall(Subscriber client, BlockedCommand command, Function<Words, ClientRequest> requests) {
+        this.client = client;
+        this.connection = client.connection;
+        this.command = command;
+        this.requests = requests;
+        this.holding = new Holding(client.broker.topics());
+    }
+
+    /** Whether the command may have to wait. Inside a transaction none does. */
+    public static boolean waits(RespConnection connection, Spec spec, Words words) {
+        Blocking blocking = spec.blocking();
+        return blocking != null && !connection.session().isQueueing() && blocking.timeoutMs(words) != Blocking.NO_WAIT;
+    }
+
+    /** Carries out a command that {@link #waits}. */
+    public static void run(
+            RespConnection connection, NodeView node, CurrentRing.Bucket bucket, Spec spec, Words words) {
+        Options options = connection.session().options();
+        options.chosen().check(bucket);
+        if (options.id() != null || options.explain()) {
+            throw new Refusal("ERR bad_request a blocking command takes neither KV.ONCE nor KV.EXPLAIN");
+        }
+        Step whole = connection.session().step(bucket, spec, words);
+        if (spec.keys(words).size() > Programs.KEYS_MOST) {
+            throw new Refusal("ERR bad_request a blocking command may have at most " + Programs.KEYS_MOST + " keys");
+        }
+        Words first = Objects.requireNonNull(spec.blocking()).alone(words, 0);
+        // Refuses a move between two units before it waits.
+        new Unit(bucket).add(connection.session().step(bucket, spec, first));
+        connection.visitor().chargeTokens(whole.operation().weight() - 1);
+        // In a quorum bucket, receipts with elements in them would use up the room that a key has for ids.
+        RequestId series = bucket.isLed() ? new RequestId(IDS.nextLong(), IDS.nextLong(), 0, 0) : null;
+        connection.listening().runAlone(() -> {
+            var command = new BlockedCommand(Clock.nowMs(), bucket.number(), spec, words, series);
+            new BlockedCall(Subscriber.of(connection, node), command, one -> request(connection, bucket, one))
+                    .begin(words);
+        });
+    }
+
+    /** Carries out {@code CLIENT UNBLOCK}, for clients of the same user on this node. */
+    public static void unblock(RespConnection connection, NodeView node, Arguments arguments) {
+        String reason = arguments.count() == 3 ? "timeout" : arguments.word(3);
+        if (!reason.equals("timeout") && !reason.equals("error")) {
+            throw new Refusal("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
+        }
+        Answer answer = reason.equals("error")
+                ? Answer.error("UNBLOCKED client unblocked via CLIENT UNBLOCK")
+                : Answer.NIL_ARRAY;
+        connection.reply(
+                Reply.number(node.broker().unblock(arguments.number(2), connection.userName(), answer) ? 1 : 0));
+    }
+
+    /** Each try carries the user's present rights, which the home checks. */
+    private static ClientRequest request(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
+        Session session = connection.session();
+        Step step = session.step(bucket, Objects.requireNonNull(Specs.named(words.name())), words);
+        return session.options()
+                .request(
+                        bucket,
+                        step.key(),
+                        step.operation(),
+                        connection.loop().config().requestTimeoutMs());
+    }
+
+    private void begin(Words words) {
+        client.blocked = this;
+        if (!connection.listening().mayWait()) {
+            command.stop(Answer.NIL_ARRAY);
+        }
+        if (holding.tryResize(Subscriber.weight(command.topics()) + words.sizeBytes())) {
+            drive();
+        } else {
+            end(Reply.error(Subscriber.NO_ROOM));
+        }
+    }
+
+    boolean hasJoined() {
+        return command.hasJoined();
+    }
+
+    void onWake(Topic key) {
+        command.onWake(key);
+        drive();
+    }
+
+    void stop(Answer answer) {
+        command.stop(answer);
+        drive();
+    }
+
+    void abandon() {
+        isOver = true;
+        client.blocked = null;
+        restUntil(BlockedCommand.NEVER);
+        holding.release();
+        if (hasJoined()) {
+            client.broker.onUnblocked(client.id, command.topics());
+        }
+    }
+
+    /** A reply may come while its request is being submitted. The running loop then goes on with it. */
+    private void drive() {
+        if (isDriving) {
+            return;
+        }
+        isDriving = true;
+        try {
+            while (isDriving && !isOver) {
+                perform(command.next(Clock.nowMs()));
+            }
+        } catch (Refusal refusal) {
+            end(Reply.error(refusal.line()));
+        } catch (CommandError error) {
+            end(Reply.error(error.line()));
+        } catch (Throwable bug) {
+            connection.fail(bug);
+        }
+    }
+
+    private void perform(BlockedCommand.Next next) {
+        switch (next) {
+            case BlockedCommand.Try(Words words, RequestId id) -> submit(words, id);
+            case BlockedCommand.Join() -> client.broker.onBlocked(client.id, connection.userName(), command.topics());
+            case BlockedCommand.Rest(long untilMs) -> restUntil(untilMs);
+            case BlockedCommand.End(Answer answer) -> end(Reply.of(answer));
+            case BlockedCommand.Fail(var failed) -> end(Reply.error(ErrorLines.of(failed)));
+        }
+    }
+
+    private void submit(Words words, @Nullable RequestId id) {
+        if (!client.isAdmitted()) {
+            throw new Refusal(connection.admission().refusal(words.name()));
+        }
+        ClientRequest request = requests.apply(words).withId(id);
+        long startNs = System.nanoTime();
+        connection.loop().requests().submit(request, reply -> {
+            connection.loop().meter().finished(request.operation(), reply, startNs, System.nanoTime());
+            command.onReply(Clock.nowMs(), reply);
+            drive();
+        });
+    }
+
+    private void restUntil(long untilMs) {
+        isDriving = false;
+        Vertx vertx = client.context().owner();
+        vertx.cancelTimer(timer);
+        if (untilMs != BlockedCommand.NEVER) {
+            timer = vertx.setTimer(Math.max(1, untilMs - Clock.nowMs()), due -> drive());
+        }
+    }
+
+    private void end(Reply reply) {
+        abandon();
+        connection.listening().end(reply);
+    }
+}

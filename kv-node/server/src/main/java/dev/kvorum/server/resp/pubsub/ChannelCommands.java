@@ -1,0 +1,189 @@
+package dev.kvorum.server.resp.pubsub;
+
+import dev.kvorum.core.pubsub.BrokerInput;
+import dev.kvorum.core.pubsub.BrokerMessage;
+import dev.kvorum.core.pubsub.ChannelRights;
+import dev.kvorum.core.pubsub.EventFlags;
+import dev.kvorum.core.pubsub.Topic;
+import dev.kvorum.core.pubsub.Topic.Kind;
+import dev.kvorum.core.redis.Glob;
+import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.Command;
+import dev.kvorum.server.resp.connection.Need;
+import dev.kvorum.server.resp.connection.Needs;
+import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.resp.wire.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The commands that subscribe, publish and count, and the setting of keyspace notifications. */
+public final class ChannelCommands {
+    public static final String EVENTS_SETTING = "notify-keyspace-events";
+
+    private static final Needs LOGIN = Needs.of(Need.LOGIN);
+    private static final Needs PUBSUB =
+            LOGIN.with(Need.LIST, "channels", "numsub", "numpat", "shardchannels", "shardnumsub");
+
+    private final NodeView node;
+    private final Function<RespConnection, CurrentRing.Bucket> buckets;
+
+    /** The function gives a connection's bucket, and refuses below the feature level. */
+    public ChannelCommands(NodeView node, Function<RespConnection, CurrentRing.Bucket> buckets) {
+        this.node = node;
+        this.buckets = buckets;
+    }
+
+    /** All but {@code PUBLISH}, which programs can run too, and so is declared with their commands. */
+    public List<Command> commands() {
+        List<Command> all = new ArrayList<>(ofKind(Kind.CHANNEL, "channels"));
+        all.addAll(ofKind(Kind.PATTERN, "patterns of channels"));
+        all.addAll(ofKind(Kind.SHARD_CHANNEL, "shard channels"));
+        all.add(command("spublish", 3, LOGIN, "Sends a message on a shard channel.", this::publish));
+        all.add(command("pubsub", -2, PUBSUB, "Lists and counts the subscriptions of the cluster.", this::count));
+        return all;
+    }
+
+    private List<Command> ofKind(Kind kind, String what) {
+        Command.Handler on = (connection, arguments) -> subscribe(kind, connection, arguments);
+        Command.Handler off = (connection, arguments) -> unsubscribe(kind, connection, arguments);
+        return List.of(
+                command(Subscriber.prefix(kind) + "subscribe", -2, LOGIN, "Listens to " + what + '.', on),
+                command(Subscriber.prefix(kind) + "unsubscribe", -1, LOGIN, "Stops listening to " + what + '.', off));
+    }
+
+    private static Command command(String name, int arity, Needs needs, String summary, Command.Handler handler) {
+        return new Command(
+                name, arity, List.of("pubsub", "noscript"), KeyPlaces.NONE, needs, "pubsub", summary, handler);
+    }
+
+    /** Refuses what a {@linkplain Listening#isConfined confined} connection may not send. */
+    public static void requireAllowedWhileSubscribed(String name) {
+        if (!name.endsWith("subscribe") && !List.of("ping", "quit", "reset").contains(name)) {
+            throw new Refusal("ERR Can't execute '" + name + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT"
+                    + " / RESET are allowed in this context");
+        }
+    }
+
+    private void subscribe(Kind kind, RespConnection connection, Arguments arguments) {
+        List<Topic> topics = topics(kind, connection, arguments, 1);
+        require(topics.stream().allMatch(rights(connection)::maySubscribe), connection, arguments, "read a channel");
+        connection.listening().runAlone(() -> Subscriber.of(connection, node).subscribe(kind, topics));
+    }
+
+    private void unsubscribe(Kind kind, RespConnection connection, Arguments arguments) {
+        List<Topic> topics = topics(kind, connection, arguments, 1);
+        connection.listening().runAlone(() -> Subscriber.of(connection, node).unsubscribe(kind, topics));
+    }
+
+    /** It waits for the connection's earlier writes, because its receivers will look for them. */
+    public void publish(RespConnection connection, Arguments arguments) {
+        Kind kind = arguments.word(0).equals("spublish") ? Kind.SHARD_CHANNEL : Kind.CHANNEL;
+        Topic channel = topic(buckets.apply(connection), kind, arguments.bytes(1));
+        require(rights(connection).mayPublish(channel.bytes()), connection, arguments, "write this channel");
+        if (connection.session().isQueueing()) {
+            Spec spec = Objects.requireNonNull(Specs.named("PUBLISH"));
+            connection.session().call(buckets.apply(connection), spec, arguments.words(connection));
+            return;
+        }
+        var message = BrokerMessage.Published.on(channel, arguments.bytes(2));
+        connection.listening().runAlone(() -> {
+            Reply receivers = Reply.number(node.broker().publish(message));
+            if (node.broker().isBusy()) {
+                connection
+                        .loop()
+                        .after(
+                                1 + message.sizeBytes() / 16_384,
+                                () -> connection.listening().end(receivers));
+            } else {
+                connection.listening().end(receivers);
+            }
+        });
+    }
+
+    private void count(RespConnection connection, Arguments arguments) {
+        String subcommand = arguments.word(1);
+        Kind kind = subcommand.startsWith("shard") ? Kind.SHARD_CHANNEL : Kind.CHANNEL;
+        if (subcommand.endsWith("numsub")) {
+            connection.reply(subscribers(topics(kind, connection, arguments, 2), rights(connection)));
+        } else if (subcommand.equals("numpat") && arguments.count() == 2) {
+            connection.reply(Reply.number(visible(Kind.PATTERN, connection).count()));
+        } else if (subcommand.endsWith("channels") && arguments.count() <= 3) {
+            Glob pattern = arguments.count() == 2 ? new Glob("*") : new Glob(arguments.key(2));
+            connection.reply(Reply.array(visible(kind, connection)
+                    .filter(pattern::matches)
+                    .map(Reply::bulk)
+                    .toList()));
+        } else {
+            throw PUBSUB.refusal(arguments);
+        }
+    }
+
+    private Reply subscribers(List<Topic> channels, ChannelRights rights) {
+        List<Reply> pairs = new ArrayList<>();
+        for (Topic channel : channels) {
+            long count = node.broker().read(broker -> broker.directory().subscribers(channel));
+            pairs.add(Reply.bulk(channel.bytes()));
+            pairs.add(Reply.number(rights.mayRead(channel.bytes()) ? count : 0));
+        }
+        return Reply.array(pairs);
+    }
+
+    private Stream<byte[]> visible(Kind kind, RespConnection connection) {
+        int bucket = buckets.apply(connection).number();
+        List<Topic> all = node.broker().read(broker -> broker.directory().topics(bucket, kind));
+        return all.stream().map(Topic::bytes).filter(rights(connection)::mayRead);
+    }
+
+    /** Carries out {@code CONFIG SET notify-keyspace-events}. */
+    public void configure(RespConnection connection, Arguments arguments) {
+        require(rights(connection).mayConfigure(), connection, arguments, "write all keys");
+        if (connection.session().isQueueing() || arguments.count() != 4) {
+            throw new Refusal("ERR bad_request set " + EVENTS_SETTING + " alone, and outside a transaction");
+        }
+        EventFlags flags = EventFlags.parse(arguments.text(3));
+        if (flags == null) {
+            throw new Refusal("ERR CONFIG SET failed (possibly related to argument '" + EVENTS_SETTING
+                    + "') - Invalid event class character. Use 'Ag$lshzxeKEtdn'.");
+        }
+        var change = new BrokerInput.Configure(buckets.apply(connection).number(), flags, node.clusterMs());
+        connection.listening().runAlone(() -> Subscriber.of(connection, node).announce(change, Reply.OK));
+    }
+
+    private List<Topic> topics(Kind kind, RespConnection connection, Arguments arguments, int from) {
+        CurrentRing.Bucket bucket = buckets.apply(connection);
+        return IntStream.range(from, arguments.count())
+                .mapToObj(at -> topic(bucket, kind, arguments.bytes(at)))
+                .toList();
+    }
+
+    private static Topic topic(CurrentRing.Bucket bucket, Kind kind, byte[] name) {
+        if (name.length > Topic.MOST_BYTES) {
+            throw new Refusal("ERR key_too_large a channel or pattern has at most " + Topic.MOST_BYTES + " bytes");
+        }
+        return Topic.of(bucket.number(), kind, name);
+    }
+
+    private ChannelRights rights(RespConnection connection) {
+        return new ChannelRights(
+                connection.visitor().user(), buckets.apply(connection).name());
+    }
+
+    private void require(boolean isAllowed, RespConnection connection, Arguments arguments, String what) {
+        if (!isAllowed) {
+            String bucket = buckets.apply(connection).name();
+            connection.visitor().audit(arguments.word(0), bucket, "forbidden");
+            throw new Refusal(
+                    "NOPERM forbidden user " + connection.userName() + " may not " + what + " in bucket " + bucket);
+        }
+    }
+}

@@ -1,0 +1,234 @@
+package dev.kvorum.server.resp.pubsub;
+
+import dev.kvorum.core.pubsub.BrokerInput;
+import dev.kvorum.core.pubsub.BrokerMessage.Published;
+import dev.kvorum.core.pubsub.ChannelRights;
+import dev.kvorum.core.pubsub.Topic;
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.server.access.Verdict;
+import dev.kvorum.server.door.BrokerShell;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.resp.connection.Listening;
+import dev.kvorum.server.resp.connection.PendingReply;
+import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.Reply;
+import io.vertx.core.Context;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** One connection as the broker's client: its subscriptions, and the blocking command in which it waits. */
+final class Subscriber implements Listening.Party, BrokerShell.Client {
+    static final String NO_ROOM = "BUSY overloaded this node has no memory for more subscriptions or blocked clients";
+
+    final RespConnection connection;
+    final BrokerShell broker;
+    final long id;
+
+    @Nullable
+    BlockedCall blocked;
+
+    private final NodeView node;
+    private final Context context;
+    private final Holding holding;
+    private final Map<Topic.Kind, Set<Topic>> topics = new TreeMap<>();
+    private @Nullable Runnable whenSynced;
+
+    private Subscriber(RespConnection connection, NodeView node) {
+        this.connection = connection;
+        this.node = node;
+        this.broker = node.broker();
+        this.id = connection.client().id();
+        this.context = connection.loop().context();
+        this.holding = new Holding(broker.topics());
+    }
+
+    static Subscriber of(RespConnection connection, NodeView node) {
+        return (Subscriber) connection.listening().party(() -> {
+            Subscriber fresh = new Subscriber(connection, node);
+            fresh.broker.enter(fresh.id, fresh);
+            return fresh;
+        });
+    }
+
+    /** The letter that the commands and messages of this kind have before their names. */
+    static String prefix(Topic.Kind kind) {
+        return kind == Topic.Kind.PATTERN ? "p" : kind == Topic.Kind.SHARD_CHANNEL ? "s" : "";
+    }
+
+    void subscribe(Topic.Kind kind, List<Topic> named) {
+        Set<Topic> own = ofKind(kind);
+        List<Topic> fresh =
+                named.stream().distinct().filter(topic -> !own.contains(topic)).toList();
+        if (!holding.tryResize(holding.bytes() + weight(fresh))) {
+            connection.listening().end(Reply.error(NO_ROOM));
+            return;
+        }
+        List<Reply> replies = new ArrayList<>();
+        for (Topic topic : named) {
+            own.add(topic);
+            replies.add(confirmation(kind, "subscribe", Reply.bulk(topic.bytes())));
+        }
+        announce(new BrokerInput.Join(id, fresh), inTurn(replies));
+    }
+
+    /** Without names, ends all subscriptions of the kind. */
+    void unsubscribe(Topic.Kind kind, List<Topic> named) {
+        List<Topic> ended = new ArrayList<>();
+        List<Reply> replies = new ArrayList<>();
+        for (Topic topic : named.isEmpty() ? List.copyOf(ofKind(kind)) : named) {
+            if (ofKind(kind).remove(topic)) {
+                ended.add(topic);
+            }
+            replies.add(confirmation(kind, "unsubscribe", Reply.bulk(topic.bytes())));
+        }
+        if (replies.isEmpty()) {
+            replies.add(confirmation(kind, "unsubscribe", Reply.NOTHING));
+        }
+        holding.resize(holding.bytes() - weight(ended));
+        announce(new BrokerInput.Leave(id, ended), inTurn(replies));
+    }
+
+    /** Makes the change, and replies when the other nodes know it. Messages meanwhile queue behind that reply. */
+    void announce(BrokerInput change, Reply reply) {
+        PendingReply.Later place = connection.replyLater();
+        whenSynced = () -> connection.listening().end(place, reply);
+        broker.step(change);
+        broker.step(new BrokerInput.Sync(id));
+    }
+
+    static long weight(List<Topic> all) {
+        return all.stream().mapToLong(Topic::weightBytes).sum();
+    }
+
+    @Override
+    public int subscriptions(Topic.Kind kind) {
+        return ofKind(kind).size();
+    }
+
+    @Override
+    public boolean isBlocked() {
+        return blocked != null && blocked.hasJoined();
+    }
+
+    @Override
+    public void stopWaiting() {
+        unblock(Answer.NIL_ARRAY);
+    }
+
+    @Override
+    public void checkRights() {
+        if (!all().stream().allMatch(topic -> isAdmitted() && rights(topic).maySubscribe(topic))) {
+            connection.visitor().audit("subscribe", null, "forbidden");
+            connection.abort();
+        }
+    }
+
+    @Override
+    public void leave() {
+        if (blocked != null) {
+            blocked.abandon();
+        }
+        broker.forget(id);
+        broker.step(new BrokerInput.Leave(id, all()));
+        topics.clear();
+        holding.release();
+    }
+
+    @Override
+    public Context context() {
+        return context;
+    }
+
+    @Override
+    public void onMessage(Topic subscribed, Published message) {
+        Topic.Kind kind = subscribed.kind();
+        if (!ofKind(kind).contains(subscribed)
+                || !isAdmitted()
+                || !rights(subscribed).mayRead(message.subject())) {
+            return;
+        }
+        Reply push = out -> {
+            out.push(kind == Topic.Kind.PATTERN ? 4 : 3);
+            out.bulk(prefix(kind) + "message");
+            if (kind == Topic.Kind.PATTERN) {
+                out.bulk(subscribed.bytes());
+            }
+            out.bulk(message.channel().bytes());
+            out.bulk(message.content());
+        };
+        if (!connection.listening().push(new Reply.Sized(message.sizeBytes(), push))) {
+            onMissed();
+        }
+    }
+
+    @Override
+    public void onWake(Topic key) {
+        if (blocked != null) {
+            blocked.onWake(key);
+        }
+    }
+
+    @Override
+    public void onSynced() {
+        Runnable reply = Objects.requireNonNull(whenSynced);
+        whenSynced = null;
+        reply.run();
+    }
+
+    @Override
+    public void onMissed() {
+        broker.onTooSlow();
+        leave();
+        connection.abort();
+    }
+
+    @Override
+    public void unblock(Answer answer) {
+        if (blocked != null) {
+            blocked.stop(answer);
+        }
+    }
+
+    boolean isAdmitted() {
+        return connection.visitor().verdict() == Verdict.ADMITTED;
+    }
+
+    private ChannelRights rights(Topic topic) {
+        String bucket = Objects.requireNonNull(node.founded())
+                .buckets()
+                .get(topic.bucket())
+                .name();
+        return new ChannelRights(connection.visitor().user(), bucket);
+    }
+
+    private Set<Topic> ofKind(Topic.Kind kind) {
+        return topics.computeIfAbsent(kind, _ -> new LinkedHashSet<>());
+    }
+
+    private List<Topic> all() {
+        return topics.values().stream().flatMap(Set::stream).toList();
+    }
+
+    private Reply confirmation(Topic.Kind kind, String verb, Reply name) {
+        int count = kind == Topic.Kind.SHARD_CHANNEL
+                ? subscriptions(kind)
+                : subscriptions(Topic.Kind.CHANNEL) + subscriptions(Topic.Kind.PATTERN);
+        return out -> {
+            out.push(3);
+            out.bulk(prefix(kind) + verb);
+            name.writeTo(out);
+            out.number(count);
+        };
+    }
+
+    private Reply inTurn(List<Reply> replies) {
+        return connection.listening().audible(out -> replies.forEach(reply -> reply.writeTo(out)));
+    }
+}

@@ -1,0 +1,145 @@
+package dev.kvorum.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.NodeId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Messages, notifications and blocked clients across three real nodes with two event loops each. */
+class PubSubIT {
+    @Test
+    @Timeout(120)
+    void clientsOfDifferentNodesHearEachOther(@TempDir Path directory) throws Exception {
+        try (LoopbackNodes nodes =
+                new LoopbackNodes(directory, Map.of("KVORUM_LOOPS", "2", "KVORUM_REQUEST_TIMEOUT_MS", "20000"))) {
+            nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, 10_240, false)));
+            nodes.foundAll();
+            nodes.awaitLinked();
+            nodes.awaitFirstHomes();
+            for (String bucket : List.of("default", "led")) {
+                try (RedisTalk writer = open(nodes, 0, bucket)) {
+                    messagesArrive(nodes, bucket, writer);
+                    lineIsServedInOrder(nodes, bucket, writer);
+                }
+            }
+            waitOutlastsTheLeader(nodes);
+        }
+    }
+
+    private static void messagesArrive(LoopbackNodes nodes, String bucket, RedisTalk writer) throws IOException {
+        try (RedisTalk listener = open(nodes, 1, bucket)) {
+            assertThat(ask(listener, "CONFIG SET notify-keyspace-events Ex$")).isEqualTo("+OK");
+            ask(listener, "SUBSCRIBE news");
+            assertThat(ask(writer, "PUBLISH news a;PUBSUB NUMSUB news")).isEqualTo(":1;*2 $4 news :1");
+            assertThat(listener.reply()).isEqualTo("*3 $7 message $4 news $1 a");
+            ask(listener, "PSUBSCRIBE __keyevent@*");
+            assertThat(write(writer, "MULTI;SET k v;PUBLISH news b;KV.ONCE 1 EXEC"))
+                    .endsWith("*2 +OK :1");
+            assertThat(listener.reply()).endsWith("__keyevent@0__:set $1 k");
+            assertThat(listener.reply()).endsWith("news $1 b");
+            if (bucket.equals("led")) {
+                write(writer, "KV.ONCE 2 PEXPIRE k 1");
+                LoopbackNodes.awaitTrue(
+                        "the key expires", () -> ask(writer, "EXISTS k").equals(":0"));
+                assertThat(listener.reply()).endsWith("__keyevent@0__:expired $1 k");
+            }
+        }
+        LoopbackNodes.awaitTrue(
+                "the subscription ends", () -> ask(writer, "PUBLISH news c").equals(":0"));
+    }
+
+    private static void lineIsServedInOrder(LoopbackNodes nodes, String bucket, RedisTalk writer) throws IOException {
+        try (RedisTalk first = open(nodes, 2, bucket);
+                RedisTalk second = open(nodes, 2, bucket)) {
+            try (RedisTalk leaving = open(nodes, 2, bucket)) {
+                first.send(commands("BLPOP other jobs 0;PING"));
+                awaitBlocked(nodes, 2, 1);
+                leaving.send(commands("BLPOP jobs 0"));
+                awaitBlocked(nodes, 2, 2);
+                second.send(commands("BLPOP jobs 0"));
+                awaitBlocked(nodes, 2, 3);
+            }
+            awaitBlocked(nodes, 2, 2);
+            write(writer, "KV.ONCE 3 RPUSH jobs a b");
+            assertThat(List.of(first.reply(), first.reply(), second.reply()))
+                    .containsExactly("*2 $4 jobs $1 a", "+PONG", "*2 $4 jobs $1 b");
+        }
+    }
+
+    private static void waitOutlastsTheLeader(LoopbackNodes nodes) throws Exception {
+        NodeProcess any = nodes.server(0).process();
+        NodeId home = any.home(Objects.requireNonNull(any.founded())
+                .ring()
+                .shardOf(nodes.buckets.getLast().slots().first()));
+        int leader = IntStream.range(0, 3)
+                .filter(node -> Objects.requireNonNull(
+                                nodes.server(node).process().identity())
+                        .id()
+                        .equals(home))
+                .findFirst()
+                .orElseThrow();
+        try (RedisTalk atLeader = open(nodes, leader, "led");
+                RedisTalk elsewhere = open(nodes, (leader + 1) % 3, "led");
+                RedisTalk writer = open(nodes, (leader + 2) % 3, "led")) {
+            atLeader.send(commands("BZPOPMIN due 0"));
+            elsewhere.send(commands("BZPOPMIN due 0"));
+            awaitBlocked(nodes, leader, 1);
+            awaitBlocked(nodes, (leader + 1) % 3, 1);
+            nodes.stop(leader);
+            assertThat(atLeader.reply()).isEqualTo("*-1");
+            write(writer, "KV.ONCE 4 ZADD due 1 job");
+            assertThat(elsewhere.reply()).isEqualTo("*3 $3 due $3 job $1 1");
+        }
+    }
+
+    private static void awaitBlocked(LoopbackNodes nodes, int node, int count) throws IOException {
+        try (RedisTalk talk = open(nodes, node, "default")) {
+            LoopbackNodes.awaitTrue(
+                    count + " clients wait", () -> ask(talk, "INFO clients").contains("blocked_clients:" + count));
+        }
+    }
+
+    /** Homes change while the nodes warm up, so a write may have to wait for one. */
+    private static String write(RedisTalk talk, String lines) {
+        List<String> replies = new ArrayList<>();
+        LoopbackNodes.awaitTrue("the shard has a home", () -> {
+            replies.add(ask(talk, lines));
+            return !replies.getLast().contains("-");
+        });
+        return replies.getLast();
+    }
+
+    private static RedisTalk open(LoopbackNodes nodes, int node, String bucket) throws IOException {
+        RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(node), 6379));
+        assertThat(ask(talk, "KV.BUCKET " + bucket)).isEqualTo("+OK");
+        return talk;
+    }
+
+    private static String ask(RedisTalk talk, String lines) {
+        try {
+            return String.join(";", talk.ask(commands(lines)));
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    private static List<List<String>> commands(String lines) {
+        return Stream.of(lines.split(";", -1))
+                .map(line -> List.of(line.split(" ", -1)))
+                .toList();
+    }
+}
