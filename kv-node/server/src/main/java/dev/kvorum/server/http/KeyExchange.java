@@ -1,21 +1,31 @@
 package dev.kvorum.server.http;
 
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.tree.PagedTree;
+import dev.kvorum.core.redis.tree.Pages;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Explanation;
+import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.json.ExplanationJson;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
-import dev.kvorum.server.metrics.RequestMeter;
+import dev.kvorum.server.value.CollectionKind;
+import dev.kvorum.server.value.CollectionText;
 import dev.kvorum.server.value.ContentTypes;
 import dev.kvorum.server.value.Etag;
 import dev.kvorum.server.value.Target;
 import dev.kvorum.server.web.Answers;
+import dev.kvorum.server.web.Guard;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
@@ -41,32 +51,35 @@ final class KeyExchange implements ReplySink {
 
     private static final Pattern BEYOND_ASCII = Pattern.compile("[^ -~]");
 
+    /** The event loop does nothing else while it writes a collection as JSON. */
+    private static final int COLLECTION_MOST_BYTES = 1 << 20;
+
     private final HttpServerRequest request;
     private final Target target;
-    private final Operation operation;
+    private final ClientRequest asked;
     private final @Nullable String ifNoneMatch;
-    private final RequestMeter meter;
+    private final KeyRequests door;
     private final long startNs = System.nanoTime();
 
     KeyExchange(
             HttpServerRequest request,
             Target target,
-            Operation operation,
+            ClientRequest asked,
             @Nullable String ifNoneMatch,
-            RequestMeter meter) {
+            KeyRequests door) {
         this.request = request;
         this.target = target;
-        this.operation = operation;
+        this.asked = asked;
         this.ifNoneMatch = ifNoneMatch;
-        this.meter = meter;
+        this.door = door;
     }
 
     @Override
     public void reply(ClientReply reply) {
-        meter.finished(operation, reply, startNs, System.nanoTime());
+        door.meter.finished(asked.operation(), reply, startNs, System.nanoTime());
         describe(request, target, reply);
         switch (reply) {
-            case ClientReply.Value value -> onValue(value);
+            case ClientReply.Value value -> onValue(value, null);
             case ClientReply.Written written -> onWritten(written);
             case ClientReply.Ran _, ClientReply.Answered _ -> throw new IllegalStateException("no program was sent");
             case ClientReply.ConditionFailed failed -> onConditionFailed(failed);
@@ -74,7 +87,8 @@ final class KeyExchange implements ReplySink {
         }
     }
 
-    private void onValue(ClientReply.Value value) {
+    /** {@code listed} has the elements of a paged collection, once they were asked for. */
+    private void onValue(ClientReply.Value value, @Nullable Answer listed) {
         KvObject object = value.object();
         List<Sibling> live = target.values(value);
         header(CONTEXT, target.context(object, value.nowHlcMs()));
@@ -88,11 +102,57 @@ final class KeyExchange implements ReplySink {
         if (ifNoneMatch != null && Etag.isNamedIn(ifNoneMatch, digest)) {
             Answers.empty(request, 304);
         } else if (live.size() == 1) {
-            Sibling only = live.getFirst();
-            Answers.send(request, 200, ContentTypes.shown(only), only.value());
+            only(live.getFirst(), listed);
         } else {
             siblings(live, digest);
         }
+    }
+
+    private void only(Sibling value, @Nullable Answer listed) {
+        CollectionKind kind = CollectionKind.of(value);
+        if (kind == null) {
+            Answers.send(request, 200, ContentTypes.shown(value), value.value());
+            return;
+        }
+        header("Kvorum-Kind", kind.word());
+        if (!PagedTree.isPaged(value.value())) {
+            Answers.json(request, CollectionText.shown(value));
+        } else if (PagedTree.open(value.value(), Pages.NONE).sizeBytes() > COLLECTION_MOST_BYTES) {
+            fail(ErrorCode.VALUE_TOO_LARGE, "the collection has over 1 MiB; read it in parts with Redis commands");
+        } else if (listed == null) {
+            readPages(kind);
+        } else if (listed instanceof Answer.Failure(String line)) {
+            fail(ErrorCode.WRONG_KIND, "the collection could not be listed; ask again: " + line);
+        } else {
+            Answers.json(request, CollectionText.json(kind, listed));
+        }
+    }
+
+    /** Reads the key again together with its elements, so that the ETag is theirs even if it has changed meanwhile. */
+    private void readPages(CollectionKind kind) {
+        Key key = asked.key();
+        Operation listing = new Operation.Call(kind.listing(target.key()), List.of(key), true, Grant.ALL);
+        List<Step> steps = List.of(new Step(key, asked.operation()), new Step(key, listing));
+        Operation both = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
+        int leftMs = (int) Math.max(1, asked.timeoutMs() - (System.nanoTime() - startNs) / 1_000_000);
+        request.response().headers().remove(ETAG).remove(REVISION).remove("Kvorum-Kind");
+        door.requests.submit(
+                new ClientRequest(key, both, target.bucket().levels(), null, 0, leftMs),
+                new Guard(request).sink(this::onPages));
+    }
+
+    private void onPages(ClientReply reply) {
+        describe(request, target, reply);
+        if (reply instanceof ClientReply.Ran ran) {
+            Answer listed = ((ClientReply.Answered) ran.steps().getLast()).answer();
+            onValue((ClientReply.Value) ran.steps().getFirst(), listed);
+        } else {
+            Answers.problem(request, Problem.of((ClientReply.Failed) reply));
+        }
+    }
+
+    private void fail(ErrorCode code, String detail) {
+        Answers.problem(request, Problem.of(ClientReply.Failed.notApplied(code, detail)));
     }
 
     private void siblings(List<Sibling> live, long digest) {
@@ -107,11 +167,12 @@ final class KeyExchange implements ReplySink {
         header(ZONES, Integer.toString(written.achieved().zones()));
         header(DURABILITY, written.achieved().durability() == Durability.FSYNC ? "fsync" : "os");
         header(SLOPPY, String.valueOf(written.achieved().repair() == Achieved.Repair.HINTED));
-        String etag = target.etag(operation, written);
+        String etag = target.etag(asked.operation(), written);
         if (etag != null) {
             header(ETAG, etag);
         }
-        boolean isNew = operation instanceof Operation.Put && !written.result().existed();
+        boolean isNew =
+                asked.operation() instanceof Operation.Put && !written.result().existed();
         if (isNew) {
             header(HttpHeaders.CONTENT_LENGTH, "0");
         }
@@ -124,7 +185,7 @@ final class KeyExchange implements ReplySink {
         if (etag != null) {
             header(ETAG, etag);
         }
-        Answers.problem(request, Target.problem(operation, failed));
+        Answers.problem(request, Target.problem(asked.operation(), failed));
     }
 
     /** Adds the headers that any answer of the store may have. */

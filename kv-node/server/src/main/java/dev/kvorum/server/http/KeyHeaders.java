@@ -7,7 +7,6 @@ import dev.kvorum.server.value.ContentTypes;
 import dev.kvorum.server.value.Etag;
 import dev.kvorum.server.value.Target;
 import dev.kvorum.server.web.Refused;
-import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -24,13 +23,15 @@ import org.jspecify.annotations.Nullable;
  *     sent
  * @param tags all ETags that {@code If-Match} lists; {@code condition} contains only the first
  * @param ifNoneMatch the {@code If-None-Match} of a read; null if none was sent
+ * @param kind the {@code Kvorum-Kind} of a collection to put; null if none was sent
  */
 record KeyHeaders(
         @Nullable ContextToken context,
         Condition condition,
         List<Long> tags,
         Expiry expiry,
-        @Nullable String ifNoneMatch) {
+        @Nullable String ifNoneMatch,
+        @Nullable String kind) {
 
     private static final CharSequence ID = HttpHeaders.createOptimized("idempotency-key");
 
@@ -39,16 +40,17 @@ record KeyHeaders(
      * key than the target.
      */
     static KeyHeaders of(HttpServerRequest request, Target target) {
-        MultiMap headers = request.headers();
+        String kind = null;
         String context = null;
         String ttl = null;
         String ifMatch = null;
         String ifNoneMatch = null;
-        for (Map.Entry<String, String> header : headers) {
+        for (Map.Entry<String, String> header : request.headers()) {
             String name = header.getKey();
             switch (name.length()) {
                 case 8 -> ifMatch = take(name, "If-Match", header, ifMatch);
                 case 10 -> ttl = take(name, "Kvorum-TTL", header, ttl);
+                case 11 -> kind = take(name, "Kvorum-Kind", header, kind);
                 case 13 -> ifNoneMatch = take(name, "If-None-Match", header, ifNoneMatch);
                 case 14 -> context = take(name, "Kvorum-Context", header, context);
                 default -> refuseUnknown(name);
@@ -59,9 +61,9 @@ record KeyHeaders(
         ContextToken token = target.parseContext(context, "header Kvorum-Context");
         List<Long> tags = ifMatch == null || ifMatch.strip().equals("*") ? List.of() : Etag.digests(ifMatch.strip());
         if (ifNoneMatch != null && !reads(method)) {
-            return new KeyHeaders(token, absent(ifNoneMatch, ifMatch != null, method), tags, expiry, null);
+            return new KeyHeaders(token, absent(ifNoneMatch, ifMatch != null, method), tags, expiry, null, kind);
         }
-        return new KeyHeaders(token, condition(ifMatch != null, tags), tags, expiry, ifNoneMatch);
+        return new KeyHeaders(token, condition(ifMatch != null, tags), tags, expiry, ifNoneMatch, kind);
     }
 
     /** The bytes of the header {@code Idempotency-Key}; null if there is none. */
@@ -111,7 +113,7 @@ record KeyHeaders(
 
         if (name.regionMatches(true, 0, "Kvorum-", 0, 7)) {
             throw Refused.badRequest(
-                    "header " + name + " is unknown; a data request knows Kvorum-Context and Kvorum-TTL");
+                    "header " + name + " is unknown; a data request knows Kvorum-Context, Kvorum-Kind and Kvorum-TTL");
         }
     }
 

@@ -1,14 +1,19 @@
 package dev.kvorum.server.http;
 
 import dev.kvorum.core.access.Access;
+import dev.kvorum.core.command.OlderNodes;
+import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
+import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.metrics.RequestMeter;
+import dev.kvorum.server.value.CollectionBody;
 import dev.kvorum.server.value.ContentTypes;
 import dev.kvorum.server.value.Options;
 import dev.kvorum.server.value.Target;
@@ -27,8 +32,8 @@ final class KeyRequests {
 
     private static final Operation READ = new Operation.Read();
 
-    private final Requests requests;
-    private final RequestMeter meter;
+    final Requests requests;
+    final RequestMeter meter;
     private final DoorSettings config;
 
     KeyRequests(Requests requests, RequestMeter meter, DoorSettings config) {
@@ -51,6 +56,9 @@ final class KeyRequests {
             permit.require(Access.READ, target.key());
         }
         HttpMethod method = request.method();
+        if (headers.kind() != null) {
+            checkCollection(method, permit);
+        }
         if (method.equals(HttpMethod.PUT)) {
             put(request, target, asked, headers);
         } else if (method.equals(HttpMethod.DELETE)) {
@@ -62,15 +70,26 @@ final class KeyRequests {
         }
     }
 
+    private static void checkCollection(HttpMethod method, Permit permit) {
+        if (!method.equals(HttpMethod.PUT)) {
+            throw Refused.badRequest("header Kvorum-Kind belongs to PUT, not to " + method);
+        }
+        if (!permit.founded().has(Feature.REDIS)) {
+            throw new Refused(Problem.of(OlderNodes.NO_CALLS));
+        }
+    }
+
     private void put(HttpServerRequest request, Target target, Options asked, KeyHeaders headers) {
         String contentType = KeyHeaders.contentType(request);
+        int roomBytes = target.bucket().maxPairBytes() - target.key().length;
         BodyReader.read(
                 request,
-                target.bucket().maxPairBytes() - target.key().length,
+                // JSON may write each byte of an element as an escape of six characters.
+                headers.kind() == null ? roomBytes : 6 * roomBytes,
                 body -> {
                     try {
                         checkWhole(request.getHeader("Content-Range"), body.length);
-                        submit(request, target, asked, headers, operation(contentType, body, headers));
+                        submit(request, target, asked, headers, operation(target, contentType, body, headers));
                     } catch (Refused refused) {
                         refuse(request, refused);
                     }
@@ -85,27 +104,35 @@ final class KeyRequests {
         }
     }
 
-    private static Operation operation(String contentType, byte[] body, KeyHeaders headers) {
+    private static Operation operation(Target target, String contentType, byte[] body, KeyHeaders headers) {
+        String kind = headers.kind();
+        if (kind != null) {
+            Operation.Put put = CollectionBody.put(kind, body, headers.expiry(), headers.condition());
+            checkSize(target, put.value());
+            return put;
+        }
         return new Operation.Put(
                 ContentTypes.kindOf(contentType, body), contentType, body, headers.expiry(), headers.condition());
     }
 
     private void submit(
             HttpServerRequest request, Target target, Options asked, KeyHeaders headers, Operation operation) {
-        ReplySink answer = new KeyExchange(request, target, operation, headers.ifNoneMatch(), meter);
+        ClientRequest first = asked(target, asked, operation);
+        ReplySink answer = new KeyExchange(request, target, first, headers.ifNoneMatch(), this);
         Guard guard = new Guard(request);
         if (headers.tags().size() > 1) {
             answer = new AnyTag(
-                    headers.tags(), operation, (again, sink) -> submit(target, asked, again, guard.sink(sink)), answer);
+                    headers.tags(),
+                    operation,
+                    (again, sink) -> requests.submit(asked(target, asked, again), guard.sink(sink)),
+                    answer);
         }
-        submit(target, asked, operation, guard.sink(answer));
+        requests.submit(first, guard.sink(answer));
     }
 
-    private void submit(Target target, Options asked, Operation operation, ReplySink answer) {
-        requests.submit(
-                asked.request(
-                        target.bucket(), target.named(), operation, config.now().requestTimeoutMs()),
-                answer);
+    private ClientRequest asked(Target target, Options options, Operation operation) {
+        return options.request(
+                target.bucket(), target.named(), operation, config.now().requestTimeoutMs());
     }
 
     private void refuse(HttpServerRequest request, Refused refused) {

@@ -2,6 +2,8 @@ package dev.kvorum.server.http;
 
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.json.JsonText;
+import dev.kvorum.server.value.CollectionKind;
+import dev.kvorum.server.value.CollectionText;
 import dev.kvorum.server.value.ContentTypes;
 import dev.kvorum.server.value.ValueText;
 import java.io.ByteArrayOutputStream;
@@ -26,12 +28,15 @@ record SiblingsBody(String contentType, byte[] bytes) {
 
     /** A {@code multipart/mixed} body with one part for each sibling, each with its own content type. */
     static SiblingsBody multipart(List<Sibling> siblings, long digest) {
-        String boundary = boundary(siblings, digest);
+        List<byte[]> values = siblings.stream().map(CollectionText::shown).toList();
+        String boundary = boundary(values, digest);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        for (Sibling sibling : siblings) {
-            out.writeBytes(latin("--" + boundary + "\r\nContent-Type: " + ContentTypes.shown(sibling)
-                    + "\r\nContent-Length: " + sibling.value().length + "\r\n\r\n"));
-            out.writeBytes(sibling.value());
+        for (int i = 0; i < values.size(); i++) {
+            CollectionKind kind = CollectionKind.of(siblings.get(i));
+            out.writeBytes(latin("--" + boundary + "\r\nContent-Type: " + ContentTypes.shown(siblings.get(i))
+                    + (kind == null ? "" : "\r\nKvorum-Kind: " + kind.word())
+                    + "\r\nContent-Length: " + values.get(i).length + "\r\n\r\n"));
+            out.writeBytes(values.get(i));
             out.writeBytes(latin("\r\n"));
         }
         out.writeBytes(latin("--" + boundary + "--\r\n"));
@@ -39,10 +44,10 @@ record SiblingsBody(String contentType, byte[] bytes) {
     }
 
     /** A boundary between the parts that occurs in none of the values. */
-    private static String boundary(List<Sibling> siblings, long digest) {
+    private static String boundary(List<byte[]> values, long digest) {
         StringBuilder boundary =
                 new StringBuilder("kvorum-").append(HexFormat.of().toHexDigits(digest));
-        while (siblings.stream().anyMatch(sibling -> latin(sibling.value()).contains(boundary))) {
+        while (values.stream().anyMatch(value -> latin(value).contains(boundary))) {
             boundary.append('x');
         }
         return boundary.toString();

@@ -62,7 +62,7 @@ public final class JsonDocument {
      * Like {@link #utf8}, but refuses bytes that are no text, such as half a surrogate pair. Java and Jackson would
      * read them as other characters, so that different keys could become one.
      */
-    private static byte[] strictUtf8(byte[] json) {
+    public static byte[] strictUtf8(byte[] json) {
         Charset encoding = encoding(json);
         try {
             String text = encoding.newDecoder().decode(ByteBuffer.wrap(json)).toString();

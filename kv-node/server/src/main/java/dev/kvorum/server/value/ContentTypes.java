@@ -1,5 +1,6 @@
 package dev.kvorum.server.value;
 
+import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.core.version.Sibling;
@@ -13,6 +14,11 @@ import java.util.Locale;
 public final class ContentTypes {
 
     public static final String OCTETS = "application/octet-stream";
+
+    public static final String JSON = "application/json";
+
+    /** Of what stands for a paged collection where its pages are not read. */
+    private static final String SUMMARY = "application/vnd.kvorum.summary+json";
 
     private ContentTypes() {}
 
@@ -56,6 +62,9 @@ public final class ContentTypes {
 
     /** The content type to answer with. Nodes of release 0.1.0 store types that no header can carry. */
     public static String shown(Sibling value) {
+        if (CollectionKind.of(value) != null) {
+            return PagedTree.isPaged(value.value()) ? SUMMARY : JSON;
+        }
         String type = value.contentType();
         return fitsHeader(type) ? type.strip() : OCTETS;
     }

@@ -31,7 +31,8 @@ public final class ValueText {
 
         public void field(Sibling sibling, JsonText json) {
             if (this == BASE64) {
-                json.field("valueBase64", Base64.getEncoder().encodeToString(sibling.value()));
+                kind(sibling, json);
+                json.field("valueBase64", Base64.getEncoder().encodeToString(CollectionText.shown(sibling)));
             } else {
                 ValueText.field(sibling, json);
             }
@@ -50,10 +51,12 @@ public final class ValueText {
         }
     }
 
-    /** Appends the field {@code value} or {@code valueBase64}. */
+    /** Appends the field {@code value} or {@code valueBase64}, and for a collection {@code kind}. */
     public static void field(Sibling sibling, JsonText json) {
-        if (sibling.kind() == Kind.JSON) {
-            json.name("value").raw(new String(JsonDocument.utf8(sibling.value()), StandardCharsets.UTF_8));
+        kind(sibling, json);
+        if (sibling.kind() == Kind.JSON || CollectionKind.of(sibling) != null) {
+            json.name("value")
+                    .raw(new String(JsonDocument.utf8(CollectionText.shown(sibling)), StandardCharsets.UTF_8));
             return;
         }
         String text = text(sibling.value());
@@ -61,6 +64,13 @@ public final class ValueText {
             json.field("valueBase64", Base64.getEncoder().encodeToString(sibling.value()));
         } else {
             json.field("value", text);
+        }
+    }
+
+    private static void kind(Sibling sibling, JsonText json) {
+        CollectionKind kind = CollectionKind.of(sibling);
+        if (kind != null) {
+            json.field("kind", kind.word());
         }
     }
 

@@ -1,11 +1,15 @@
 package dev.kvorum.server.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
+import dev.kvorum.server.door.EventReader;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -27,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both doors in front of both modes, on three real nodes whose default durability is {@code os}. */
@@ -34,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BucketDoorsIT {
 
     private static final String ABORTED = "-EXECABORT Transaction discarded because of previous errors.";
+    private static final String KIND = "Kvorum-Kind";
     private static final String ID = "Idempotency-Key";
 
     @SuppressWarnings("NullAway.Init") // set before all tests
@@ -50,6 +57,8 @@ class BucketDoorsIT {
         nodes = new LoopbackNodes(directory, Map.of("KVORUM_REQUEST_TIMEOUT_MS", "20000"));
         nodes.buckets.add(BucketSettings.led("led").withDatabase(0));
         nodes.buckets.add(BucketSettings.named("plain").withDatabase(3));
+        nodes.buckets.add(
+                BucketSettings.led("wide").with(new BucketTraits(false, false, BucketTraits.PAIR_MOST_BYTES, false)));
         Bootstrap usual = nodes.document("it");
         var weak = new Bootstrap(
                 "it", 1, 16, 3, Level.ONE, Level.ONE, Durability.OS, usual.nodes(), usual.voters(), usual.buckets());
@@ -230,6 +239,110 @@ class BucketDoorsIT {
         assertThat(last("MULTI; INCR why; KV.EXPLAIN EXEC"))
                 .startsWith("*2 *1 :2 ")
                 .contains("syncUs");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            list | ["é","",{"base64":"/w=="},"a"]                                  | LINDEX json 3 | $1 a
+            set  | ["a","b","c"]                                                   | SREM json b c | :2
+            hash | {"a":"1","base64":{"base64":"/w=="}}                            | HGET json a   | $1 1
+            hash | [["a","1"],[{"base64":"/w=="},"2"]]                             | HGET json a   | $1 1
+            zset | [{"member":"b","score":"-inf"},{"member":"a","score":0.1}]      | ZRANK json a  | :1
+            zset | [{"member":"a","score":12345678901234567000}]                   | ZCARD json    | :1
+            """)
+    void aCollectionIsJsonOverHttp(String kind, String json, String command, String answer) throws IOException {
+        for (String bucket : List.of("led", "plain")) {
+            var put = send("PUT", bucket + "/keys/json", json, KIND, kind, "Kvorum-TTL", "1h");
+            var got = send("GET", bucket + "/keys/json", "");
+
+            assertThat(List.of(got.body(), header(got, KIND), header(got, "Content-Type"), header(got, "ETag")))
+                    .containsExactly(json, kind, "application/json", header(put, "ETag"));
+            assertThat(ask("KV.BUCKET " + bucket + "; " + command + "; PERSIST json"))
+                    .endsWith(answer, ":1");
+            assertThat(last("KV.GET json")).startsWith("-WRONGTYPE ");
+            assertThat(batchGet(bucket, "json")).contains("\"kind\":\"" + kind + "\",\"value\":" + json.charAt(0));
+        }
+    }
+
+    @Test
+    void aWrongCollectionIsRefused() {
+        String wrong = """
+                list [];list {};list [1];list [null];list [;set [{"base64":"!"}];hash [["a"]];stream ["a"];zset {};\
+                zset ["a"];zset [{"member":"a"}];zset [{"member":"a","score":"nan"}]""";
+        for (String each : wrong.split(";", -1)) {
+            String[] parts = each.split(" ", 2);
+            assertThat(send("PUT", "led/keys/wrong", parts[1], KIND, parts[0]).statusCode())
+                    .as(each)
+                    .isEqualTo(400);
+        }
+        String large = JsonArray.of("x".repeat(11_000)).encode();
+        assertThat(send("PUT", "led/keys/wrong", large, KIND, "list").statusCode())
+                .isEqualTo(413);
+        assertThat(send("DELETE", "led/keys/wrong", "", KIND, "list").statusCode())
+                .isEqualTo(400);
+        assertThat(send("GET", "led/keys/wrong", "").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void collectionsAreSiblingsUntilAWriteHasTheirContext() throws IOException {
+        String path = "plain/keys/twins";
+        String absent = header(send("GET", path, ""), "Kvorum-Context");
+        send("PUT", path, "[\"a\"]", KIND, "set", "Kvorum-Context", absent);
+        send("PUT", path, "[\"b\"]", KIND, "list", "Kvorum-Context", absent);
+        var both = send("GET", path, "");
+
+        assertThat(both.statusCode()).isEqualTo(300);
+        assertThat(both.body()).containsSubsequence(KIND + ": list", "[\"b\"]", KIND + ": set", "[\"a\"]");
+        assertThat(send("GET", path, "", "Accept", "application/json").body()).contains("\"set\",\"value\":[\"a\"]");
+        assertThat(last("KV.BUCKET plain LINDEX twins 0")).isEqualTo("$1 b");
+        send("PUT", path, "[\"c\"]", KIND, "list", "Kvorum-Context", header(both, "Kvorum-Context"));
+        assertThat(send("GET", path, "").body()).isEqualTo("[\"c\"]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            list   | RPUSH list %s             | ["%s"]
+            set    | SADD set %s               | ["%s"]
+            hash   | HSET hash f %s            | {"f":"%s"}
+            zset   | ZADD zset 1 %s            | [{"member":"%s","score":1}]
+            stream | XADD stream 1 f %s        | [{"id":"1-0","fields":{"f":"%s"}}]
+            """)
+    void aPagedCollectionLooksLikeASmallOneButIsSummarizedInBatchAndWatch(String kind, String add, String json)
+            throws Exception {
+        for (String element : List.of("x", "x".repeat(9_000))) {
+            ask("DEL " + kind + "; " + add.formatted(element));
+            assertThat(send("GET", "led/keys/" + kind, "").body()).isEqualTo(json.formatted(element));
+        }
+        String summary = JsonObject.of("kind", kind, "size", 1).encode();
+        assertThat(batchGet("led", kind)).contains(summary, "application/vnd.kvorum.summary+json");
+        String url = "http://" + nodes.host(1) + ":8080/v1/buckets/led/watch?values=base64&key=" + kind;
+        try (var watch = new EventReader(HttpClient.Version.HTTP_1_1, url)) {
+            assertThat(watch.until("put").getLast())
+                    .contains(Base64.getEncoder().encodeToString(summary.getBytes(UTF_8)));
+        }
+    }
+
+    @Test
+    void aLongListKeepsItsEtagUntilAPageChanges() throws IOException {
+        String path = "wide/keys/long";
+        String json =
+                new JsonArray(IntStream.range(0, 9_000).mapToObj(i -> "job" + i).toList()).encode();
+        send("PUT", path, json, KIND, "list");
+        ask("KV.BUCKET wide; LSET long 4000 one");
+        String etag = header(send("GET", path, ""), "ETag");
+
+        assertThat(send("GET", path, "", "If-None-Match", etag).statusCode()).isEqualTo(304);
+        ask("LSET long 4000 two");
+        assertThat(send("GET", path, "", "If-None-Match", etag).body()).isEqualTo(json.replace("job4000", "two"));
+        for (int i = 0; i < 10; i++) {
+            ask("RPUSH long " + "x".repeat(110_000));
+        }
+        assertThat(send("GET", path, "").statusCode()).isEqualTo(413);
+    }
+
+    private String batchGet(String bucket, String key) {
+        return send("POST", bucket + "/batch", "{\"operations\":[{\"op\":\"get\",\"key\":\"" + key + "\"}]}")
+                .body();
     }
 
     private static RedisTalk connect(int node) throws IOException {

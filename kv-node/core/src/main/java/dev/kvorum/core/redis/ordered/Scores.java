@@ -10,9 +10,12 @@ import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.version.Kind;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +40,23 @@ public record Scores(Tree tree) {
         return Answer.integer(members.size());
     }
 
+    /** The entries of a tree with these members and scores, in their order. */
+    public static List<Tree.Entry> entriesOf(Map<byte[], Double> scores) {
+        List<Tree.Entry> entries = new ArrayList<>();
+        scores.forEach((member, score) -> {
+            entries.add(new Tree.Entry(byMember(member), coded(score)));
+            entries.add(new Tree.Entry(byScore(score, member), NOTHING));
+        });
+        entries.sort(Comparator.comparing(Tree.Entry::name, Arrays::compareUnsigned));
+        return entries;
+    }
+
     /** All members, from the lowest score. */
     public List<Scored> all() {
         return range(ranks());
     }
 
-    long size() {
+    public long size() {
         return tree.size() / 2;
     }
 
@@ -57,9 +71,7 @@ public record Scores(Tree tree) {
     }
 
     void put(byte[] member, double score) {
-        byte[] former = tree.put(
-                byMember(member),
-                ByteBuffer.allocate(Long.BYTES).putLong(code(score)).array());
+        byte[] former = tree.put(byMember(member), coded(score));
         if (former != null) {
             tree.remove(byScore(scoreAt(former, 0), member));
         }
@@ -132,6 +144,10 @@ public record Scores(Tree tree) {
                 .putLong(code(score))
                 .put(member)
                 .array();
+    }
+
+    private static byte[] coded(double score) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(code(score)).array();
     }
 
     /** Bits whose unsigned order is that of the scores. Adding zero turns -0 into 0. */

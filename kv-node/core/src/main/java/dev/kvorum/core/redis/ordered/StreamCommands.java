@@ -49,7 +49,7 @@ public final class StreamCommands {
     }
 
     private static Answer xlen(Keyspace keyspace, Words words) {
-        return Answer.integer(StreamLog.of(keyspace, words.get(1)).ranks().size());
+        return Answer.integer(StreamLog.of(keyspace, words.get(1)).size());
     }
 
     private static Spec.Body ranging(End end) {
@@ -102,7 +102,7 @@ public final class StreamCommands {
         StreamLog.Header former = log.header();
         checkNotBelow(asked.last(), former.highestDeleted(), "current max_deleted_entry_id");
         checkNotBelow(asked.last(), log.idAt(End.LAST), "the target stream top item");
-        if (asked.added() >= 0 && asked.added() < log.ranks().size()) {
+        if (asked.added() >= 0 && asked.added() < log.size()) {
             throw new CommandError(
                     "ERR The entries_added specified in XSETID is smaller than the target stream length");
         }
@@ -168,7 +168,7 @@ public final class StreamCommands {
     private static List<Answer> facts(StreamLog log) {
         StreamLog.Header header = log.header();
         List<Answer> facts = new ArrayList<>();
-        add(facts, "length", Answer.integer(log.ranks().size()));
+        add(facts, "length", Answer.integer(log.size()));
         // There is no radix tree, but clients expect these two fields.
         add(facts, "radix-tree-keys", Answer.ZERO);
         add(facts, "radix-tree-nodes", Answer.ZERO);

@@ -38,6 +38,10 @@ public record StreamLog(Tree tree) {
         return tree.size() > 0;
     }
 
+    public long size() {
+        return ranks().size();
+    }
+
     Ranks ranks() {
         return new Ranks(exists() ? 1 : 0, tree.size());
     }

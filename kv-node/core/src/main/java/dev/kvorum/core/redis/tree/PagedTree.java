@@ -1,5 +1,6 @@
 package dev.kvorum.core.redis.tree;
 
+import dev.kvorum.core.consensus.log.Entry;
 import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.wire.WireWriter;
@@ -67,6 +68,13 @@ public final class PagedTree implements Tree {
         } catch (CommandError _) {
             return List.of();
         }
+    }
+
+    /** The value of a collection in one piece, given its entries in their order. */
+    public static byte[] valueOf(List<Tree.Entry> entries) {
+        WireWriter out = new WireWriter().putByte(Page.LEAF);
+        entries.forEach(entry -> out.putBytes(entry.name()).putBytes(entry.value()));
+        return out.toBytes();
     }
 
     /** A page that only serves to name these pages. */
