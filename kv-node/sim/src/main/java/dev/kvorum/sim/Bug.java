@@ -46,6 +46,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             "discard",
             "agreement",
             "watch",
+            "pages",
             "leader");
 
     private static final List<Scenario> OF_RAFT = List.of(Scenario.CONSENSUS, Scenario.ADVERSARY);
@@ -95,6 +96,9 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
      * bug gets only the mechanisms that the bug needs, because others would repair its damage and hide it.
      */
     static Healing healing(Scenario scenario, Flaws flaws, Dice dice) {
+        if (scenario == Scenario.QUEUE) {
+            return Healing.all(dice);
+        }
         return switch (scenario == Scenario.LEADER && flaws.area() == Area.NONE ? Area.LEADER : flaws.area()) {
             case NONE -> Healing.any(dice);
             case RECEIPTS, REMOVAL, CLOCK -> Healing.all(dice);
@@ -107,6 +111,9 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
 
     /** A third of the runs have a leader bucket, but none with a planted bug that lies elsewhere. */
     static Healing.LeaderBucket leaderBucket(Scenario scenario, Flaws flaws, Dice dice) {
+        if (scenario == Scenario.QUEUE) {
+            return Healing.LeaderBucket.PAGED;
+        }
         boolean isWanted = scenario == Scenario.LEADER
                 || flaws.area() == Area.LEADER
                 || (flaws.area() == Area.NONE && dice.chance(333));
@@ -149,7 +156,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             case AUTHORITY -> new AuthorityRun(seed, trail);
             case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM ->
                 new SeedRun(seed, scenario, flaws, trail);
-            case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL, SCAN, DISCARD, LEADER ->
+            case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL, SCAN, DISCARD, LEADER, QUEUE ->
                 new SeedRun(seed, scenario, flaws, trail);
         };
     }

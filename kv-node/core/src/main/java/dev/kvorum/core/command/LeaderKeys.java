@@ -30,12 +30,21 @@ final class LeaderKeys implements Draft.Keys {
     long loadedBytes;
 
     private final Function<Key, @Nullable KvObject> loaded;
-    private final long revision;
+
+    /** Spares requests on strings the search for {@link Orphans}. */
+    boolean hasSeenCollection;
+
+    final long revision;
 
     LeaderKeys(Function<Key, @Nullable KvObject> loaded, long revision) {
         this.loaded = loaded;
         this.revision = revision;
         this.nowMs = Hlc.millis(revision);
+    }
+
+    /** The object before the request, even if it has expired. A new page has none. */
+    KvObject stored(Key key) {
+        return Objects.requireNonNullElse(loaded.apply(key), KvObject.ABSENT);
     }
 
     void require(Key key) {
@@ -63,12 +72,14 @@ final class LeaderKeys implements Draft.Keys {
     public KvObject object(Key key) {
         KvObject object = Objects.requireNonNull(loaded.apply(key));
         Sibling value = object.latest();
+        hasSeenCollection |= value != null && Orphans.isCollection(value.kind());
         boolean hasExpired = value != null && value.kind() != Kind.TOMBSTONE && !value.isLive(nowMs);
         return hasExpired ? expired.computeIfAbsent(key, _ -> holding(stamped(Edit.DELETION))) : object;
     }
 
     @Override
     public Sibling stamped(Edit edit) {
+        hasSeenCollection |= Orphans.isCollection(edit.kind());
         boolean isPast = edit.expiresAtMs() != 0 && edit.expiresAtMs() <= nowMs;
         return (isPast ? Edit.DELETION : edit).sibling(new Dot(0, revision), revision);
     }

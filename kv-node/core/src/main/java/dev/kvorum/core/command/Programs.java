@@ -166,12 +166,15 @@ public final class Programs {
     }
 
     private static Done apply(ClientRequest request, Draft draft, LeaderKeys keys, Times times) {
+        if (request.key().isHidden()) {
+            return Orphans.delete(request.key(), keys);
+        }
         ClientReply reply = draft.run(request, times.horizonMs());
         if (reply instanceof ClientReply.Value value) {
             reply = new ClientReply.Value(value.object(), value.nowHlcMs(), value.achieved(), times.decidedHlc());
         }
         keys.expired.forEach(draft.changed()::putIfAbsent);
-        return new Done(draft.changed(), reply);
+        return Orphans.listed(draft.changed(), reply, keys);
     }
 
     /** A failed condition gets a receipt too. Otherwise a delayed first attempt could succeed after the "no". */

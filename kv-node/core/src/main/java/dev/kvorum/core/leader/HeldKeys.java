@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The keys that one leader has in memory, and the slots in which its own store is known to lack nothing. */
@@ -33,6 +34,7 @@ final class HeldKeys {
     /** The key's object, which the request has then seen; null if it is not loaded. */
     @Nullable
     KvObject show(Job job, Key key) {
+        leader.precedence.onShown(job, key);
         Held one = held.get(key);
         if (one == null) {
             return null;
@@ -64,6 +66,17 @@ final class HeldKeys {
             dropIfUnused(one);
         }
         job.keys.clear();
+        leader.precedence.onReleased(job);
+    }
+
+    void releaseExcept(Job job, Set<Key> needed) {
+        for (Held one : job.keys) {
+            if (!needed.contains(one.key)) {
+                one.users--;
+                dropIfUnused(one);
+            }
+        }
+        job.keys.removeIf(one -> !needed.contains(one.key));
     }
 
     /** Gives the key a new object in the next round, and returns that round. */

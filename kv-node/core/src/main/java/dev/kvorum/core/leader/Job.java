@@ -22,6 +22,8 @@ final class Job {
     /** How many of the keys are being loaded. */
     int missing;
 
+    int reruns;
+
     @Nullable
     ClientReply reply;
 

@@ -43,6 +43,7 @@ final class Leader {
     final HeldKeys keys;
     final Publishing publishing;
     final Confirms confirms;
+    final Precedence precedence;
 
     /** The requests that wait for the term to start, or for room in the journal. */
     private final ArrayDeque<Job> queued = new ArrayDeque<>();
@@ -66,6 +67,7 @@ final class Leader {
         keys = new HeldKeys(this);
         publishing = new Publishing(this);
         confirms = new Confirms(this);
+        precedence = new Precedence(this);
     }
 
     /** Rule 3. */
@@ -103,9 +105,10 @@ final class Leader {
         }
         if (job.missing == 0) {
             shared.large.beforeRun(job);
+            precedence.onRunning(job);
             var times = new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard));
             switch (Programs.run(job.call.request(), key -> keys.show(job, key), times, here, job.effort)) {
-                case Programs.Missing missing -> missing.keys().forEach(key -> keys.hold(job, key));
+                case Programs.Missing missing -> precedence.load(job, missing.keys());
                 case Programs.Done done
                 when done.reply().equals(Effort.CROWDED) -> {
                     keys.release(job);
@@ -118,6 +121,9 @@ final class Leader {
     }
 
     private void onRun(Job job, Programs.Done done, long revision) {
+        if (precedence.defers(job, done.changed())) {
+            return;
+        }
         job.reply = done.reply();
         if (done.changed().isEmpty()) {
             confirms.await(job);
@@ -214,6 +220,7 @@ final class Leader {
             while (!queued.isEmpty() && rounds.hasRoom()) {
                 run(queued.remove());
             }
+            precedence.resume();
             publishing.answerFlushes();
             rounds.proposeIfWanted();
             confirms.askIfWanted(questions);
@@ -228,6 +235,7 @@ final class Leader {
         keys.onTick();
         publishing.onTick();
         confirms.onTick();
+        precedence.onTick();
         undecided.removeIf(Job::isAnswered);
         if (hasQueued()) {
             queued.stream().filter(Job::isAnswered).forEach(keys::release);
@@ -246,6 +254,7 @@ final class Leader {
             }
         }
         confirms.end();
+        precedence.end();
         queued.forEach(job -> job.call.routeAnew());
         keys.end();
         rounds.end();

@@ -24,6 +24,11 @@ public final class Elements {
                 .array();
     }
 
+    /** Loads the pages of these fields or members together. */
+    public static void load(Tree tree, List<byte[]> members) {
+        tree.loadFor(members, member -> tree.rank(name(member)));
+    }
+
     public static byte[] member(byte[] name) {
         return member(name, 0);
     }

@@ -35,8 +35,12 @@ public final class Samples {
         keyspace.spend(draws * STEPS_OF_DRAW);
         List<Tree.Entry> drawn = new ArrayList<>();
         Map<Long, Long> swapped = new HashMap<>();
+        List<Long> ranks = new ArrayList<>();
         for (long i = 0; i < draws; i++) {
-            long rank = fromRank + (count < 0 ? keyspace.random(size) : unused(keyspace, swapped, size - i));
+            ranks.add(fromRank + (count < 0 ? keyspace.random(size) : unused(keyspace, swapped, size - i)));
+        }
+        tree.loadFor(ranks, rank -> tree.range(rank, rank + 1));
+        for (long rank : ranks) {
             Tree.Entry entry = tree.range(rank, rank + 1).getFirst();
             keyspace.spend((long) entry.name().length + entry.value().length);
             drawn.add(entry);

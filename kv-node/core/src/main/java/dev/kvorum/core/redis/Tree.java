@@ -1,6 +1,7 @@
 package dev.kvorum.core.redis;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,21 @@ public interface Tree {
     record Entry(byte[] name, byte[] value) {}
 
     long size();
+
+    /** Tries a read for each item, so that the pages for all of them are loaded together, not in one run each. */
+    default <T> void loadFor(List<T> items, Consumer<T> read) {
+        boolean lacksPages = false;
+        for (T item : items.size() > 1 && size() > 0 ? items : List.<T>of()) {
+            try {
+                read.accept(item);
+            } catch (NotLoaded _) {
+                lacksPages = true;
+            }
+        }
+        if (lacksPages) {
+            throw new NotLoaded();
+        }
+    }
 
     byte @Nullable [] get(byte[] name);
 

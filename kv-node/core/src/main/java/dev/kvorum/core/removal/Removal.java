@@ -38,6 +38,7 @@ public final class Removal {
     private final Lane lane;
     private final Leading leading;
     private final Settling settling;
+    private final PageDeletion pages;
     private final TreeMap<Integer, SweepPlan> plans = new TreeMap<>();
     private @Nullable Sweep sweep;
     private long nextLookMs = Long.MIN_VALUE;
@@ -49,6 +50,7 @@ public final class Removal {
         this.lane = here.lane;
         this.leading = leading;
         this.settling = settling;
+        this.pages = new PageDeletion(here, leading);
         this.steps = new Steps(here, objects, settling, fetching, this::answer);
     }
 
@@ -65,6 +67,7 @@ public final class Removal {
     }
 
     public void onStoring(Key key, KvObject object) {
+        pages.onChanged(key, object);
         long deadSinceMs = object.deadSinceMs();
         if (deadSinceMs != Long.MAX_VALUE) {
             int shard = here.shardOf(key);
@@ -96,6 +99,7 @@ public final class Removal {
 
     public void onTick() {
         steps.onTick();
+        pages.onTick();
         if (sweep != null) {
             goOn(sweep);
         }
@@ -213,7 +217,7 @@ public final class Removal {
 
     public void onScanned(Scanned page) {
         if (sweep != null && sweep.questionId == page.scanId()) {
-            sweep.onPage(page);
+            sweep.onPage(page, pages);
         }
     }
 

@@ -108,22 +108,24 @@ final class Sweep {
         return questionId;
     }
 
-    void onPage(Scanned page) {
+    void onPage(Scanned page, PageDeletion pages) {
         long bytes = StoredObject.sizeBytes(page.objects());
         here.throttle.spend(bytes, askedMs, here.nowMs());
         questionId = 0;
         after = page.cursor();
         isRead = after == null;
-        page.objects().forEach(this::sort);
+        page.objects().forEach(stored -> sort(stored, pages));
         if (batch.size() >= (isRead ? 1 : BATCH_KEYS) || batchBytes >= BATCH_BYTES) {
             ask(SweepStep.Stage.CONFIRM);
         }
     }
 
-    private void sort(StoredObject stored) {
+    private void sort(StoredObject stored, PageDeletion pages) {
         long deadSinceMs = deathMs(stored.object(), here.wallMs(), leadMs);
         int bytes = stored.key().bytes().length + stored.object().sizeBytes();
-        if (deadSinceMs <= horizonMs) {
+        // Without the value, nothing would lead to its pages any more.
+        boolean namesPages = pages.note(stored.key(), stored.object());
+        if (deadSinceMs <= horizonMs && !namesPages) {
             batch.add(new DeadKey(stored.key(), stored.object().digest()));
             batchBytes += bytes;
             batchDeathMs = Math.min(batchDeathMs, deadSinceMs);

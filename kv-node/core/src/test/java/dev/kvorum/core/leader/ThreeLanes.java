@@ -66,6 +66,10 @@ final class ThreeLanes {
     final List<Sent> sent = new ArrayList<>();
     Predicate<Sent> lost = message -> false;
     long clocksAheadMs;
+
+    /** Runs whenever node 0 looks up a key. */
+    Runnable beforeLoad = () -> {};
+
     BiConsumer<Integer, ReplicationEffect> others = (node, effect) -> {};
 
     private final BucketSettings bucket;
@@ -202,8 +206,12 @@ final class ThreeLanes {
                 send(new Sent(node, to.low(), message));
             case ReplicationEffect.Reply(long id, ClientReply reply) -> replies.put(id, reply);
             case ReplicationEffect.Resume(long id) -> tell(node, new ReplicationInput.Resumed(id));
-            case ReplicationEffect.Load(long id, Key key) ->
+            case ReplicationEffect.Load(long id, Key key) -> {
+                if (node == 0) {
+                    beforeLoad.run();
+                }
                 tell(node, new ReplicationInput.Loaded(id, disk.objects.getOrDefault(key, KvObject.ABSENT)));
+            }
             case ReplicationEffect.ReadHashes(long id, List<SlotRange> ranges) ->
                 tell(node, new ReplicationInput.HashesRead(id, disk.tree.hashes(ranges)));
             case Store store -> tell(node, store(disk, store));

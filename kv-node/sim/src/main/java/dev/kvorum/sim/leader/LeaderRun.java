@@ -28,6 +28,7 @@ public final class LeaderRun {
     private final JournalChecker journals;
     private final LeaderClients clients;
     private final @Nullable Ambushes ambushes;
+    private final @Nullable QueueClients queue;
     private final Histories histories;
     private final List<Watcher> watchers = new ArrayList<>();
     private boolean hasBegun;
@@ -44,12 +45,15 @@ public final class LeaderRun {
                         .toList());
         journals = new JournalChecker(world, ledgers, histories);
         clients = new LeaderClients(world, load, ledgers, journals, dice.split());
-        ambushes = scenario == Scenario.LEADER ? new Ambushes(world, dice.split()) : null;
+        queue = scenario == Scenario.QUEUE ? new QueueClients(world, excusedUntilUs, dice.split()) : null;
+        ambushes = scenario == Scenario.LEADER || queue != null ? new Ambushes(world, dice.split()) : null;
     }
 
     public void begin() {
         hasBegun = world.leaderBucket() >= 0;
-        if (hasBegun) {
+        if (queue != null) {
+            queue.begin();
+        } else if (hasBegun) {
             clients.begin(REQUESTS_PER_SECOND * (ambushes == null ? 1 : dice.of(1, 3, 6)));
             beginWatchers();
         }
@@ -74,12 +78,18 @@ public final class LeaderRun {
         if (ambushes != null) {
             ambushes.end();
         }
+        if (queue != null) {
+            queue.stop();
+        }
         clients.stop();
         watchers.forEach(Watcher::calmDown);
     }
 
     /** Called when the rest of the cluster has recovered. It may leave a node down. */
     public void finish(Decided newest) {
+        if (queue != null) {
+            queue.finish(newest);
+        }
         if (hasBegun) {
             new Aftermath(world, newest, ledgers, clients, dice).run(watchers);
             ledgers.open().forEach(Ledger::close);
@@ -87,7 +97,7 @@ public final class LeaderRun {
     }
 
     public int succeeded() {
-        return clients.succeeded();
+        return clients.succeeded() + (queue == null ? 0 : queue.succeeded());
     }
 
     public void onSynced(Node node, Note note) {

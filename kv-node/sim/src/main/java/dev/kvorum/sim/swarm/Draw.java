@@ -22,6 +22,7 @@ public final class Draw {
             case TAKEOVER -> takeover(flaws, dice);
             case SCAN, DISCARD -> control(scenario, flaws, dice);
             case LEADER -> leader(flaws, dice);
+            case QUEUE -> queue(flaws, dice);
             case QUIET -> quiet(flaws, dice);
             default -> usual(scenario, flaws, dice);
         };
@@ -122,6 +123,14 @@ public final class Draw {
                 nodes, 1, factor, majority, majority, shards, 1, 1, 16, network, disk(dice), clocks, flaws);
         var load = new LoadSettings(1, 1, 0, 1_000, dice.of(300, 2_000), 0, 0, LoadSettings.Again.AT_ONCE, 2, 300);
         return new RunSettings(world, load, faults, dice.of(500, 2_000), dice.between(4_000, 10_000));
+    }
+
+    /** A clock that jumps would end receipts early, and a retried job would then count twice. */
+    private static RunSettings queue(WorldSettings.Flaws flaws, Dice dice) {
+        RunSettings settings = leader(flaws, dice);
+        settings.faults().remove(Fault.CLOCK_JUMP);
+        settings.faults().add(Fault.KILL);
+        return settings;
     }
 
     private static LoadSettings patientLoad(Scenario scenario, Dice dice) {

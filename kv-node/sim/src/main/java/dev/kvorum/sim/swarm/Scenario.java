@@ -29,6 +29,8 @@ import java.util.Locale;
  * <p>{@link #LEADER} has few nodes and shards, a busy leader bucket, and besides those faults others that are aimed at
  * its elections and rounds. Every eighth seed of {@link #SWARM} runs it, unless a bug is planted.
  *
+ * <p>{@link #QUEUE} adds producers and consumers of paged collections to that, and its clocks do not jump.
+ *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the authority.
  */
@@ -55,6 +57,7 @@ public enum Scenario {
     SCAN,
     DISCARD,
     LEADER,
+    QUEUE,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
@@ -75,7 +78,7 @@ public enum Scenario {
             case ROWS -> rows();
             case HINTS -> EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SPLIT, Fault.BREAK_LINK, Fault.SLOW_DISK);
             case REPAIR -> allUpTo(Fault.ACCEPT_LOSS);
-            case RING, SCAN, DISCARD, LEADER -> allUpTo(Fault.SPLIT_SHARDS);
+            case RING, SCAN, DISCARD, LEADER, QUEUE -> allUpTo(Fault.SPLIT_SHARDS);
             case TAKEOVER -> EnumSet.of(Fault.BRIEF_PAUSE, Fault.ISOLATION, Fault.NEW_LEVELS);
             case QUIET -> EnumSet.of(Fault.KILL_THEN_POWER);
             case FULL -> EnumSet.of(Fault.FULL_DISK);

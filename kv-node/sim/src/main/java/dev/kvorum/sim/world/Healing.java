@@ -26,6 +26,8 @@ public record Healing(
     public enum LeaderBucket {
         NONE,
         FOUNDED,
+        /** Founded with large values, at the feature level of collections. */
+        PAGED,
         /** Declared amid the faults, when sweeps and moves may be running. */
         DECLARED
     }

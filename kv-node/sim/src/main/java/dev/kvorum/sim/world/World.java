@@ -11,6 +11,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
@@ -139,9 +140,16 @@ public final class World {
                 Durability.FSYNC,
                 nodes,
                 voters(nodes),
-                healing.leaderBucket() == Healing.LeaderBucket.FOUNDED
-                        ? List.of(bucket, BucketSettings.led("led"))
-                        : List.of(bucket));
+                buckets(bucket, healing));
+    }
+
+    private static List<BucketSettings> buckets(BucketSettings first, Healing healing) {
+        BucketSettings led = BucketSettings.led("led");
+        return switch (healing.leaderBucket()) {
+            case NONE, DECLARED -> List.of(first);
+            case FOUNDED -> List.of(first, led);
+            case PAGED -> List.of(first, led.with(new BucketTraits(false, false, BucketTraits.PAIR_MOST_BYTES, false)));
+        };
     }
 
     /** The number of the run's leader bucket; -1 if it has none. */

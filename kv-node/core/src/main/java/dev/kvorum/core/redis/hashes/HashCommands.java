@@ -16,6 +16,7 @@ import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,11 @@ public final class HashCommands {
             throw CommandError.arity(words.name());
         }
         Tree hash = hash(keyspace, words);
+        Elements.load(
+                hash,
+                IntStream.range(1, words.size() / 2)
+                        .mapToObj(pair -> words.get(2 * pair))
+                        .toList());
         long before = hash.size();
         for (int at = 2; at < words.size(); at += 2) {
             hash.put(Elements.name(words.get(at)), words.get(at + 1));
@@ -93,6 +99,7 @@ public final class HashCommands {
 
     private static Answer hmget(Keyspace keyspace, Words words) {
         Tree hash = hash(keyspace, words);
+        Elements.load(hash, words.from(2));
         return Answer.array(words.from(2).stream()
                 .map(field -> Answer.bulk(hash.get(Elements.name(field))))
                 .toList());

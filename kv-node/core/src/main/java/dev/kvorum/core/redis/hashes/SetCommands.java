@@ -87,6 +87,7 @@ public final class SetCommands {
 
     private static long remove(
             Keyspace keyspace, byte[] key, Tree tree, List<byte[]> members, char group, String event) {
+        Elements.load(tree, members);
         long before = tree.size();
         members.forEach(member -> tree.remove(Elements.name(member)));
         if (tree.size() < before) {
@@ -100,6 +101,7 @@ public final class SetCommands {
 
     private static long add(Keyspace keyspace, byte[] key, List<byte[]> members) {
         Tree set = keyspace.tree(key, Kind.SET);
+        Elements.load(set, members);
         long before = set.size();
         for (byte[] member : members) {
             byte[] name = Elements.name(member);
@@ -163,6 +165,7 @@ public final class SetCommands {
 
     private static Answer sismember(Keyspace keyspace, Words words) {
         Tree set = keyspace.tree(words.get(1), Kind.SET);
+        Elements.load(set, words.from(2));
         List<Answer> answers = words.from(2).stream()
                 .map(member -> set.get(Elements.name(member)) == null ? Answer.ZERO : Answer.ONE)
                 .toList();
@@ -230,7 +233,9 @@ public final class SetCommands {
 
     private static List<byte[]> difference(Keyspace keyspace, List<Tree> sets) {
         keyspace.spend(STEPS_OF_MEMBER * sets.getFirst().size());
-        return names(sets.getFirst()).stream()
+        List<byte[]> names = names(sets.getFirst());
+        sets.stream().skip(1).forEach(set -> set.loadFor(names, set::rank));
+        return names.stream()
                 .filter(name -> sets.stream().skip(1).allMatch(set -> set.get(name) == null))
                 .toList();
     }
@@ -245,7 +250,9 @@ public final class SetCommands {
         Tree smallest = bySize.getFirst();
         List<byte[]> common = new ArrayList<>();
         for (long from = 0; from < smallest.size() && common.size() < most; from += BATCH) {
-            for (Tree.Entry entry : smallest.range(from, Math.min(smallest.size(), from + BATCH))) {
+            List<Tree.Entry> batch = smallest.range(from, Math.min(smallest.size(), from + BATCH));
+            bySize.stream().skip(1).forEach(set -> set.loadFor(batch, entry -> set.rank(entry.name())));
+            for (Tree.Entry entry : batch) {
                 keyspace.spend(STEPS_OF_MEMBER);
                 if (common.size() < most && bySize.stream().skip(1).allMatch(set -> set.get(entry.name()) != null)) {
                     common.add(entry.name());

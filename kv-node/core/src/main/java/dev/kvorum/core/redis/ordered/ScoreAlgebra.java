@@ -156,7 +156,11 @@ final class ScoreAlgebra {
         while (seen < all.size() && (limit == 0 || kept.size() < limit)) {
             Ranks batch = all.batchAfter(End.FIRST, seen);
             keyspace.spend(batch.size() * STEPS_OF_MEMBER);
-            sources.getFirst().range(batch).forEach(scored -> sift(scored, kept));
+            List<Scored> candidates = sources.getFirst().range(batch);
+            sources.stream()
+                    .skip(1)
+                    .forEach(other -> other.tree.loadFor(candidates, scored -> other.score(scored.member())));
+            candidates.forEach(scored -> sift(scored, kept));
             seen += batch.size();
         }
         return kept;

@@ -58,6 +58,8 @@ final class ScoreUpdate {
 
     private Answer applyAll(Keyspace keyspace, byte[] key, List<Scored> given) {
         Scores set = Scores.of(keyspace, key);
+        set.load(given.stream().map(Scored::member).toList());
+        set.tree().loadFor(given, scored -> set.rank(scored.score(), scored.member()));
         Answer last = Answer.NIL;
         for (Scored scored : given) {
             last = apply(set, scored);

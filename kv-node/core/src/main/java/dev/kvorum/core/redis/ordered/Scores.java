@@ -70,6 +70,16 @@ public record Scores(Tree tree) {
         return code == null ? null : scoreAt(code, 0);
     }
 
+    /** Loads the pages with both entries of these members together. */
+    void load(List<byte[]> members) {
+        tree.loadFor(members, member -> {
+            Double score = score(member);
+            if (score != null) {
+                rank(score, member);
+            }
+        });
+    }
+
     void put(byte[] member, double score) {
         byte[] former = tree.put(byMember(member), coded(score));
         if (former != null) {
@@ -86,6 +96,7 @@ public record Scores(Tree tree) {
     /** Removes the members of these ranks, and returns them. */
     List<Scored> take(Ranks ranks) {
         List<Scored> taken = range(ranks);
+        tree.loadFor(taken, scored -> score(scored.member()));
         inUpperHalf(ranks).removeFrom(tree);
         taken.forEach(scored -> tree.remove(byMember(scored.member())));
         return taken;

@@ -72,6 +72,7 @@ public final class SortedSetCommands {
 
     private static Answer zrem(Keyspace keyspace, Words words) {
         Scores set = Scores.of(keyspace, words.get(1));
+        set.load(words.from(2));
         long removed = 0;
         for (byte[] member : words.from(2)) {
             removed += set.remove(member) ? 1 : 0;
@@ -114,6 +115,7 @@ public final class SortedSetCommands {
 
     private static Answer zscore(Keyspace keyspace, Words words) {
         Scores set = Scores.of(keyspace, words.get(1));
+        set.tree().loadFor(words.from(2), set::score);
         List<Answer> scores = new ArrayList<>();
         for (byte[] member : words.from(2)) {
             Double score = set.score(member);

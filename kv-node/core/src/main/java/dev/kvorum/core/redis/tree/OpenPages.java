@@ -15,6 +15,7 @@ final class OpenPages {
 
     private final Pages pages;
     private final Map<PageId, Page> open = new HashMap<>();
+    private final Set<PageId> asked = new HashSet<>();
     private final Set<PageId> changed = new LinkedHashSet<>();
     private final Set<PageId> unstored = new HashSet<>();
 
@@ -27,8 +28,12 @@ final class OpenPages {
     Page ask(Link link, int depth) {
         Page page = open.get(link.id());
         if (page == null) {
+            if (asked.contains(link.id())) {
+                return null;
+            }
             byte[] bytes = pages.read(link.id());
             if (bytes == null) {
+                asked.add(link.id());
                 pages.expect(link.elements() == 1 ? link.bytes() : Math.min(link.bytes(), Page.MOST_BYTES));
                 return null;
             }

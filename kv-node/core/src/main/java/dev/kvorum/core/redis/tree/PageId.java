@@ -1,11 +1,21 @@
 package dev.kvorum.core.redis.tree;
 
+import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import org.jspecify.annotations.Nullable;
 
 /** Identifies a page within its slot: the revision of the request that made it, and a number within that request. */
 public record PageId(long revision, int number) {
+    private static final int NAME_BYTES = 12;
+
+    /** The page with this {@link #name}; null for another hidden key. */
+    public static @Nullable PageId named(byte[] name) {
+        WireReader in = new WireReader(name);
+        return name.length == NAME_BYTES ? new PageId(in.getLong(), in.getInt()) : null;
+    }
+
     /** The bytes of the page's hidden key. They are fewer than those of any receipt. */
     public byte[] name() {
-        return new WireWriter(12).putLong(revision).putInt(number).toBytes();
+        return new WireWriter(NAME_BYTES).putLong(revision).putInt(number).toBytes();
     }
 }

@@ -1,0 +1,92 @@
+package dev.kvorum.core.command;
+
+import dev.kvorum.core.redis.NotLoaded;
+import dev.kvorum.core.redis.tree.PageId;
+import dev.kvorum.core.redis.tree.PagedTree;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the pages that a request has cut off, by comparing the links in its objects before and after. They are named in
+ * <b>orphan lists</b>, hidden keys written in the same round, so that each page has exactly one link at any time. A
+ * list has expired from the start. A read deletes it with its pages, whose own links then go into new lists.
+ */
+public final class Orphans {
+    private static final int PAGES_PER_LIST = 32;
+
+    /** Their lists take about 300 KiB of the round, beside the request's own changes. */
+    private static final int MOST_PAGES = 16_384;
+
+    private static final long LONG_AGO_MS = 1;
+
+    private Orphans() {}
+
+    /** The pages that a collection, a page or an orphan list names, even if it has expired. */
+    public static List<PageId> linksOf(KvObject object) {
+        Sibling value = object.latest();
+        return value != null && isCollection(value.kind()) ? PagedTree.linksOf(value.value()) : List.of();
+    }
+
+    static boolean isCollection(Kind kind) {
+        return kind != Kind.TOMBSTONE && !Meaning.isString(kind);
+    }
+
+    /** Runs the read of an orphan list. */
+    static Programs.Done delete(Key list, LeaderKeys keys) {
+        List<Key> pages = linksOf(keys.stored(list)).stream()
+                .map(id -> list.hidden(id.name()))
+                .toList();
+        pages.forEach(keys::require);
+        if (!keys.missing.isEmpty()) {
+            throw new NotLoaded();
+        }
+        KvObject tombstone = keys.object(list);
+        Map<Key, KvObject> changed = new LinkedHashMap<>(keys.expired);
+        if (!changed.isEmpty()) {
+            pages.forEach(page -> changed.put(page, tombstone));
+        }
+        return listed(changed, new ClientReply.Value(tombstone, keys.nowMs, Achieved.NOTHING), keys);
+    }
+
+    /** Ends a run, and adds the lists to its changes. */
+    static Programs.Done listed(Map<Key, KvObject> changed, ClientReply reply, LeaderKeys keys) {
+        List<PageId> orphans = keys.hasSeenCollection ? find(changed, keys) : List.of();
+        if (orphans.size() > MOST_PAGES) {
+            return new Programs.Done(Collections.emptyMap(), Draft.tooLarge("change", Draft.MOST_BYTES));
+        }
+        for (int from = 0; from < orphans.size(); from += PAGES_PER_LIST) {
+            byte[] links = PagedTree.linking(orphans.subList(from, Math.min(orphans.size(), from + PAGES_PER_LIST)));
+            Edit edit = new Edit(Kind.LIST, "", links, LONG_AGO_MS, Edit.Basis.NONE, 0);
+            // No page has a negative number.
+            Key list = changed.keySet().iterator().next().hidden(new PageId(keys.revision, ~from).name());
+            changed.put(list, keys.holding(edit.sibling(new Dot(0, keys.revision), keys.revision)));
+        }
+        return new Programs.Done(changed, reply);
+    }
+
+    private static List<PageId> find(Map<Key, KvObject> changed, LeaderKeys keys) {
+        Set<PageId> orphans = new LinkedHashSet<>();
+        changed.keySet().forEach(key -> orphans.addAll(linksOf(keys.stored(key))));
+        changed.forEach((key, object) -> {
+            PageId id = key.isHidden() ? PageId.named(key.bytes()) : null;
+            if (id != null && object.newest(keys.nowMs) == null) {
+                orphans.remove(id);
+            } else if (id != null && id.revision() == keys.revision) {
+                orphans.add(id);
+            }
+        });
+        changed.values().forEach(object -> linksOf(object).forEach(orphans::remove));
+        return List.copyOf(orphans);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the requests of one leader that were run very often take turns. Writes wait for such a request if they would
+ * change what it has read; otherwise a read by rank in a busy queue could need yet another page in each run.
+ */
+final class Precedence {
+    private static final int MOST_RERUNS = 16;
+
+    private final Leader leader;
+    private final ArrayDeque<Job> waiting = new ArrayDeque<>(0);
+
+    /** The keys that the last run of the current request has asked for. */
+    private final Set<Key> seen = new HashSet<>();
+
+    private @Nullable Job current;
+
+    Precedence(Leader leader) {
+        this.leader = leader;
+    }
+
+    void onRunning(Job job) {
+        if (job == current) {
+            seen.clear();
+        }
+    }
+
+    void onShown(Job job, Key key) {
+        if (job == current) {
+            seen.add(key);
+        }
+    }
+
+    /** Loads the keys that a run has missed, unless the request must wait for its turn. */
+    void load(Job job, List<Key> missing) {
+        job.reruns++;
+        if (job == current) {
+            leader.keys.releaseExcept(job, seen);
+        } else if (job.reruns > MOST_RERUNS) {
+            waiting.add(job);
+            leader.becomeDue();
+            return;
+        }
+        missing.forEach(key -> leader.keys.hold(job, key));
+    }
+
+    /** Returns true if the changes must be discarded; the request is then run again in its turn. */
+    boolean defers(Job job, Map<Key, KvObject> changed) {
+        boolean disturbs = current != null
+                && job != current
+                && current.reruns > MOST_RERUNS
+                && !Collections.disjoint(seen, changed.keySet());
+        if (disturbs) {
+            waiting.add(job);
+        }
+        return disturbs;
+    }
+
+    void onReleased(Job job) {
+        if (job == current) {
+            current = null;
+            seen.clear();
+            leader.becomeDue();
+        }
+    }
+
+    void resume() {
+        while (current == null && !waiting.isEmpty()) {
+            current = waiting.remove();
+            leader.run(current);
+        }
+    }
+
+    void onTick() {
+        if (!waiting.isEmpty()) {
+            waiting.stream().filter(Job::isAnswered).forEach(leader.keys::release);
+            waiting.removeIf(Job::isAnswered);
+        }
+    }
+
+    void end() {
+        waiting.forEach(job -> job.call.routeAnew());
+    }
+}

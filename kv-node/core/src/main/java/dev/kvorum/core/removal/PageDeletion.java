@@ -1,0 +1,143 @@
+package dev.kvorum.core.removal;
+
+import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * Lets the leader read the expired values that name pages: collections and the lists of {@link Orphans}. That read
+ * deletes them. Each replica notes such values as it stores them, so a new leader carries on. What a node has forgotten
+ * is found by its next sweep.
+ */
+final class PageDeletion {
+    private static final int MOST_NOTED = 4_096;
+
+    /** No further read begins while those in progress concern so many pages. */
+    private static final int MOST_PAGES = 64;
+
+    private static final int RETRY_MS = 2_000;
+
+    private record Due(long wallMs, Key key, int pages) {}
+
+    private final LaneState here;
+    private final Leading leading;
+    private final Map<Key, Due> byKey = new HashMap<>();
+    private final TreeSet<Due> byTime =
+            new TreeSet<>(Comparator.comparingLong(Due::wallMs).thenComparing(Due::key, Key.STORE_ORDER));
+    private final List<Read> reads = new ArrayList<>();
+
+    PageDeletion(LaneState here, Leading leading) {
+        this.here = here;
+        this.leading = leading;
+    }
+
+    /** Takes the newest object of a key. */
+    void onChanged(Key key, KvObject object) {
+        if (!byKey.isEmpty()) {
+            forget(key);
+        }
+        note(key, object);
+    }
+
+    /** Takes an object that may be outdated, and returns whether it expires and names pages. */
+    boolean note(Key key, KvObject object) {
+        Sibling value = object.latest();
+        if (value == null || value.expiresAtMs() == 0) {
+            return false;
+        }
+        int pages = Orphans.linksOf(object).size();
+        if (pages > 0 && !byKey.containsKey(key)) {
+            add(new Due(value.expiresAtMs(), key, pages));
+        }
+        return pages > 0;
+    }
+
+    void onTick() {
+        reads.removeIf(Read::isAnswered);
+        while (!byTime.isEmpty() && byTime.first().wallMs <= here.wallMs() && pagesInProgress() < MOST_PAGES) {
+            Due due = byTime.first();
+            Due retry = new Due(here.wallMs() + RETRY_MS, due.key, due.pages);
+            int shard = here.shardOf(due.key);
+            forget(due.key);
+            if (here.table().row(shard).replicas().contains(here.self)) {
+                add(retry);
+            }
+            if (leading.leads(shard)) {
+                reads.add(new Read(retry));
+                leading.take(shard, reads.getLast());
+            }
+        }
+    }
+
+    private int pagesInProgress() {
+        return reads.stream().mapToInt(read -> read.due.pages).sum();
+    }
+
+    private void add(Due due) {
+        byKey.put(due.key, due);
+        byTime.add(due);
+        if (byKey.size() > MOST_NOTED) {
+            forget(byTime.last().key);
+        }
+    }
+
+    private void forget(Key key) {
+        Due due = byKey.remove(key);
+        if (due != null) {
+            byTime.remove(due);
+        }
+    }
+
+    private final class Read implements Leading.Call {
+        final Due due;
+        private long endMs = here.nowMs() + RETRY_MS;
+
+        Read(Due due) {
+            this.due = due;
+        }
+
+        @Override
+        public ClientRequest request() {
+            int majority = here.ring().factor() / 2 + 1;
+            var levels = new Levels(majority, majority, Durability.FSYNC, 1);
+            return new ClientRequest(due.key, new Operation.Read(), levels, null, 0, RETRY_MS);
+        }
+
+        @Override
+        public boolean isAnswered() {
+            return here.nowMs() >= endMs;
+        }
+
+        @Override
+        public void onJournaled() {
+            // The read is repeated anyway unless it succeeds.
+        }
+
+        @Override
+        public void answer(ClientReply reply) {
+            endMs = here.nowMs();
+            if (reply instanceof ClientReply.Value value && due.equals(byKey.get(due.key))) {
+                onChanged(due.key, value.object());
+            }
+        }
+
+        @Override
+        public void routeAnew() {
+            endMs = here.nowMs();
+        }
+    }
+}

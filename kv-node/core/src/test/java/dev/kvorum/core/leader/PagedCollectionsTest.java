@@ -1,0 +1,153 @@
+package dev.kvorum.core.leader;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.command.MemoryRedis;
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Condition;
+import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.request.Grant;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Step;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.version.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PagedCollectionsTest {
+    private static final String LARGE = "x".repeat(5_000);
+
+    private final ThreeLanes nodes = new ThreeLanes(
+            BucketSettings.led("default").with(new BucketTraits(false, false, BucketTraits.PAIR_MOST_BYTES, false)));
+
+    private static Operation.Call command(String line) {
+        Words words = Words.of(line.split(" ", -1));
+        Spec spec = Objects.requireNonNull(Specs.named(words.name()));
+        return new Operation.Call(
+                words, spec.keys(words).stream().map(ThreeLanes.KEY::beside).toList(), spec.onlyReads(), Grant.ALL);
+    }
+
+    private long submit(int node, String line) {
+        Operation.Call call = command(line);
+        return nodes.submit(node, call.keys().getFirst(), call);
+    }
+
+    private Answer answer(long request) {
+        assertThat(nodes.reply(request).failure()).isNull();
+        return ((ClientReply.Answered) nodes.reply(request)).answer();
+    }
+
+    private Answer call(String line) {
+        return answer(submit(2, line));
+    }
+
+    private void fill() {
+        for (int part = 0; part < 3; part++) {
+            call("RPUSH key" + (" " + LARGE).repeat(100));
+        }
+        assertThat(pages()).isGreaterThan(300);
+    }
+
+    private long pages() {
+        return nodes.disks.get(2).objects.entrySet().stream()
+                .filter(each -> each.getKey().isHidden()
+                        && each.getValue().siblings().getFirst().kind() != Kind.TOMBSTONE)
+                .count();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DEL key", "SET key text", "LTRIM key 1 0", "PEXPIRE key 500", "RENAME {key}2 key"})
+    void nextLeaderDeletesThePagesThatWereCutOff(String line) {
+        fill();
+        call("SET {key}2 text");
+        call(line);
+        assertThat(pages()).isGreaterThan(290);
+        nodes.kill(0);
+        nodes.run(6_000);
+        assertThat(pages()).isZero();
+    }
+
+    @Test
+    void renamedAndPersistedCollectionKeepsItsPages() {
+        fill();
+        long before = pages();
+        call("PEXPIRE key 500");
+        call("RENAME key {key}2");
+        call("PERSIST {key}2");
+        nodes.run(3_000);
+        assertThat(pages()).isEqualTo(before);
+        assertThat(call("LINDEX {key}2 150")).isEqualTo(Answer.bulk(LARGE.getBytes(UTF_8)));
+    }
+
+    @Test
+    void pagesThatOneProgramMakesAndCutsOffAreDeleted() {
+        var steps = List.of(
+                new Step(ThreeLanes.KEY, command("RPUSH key" + (" " + LARGE).repeat(10))),
+                new Step(ThreeLanes.KEY, new Operation.Put(Kind.BYTES, "", new byte[1], Expiry.NEVER, Condition.NONE)));
+        var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
+        assertThat(nodes.reply(nodes.submit(0, ThreeLanes.KEY, program)).failure())
+                .isNull();
+        nodes.run(100);
+        assertThat(pages()).isZero();
+    }
+
+    @Test
+    void readEndsAlthoughEachLoadIsOvertakenByAWrite() {
+        fill();
+        call("RPUSH key" + (" " + LARGE).repeat(100));
+        long read = submit(0, "LINDEX key 390");
+        List<Long> writes = new ArrayList<>();
+        // Each push stays in the key's value and needs no load, but moves the wanted rank to another page.
+        nodes.beforeLoad = () -> {
+            if (!nodes.isAnswered(read) && writes.size() < 300) {
+                writes.add(submit(0, "LPUSH key x"));
+            }
+        };
+        assertThat(answer(read)).isInstanceOf(Answer.Bulk.class);
+        assertThat(writes).hasSizeBetween(16, 25);
+        assertThat(List.copyOf(writes)).allMatch(write -> answer(write) instanceof Answer.Int);
+    }
+
+    @Test
+    void commandWithManyMembersLoadsItsPagesTogether() {
+        MemoryRedis redis = MemoryRedis.led();
+        StringBuilder pairs = new StringBuilder();
+        for (int member = 1; member <= 10_000; member++) {
+            pairs.append(' ').append(member).append(' ').append(member);
+            if (member % 1_000 == 0) {
+                for (String add : List.of("HSET h", "SADD s", "ZADD z")) {
+                    assertThat(redis.call((add + pairs).split(" ", -1))).isEqualTo(Answer.integer(1_000));
+                    assertThat(redis.runs).as(add).isLessThan(8);
+                }
+                pairs.setLength(0);
+            }
+        }
+        for (String line : List.of("SPOP s 200", "ZPOPMIN z 200", "HRANDFIELD h 200")) {
+            assertThat(redis.call(line.split(" ", -1))).isNotInstanceOf(Answer.Failure.class);
+            assertThat(redis.runs).as(line).isLessThan(8);
+        }
+    }
+
+    @Test
+    void largestElementsWaitForRoomInTheJournal() {
+        nodes.disks.forEach(disk -> disk.refusesObjects = true);
+        List<Long> writes = new ArrayList<>();
+        while (writes.size() < 30) {
+            writes.add(submit(0, "RPUSH key " + "x".repeat(131_000)));
+        }
+        nodes.run(50);
+        assertThat(nodes.leaders(0).journalBytes()).isBetween(1L << 20, (1L << 20) + 140_000);
+        nodes.disks.forEach(disk -> disk.refusesObjects = false);
+        assertThat(writes).extracting(this::answer).doesNotHaveDuplicates().contains(Answer.integer(30));
+    }
+}

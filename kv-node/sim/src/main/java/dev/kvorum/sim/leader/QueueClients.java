@@ -1,0 +1,219 @@
+package dev.kvorum.sim.leader;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.redis.tree.PageId;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Grant;
+import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.sim.course.Patience;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.world.Decided;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.World;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Producers and consumers of a paged list, which repeat each command under its id until it is answered (L6). Other
+ * clients grow further collections, and cut their pages off in every way.
+ */
+final class QueueClients {
+    private static final String QUEUE = "{q}jobs";
+    private static final int TIMEOUT_MS = 1_000;
+    private static final long STEP_US = 100_000;
+
+    private final World world;
+    private final ToLongFunction<Key> excusedUntilUs;
+    private final Dice dice;
+    private final BitSet taken = new BitSet();
+    private int jobs;
+    private int asked;
+    private int answered;
+    private boolean isStopped;
+    private boolean isEmpty;
+
+    QueueClients(World world, ToLongFunction<Key> excusedUntilUs, Dice dice) {
+        this.world = world;
+        this.excusedUntilUs = excusedUntilUs;
+        this.dice = dice;
+    }
+
+    void begin() {
+        for (int pair = 0; pair < 2; pair++) {
+            repeat(this::push, _ -> {});
+            repeat(() -> Words.of(dice.chance(800) ? "LPOP" : "RPOP", QUEUE, "4"), this::onPopped);
+            repeat(this::churn, _ -> {});
+        }
+    }
+
+    void stop() {
+        isStopped = true;
+    }
+
+    int succeeded() {
+        return answered;
+    }
+
+    private void repeat(Supplier<Words> commands, Consumer<Answer> check) {
+        world.schedule().after(dice.between(0L, 150_000L), () -> {
+            if (!isStopped) {
+                new Exchange(commands.get(), check.andThen(_ -> repeat(commands, check))).attempt();
+            }
+        });
+    }
+
+    private Words push() {
+        List<String> words = new ArrayList<>(List.of(dice.chance(800) ? "RPUSH" : "LPUSH", QUEUE));
+        for (int left = dice.between(1, 12); left > 0; left--) {
+            words.add(jobs++ + " ".repeat(dice.of(0, 100, 100, 1_000, 1_000, 5_000)));
+        }
+        return Words.of(words.toArray(String[]::new));
+    }
+
+    private Words churn() {
+        String key = "{q}" + dice.below(3);
+        String large = asked + " ".repeat(4_500);
+        return switch (dice.below(14)) {
+            case 0 -> Words.of("DEL", key);
+            case 1 -> Words.of("SET", key, "text", "PX", "200");
+            case 2 -> Words.of("LTRIM", key, "2", "-2");
+            case 3 -> Words.of("RENAME", key, "{q}" + dice.below(3));
+            case 4 -> Words.of("COPY", key, "{q}" + dice.below(3), "REPLACE");
+            case 5, 6 -> Words.of("PEXPIRE", key, Integer.toString(dice.between(1, 3_000)));
+            case 7 -> Words.of("RENAME", key, "{q}never-read-" + asked);
+            case 8 -> Words.of("HSET", key, "a" + asked, large, "b", large);
+            case 9 -> Words.of("LPOS", QUEUE, "no job");
+            default -> Words.of("RPUSH", key, large, large, large);
+        };
+    }
+
+    private void onPopped(Answer answer) {
+        isEmpty = !(answer instanceof Answer.Array);
+        if (answer instanceof Answer.Array(List<Answer> popped)) {
+            for (Answer one : popped) {
+                int job = Integer.parseInt(new String(((Answer.Bulk) one).bytes(), UTF_8).strip());
+                Violation.unless(!taken.get(job) || isExcused(), "L6: job %d is taken twice", job);
+                taken.set(job);
+            }
+        }
+    }
+
+    /** Checks the pages, then takes the remaining jobs. */
+    void finish(Decided newest) {
+        Row row = newest.rows().get(newest.ring().shardOf(key().slot()));
+        List<Node> replicas = world.nodes().stream()
+                .filter(node -> node.answers() && row.isComplete(node.id()))
+                .toList();
+        if (isExcused() || replicas.size() < row.majority()) {
+            return;
+        }
+        Patience patience = new Patience(world.schedule(), 120_000_000, () -> {});
+        patience.until("all commands are answered (L6)", STEP_US, () -> answered == asked);
+        // After restarts only a sweep finds the orphan lists, and that needs all replicas.
+        if (replicas.size() == row.replicas().size()) {
+            patience.until(
+                    "the pages are those that keys name (L6)",
+                    STEP_US,
+                    () -> replicas.stream().allMatch(this::hasExactPages));
+        }
+        do {
+            new Exchange(Words.of("LPOP", QUEUE, "40"), this::onPopped).attempt();
+            patience.until("the queue is emptied (L6)", STEP_US / 10, () -> answered == asked);
+        } while (!isEmpty);
+        Violation.unless(taken.nextClearBit(0) == jobs, "L6: job %d is lost", taken.nextClearBit(0));
+    }
+
+    /** Every expiry is short, so only keys without one may keep their pages. */
+    private boolean hasExactPages(Node node) {
+        Set<PageId> pages = new HashSet<>();
+        ArrayDeque<PageId> named = new ArrayDeque<>();
+        for (Key key : node.disk().contents().keySet()) {
+            Sibling value = node.disk().newest(key).latest();
+            if (!world.isLed(key) || value == null || value.kind() == Kind.TOMBSTONE) {
+                continue;
+            }
+            if (key.isHidden()) {
+                Optional.ofNullable(PageId.named(key.bytes())).ifPresent(pages::add);
+            } else if (value.expiresAtMs() == 0) {
+                named.addAll(Orphans.linksOf(node.disk().newest(key)));
+            }
+        }
+        while (!named.isEmpty() && pages.remove(named.element())) {
+            named.addAll(Orphans.linksOf(
+                    node.disk().newest(key().hidden(named.remove().name()))));
+        }
+        return named.isEmpty() && pages.isEmpty();
+    }
+
+    private Key key() {
+        return new Key(world.leaderBucket(), QUEUE.getBytes(UTF_8));
+    }
+
+    /** Nothing is promised across an accepted loss. */
+    private boolean isExcused() {
+        return excusedUntilUs.applyAsLong(key()) > 0;
+    }
+
+    /** One command with all its attempts, which may overtake each other. */
+    private final class Exchange {
+        private final String id = "queue-" + asked++;
+        private final ClientRequest request;
+        private final Consumer<Answer> then;
+        private boolean isOver;
+
+        Exchange(Words words, Consumer<Answer> then) {
+            Spec spec = Objects.requireNonNull(Specs.named(words.name()));
+            List<Key> keys = spec.keys(words).stream().map(key()::beside).toList();
+            int majority = world.settings().factor() / 2 + 1;
+            var call = new Operation.Call(words, keys, spec.onlyReads(), Grant.ALL);
+            var levels = new Levels(majority, majority, Durability.FSYNC, 1);
+            this.request = new ClientRequest(keys.getFirst(), call, levels, null, 0, TIMEOUT_MS)
+                    .withId(RequestId.parse("", id.getBytes(UTF_8)));
+            this.then = then;
+        }
+
+        void attempt() {
+            if (!isOver) {
+                Node node = dice.pick(world.nodes());
+                world.tellClient(() -> id + " " + request.operation() + " to " + node);
+                node.submit(request, this::onReply);
+                world.schedule().after(dice.of(2_000, 100_000, 300_000, 600_000), this::attempt);
+            }
+        }
+
+        private void onReply(@Nullable ClientReply reply) {
+            if (!isOver && reply instanceof ClientReply.Answered done) {
+                boolean isDamaged = done.answer() instanceof Answer.Failure(String line) && line.contains("damaged");
+                Violation.unless(!isDamaged || isExcused(), "L6: %s misses a page", id);
+                isOver = true;
+                answered++;
+                then.accept(done.answer());
+            }
+        }
+    }
+}
