@@ -15,13 +15,14 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One blocking command at its door. It tries its keys in turn, waits, and tries a key again when that is woken. The
  * shell reports each event, and then asks for what comes {@link #next}.
  *
- * <p>All pops of one key have the same id. A pop whose outcome is unknown is repeated before anything else happens,
+ * <p>The pops of one key share an id, because an empty one leaves no receipt. A pop whose outcome is unknown is repeated before anything else happens,
  * even beyond the timeout, because only its receipt may hold the element.
  */
 public final class BlockedCommand {
@@ -55,6 +56,10 @@ public final class BlockedCommand {
     private final Blocking blocking;
     private final List<Topic> topics;
     private final BitSet due = new BitSet();
+
+    /** For each key, the number in the id of its pops. */
+    private final long[] numbers;
+
     private Words words;
     private @Nullable RequestId series;
     private long deadlineMs;
@@ -86,6 +91,7 @@ public final class BlockedCommand {
         this.topics = blocking.keys(words).stream()
                 .map(key -> Topic.of(bucket, kind, key))
                 .toList();
+        this.numbers = LongStream.range(0, topics.size()).toArray();
         due.set(0, topics.size());
     }
 
@@ -156,7 +162,8 @@ public final class BlockedCommand {
         present = index;
         isTrying = true;
         due.clear(index);
-        RequestId id = series == null ? null : new RequestId(series.seriesHigh(), series.seriesLow(), index, 0);
+        RequestId id =
+                series == null ? null : new RequestId(series.seriesHigh(), series.seriesLow(), numbers[index], 0);
         return new Try(blocking.alone(words, index), id);
     }
 
@@ -167,6 +174,8 @@ public final class BlockedCommand {
                     && line.startsWith("WRONGTYPE")
                     && spec.keys(words).size() == topics.size();
             end = waitsOn ? null : new End(answer);
+            // The error has left a receipt, which would answer all further pops with that id.
+            numbers[present] += topics.size();
         } else if (pinnedKeys < topics.size()) {
             words = blocking.pinned(words, pinnedKeys++, answer);
         } else if (!answer.equals(Answer.NIL) && !answer.equals(Answer.NIL_ARRAY)) {

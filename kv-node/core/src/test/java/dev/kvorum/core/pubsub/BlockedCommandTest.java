@@ -10,6 +10,7 @@ import dev.kvorum.core.pubsub.BlockedCommand.Next;
 import dev.kvorum.core.pubsub.BlockedCommand.Rest;
 import dev.kvorum.core.pubsub.BlockedCommand.Try;
 import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.Achieved;
@@ -40,6 +41,17 @@ class BlockedCommandTest {
         redis.call("RPUSH", "b", "job");
         command.onWake(command.topics().get(1));
         assertThat(run(command)).isEqualTo(SERVED);
+    }
+
+    @Test
+    void popAfterAnIgnoredErrorHasANewId() {
+        BlockedCommand command = blocked(SERIES, "BLPOP b 0");
+        assertThat(run(command)).isEqualTo(new Join());
+        command.onWake(command.topics().getFirst());
+        Try first = (Try) command.next(0);
+        command.onReply(0, answered(CommandError.wrongType().answer()));
+        command.onWake(command.topics().getFirst());
+        assertThat(((Try) command.next(0)).id()).isNotNull().isNotEqualTo(first.id());
     }
 
     @Test
