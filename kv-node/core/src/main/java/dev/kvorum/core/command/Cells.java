@@ -17,6 +17,12 @@ final class Cells {
 
     static final String READ_ONLY = "ERR Write commands are not allowed from read-only scripts.";
 
+    /** Loads from the cache end within the event loop's turn, so all runs of a request can add up to one pause. */
+    private static final long ALL_RUNS_MOST_STEPS = 3 * Keyspace.MOST_STEPS;
+
+    private static final int MISSES_BEFORE_GUESSING = 3;
+    private static final int MOST_GUESSED_KEYS = 128;
+
     final Draft draft;
 
     /** Says in which slot the program runs, or in a quorum bucket on which key. */
@@ -31,6 +37,8 @@ final class Cells {
     /** Those that the present command has changed, each with whether it existed before. */
     private final Map<Cell, Boolean> changing = new LinkedHashMap<>();
 
+    private boolean hasGuessed;
+    private int guessedKeys;
     private long steps;
     private long revision;
 
@@ -63,8 +71,8 @@ final class Cells {
         Key key = key(name);
         Cell cell = open.get(key);
         if (cell == null) {
-            load(List.of(key));
-            KvObject object = draft.object(key);
+            KvObject object = load(List.of(key)) ? draft.object(key) : KvObject.ABSENT;
+            spend(draft.changed().containsKey(key) ? 0 : object.valueBytes() / 2);
             revision = Math.max(revision, object.highestHlc());
             cell = new Cell(this, key, object.newest(draft.nowMs));
             open.put(key, cell);
@@ -83,21 +91,49 @@ final class Cells {
         return key;
     }
 
-    private void load(List<Key> keys) {
+    /** Returns false if the run is to go on as if the keys that are not loaded were absent. */
+    private boolean load(List<Key> keys) {
         if (open.size() + keys.stream().filter(key -> !open.containsKey(key)).count() > Programs.KEYS_MOST) {
             throw new LimitPassed("a command or transaction may touch at most " + Programs.KEYS_MOST + " keys");
         }
-        if (!draft.keys.load(keys)) {
+        boolean isLoaded = true;
+        for (Key key : keys) {
+            if (!open.containsKey(key) && !draft.keys.load(List.of(key))) {
+                isLoaded = false;
+                guessedKeys++;
+                if (guessedKeys > MOST_GUESSED_KEYS) {
+                    break;
+                }
+            }
+        }
+        if (!isLoaded) {
+            guess();
+        }
+        return isLoaded;
+    }
+
+    /**
+     * Ends a run that lacks a key or page. After a few such runs it lets the run go on instead, only to learn what else
+     * it lacks. Otherwise a loop over n keys would run n times.
+     */
+    void guess() {
+        if (draft.effort.misses < MISSES_BEFORE_GUESSING || guessedKeys > MOST_GUESSED_KEYS) {
             throw new NotLoaded();
         }
+        hasGuessed = true;
+    }
+
+    boolean hasGuessed() {
+        return hasGuessed;
     }
 
     void spend(long more) {
-        if (more > Keyspace.MOST_STEPS - steps) {
+        if (more > Keyspace.MOST_STEPS - steps || more > ALL_RUNS_MOST_STEPS - draft.effort.steps) {
             throw new LimitPassed(
                     "this is too much work for one command or transaction: use smaller ranges, or a scan");
         }
         steps += more;
+        draft.effort.steps += more;
     }
 
     void requireFit(String what, long bytes) {

@@ -102,16 +102,13 @@ public final class Draft {
     private @Nullable ClientReply attempt(ClientRequest request, long horizonMs) {
         effort.heldBytes = 0;
         try {
-            ClientReply reply = request.operation() instanceof Operation.Program program
-                    ? runSteps(program, horizonMs)
-                    : runStep(request.key(), request.operation());
-            if (keyspace != null) {
-                keyspace.cells.saveAll();
-            }
-            return changedBytes() > MOST_BYTES ? discarded(tooLarge("change", MOST_BYTES)) : reply;
+            return runAndSave(request, horizonMs);
         } catch (NotLoaded lacking) {
             throw lacking;
         } catch (Discard discard) {
+            if (!Effort.CROWDED.equals(discard.failed)) {
+                endIfGuessed();
+            }
             forget();
             return discard.failed;
         } catch (LimitPassed passed) {
@@ -119,6 +116,17 @@ public final class Draft {
         } catch (RuntimeException | StackOverflowError bug) {
             return discarded(unexpected(bug));
         }
+    }
+
+    private ClientReply runAndSave(ClientRequest request, long horizonMs) {
+        ClientReply reply = request.operation() instanceof Operation.Program program
+                ? runSteps(program, horizonMs)
+                : runStep(request.key(), request.operation());
+        endIfGuessed();
+        if (keyspace != null) {
+            keyspace.cells.saveAll();
+        }
+        return changedBytes() > MOST_BYTES ? discarded(tooLarge("change", MOST_BYTES)) : reply;
     }
 
     /** A draft has touched no state of the lane, so the node can go on. The exception's message might show a value. */
@@ -197,12 +205,21 @@ public final class Draft {
 
     /** Shows the key as it was before the program, because what earlier steps made of it is never stored. */
     private ClientReply aborted(Key key, int step) {
+        endIfGuessed();
         forget();
         var unmet = new ClientReply.ConditionFailed(keys.object(key), nowMs, Achieved.NOTHING);
         return new Ran(Ran.End.ABORTED, List.of(unmet), step, Achieved.NOTHING);
     }
 
+    /** Neither the result nor the failure of a run counts if it rests on a guess. */
+    private void endIfGuessed() {
+        if (keyspace != null && keyspace.cells.hasGuessed()) {
+            throw new NotLoaded();
+        }
+    }
+
     private Failed discarded(Failed why) {
+        endIfGuessed();
         forget();
         return why;
     }

@@ -3,6 +3,7 @@ package dev.kvorum.core.command;
 import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
@@ -107,14 +108,21 @@ final class DraftKeyspace implements Keyspace {
             Answer answer = spec.body().run(this, words);
             cells.endCommand(notices.subList(firstNotice, notices.size()));
             return answer;
+        } catch (NotLoaded lacking) {
+            cells.guess();
+            return Answer.NIL;
         } catch (CommandError failure) {
-            // The commands of a script have ended by now, so an error of the script itself undoes none.
-            if (cells.hasOpenChanges()) {
-                undone.put(number, failure.answer());
-                throw new Discard(null);
-            }
-            return failure.answer();
+            return undo(number, failure.answer());
         }
+    }
+
+    /** The commands of a script have ended by now, so an error of the script itself undoes none. */
+    private Answer undo(int number, Answer error) {
+        if (cells.hasOpenChanges()) {
+            undone.put(number, error);
+            throw new Discard(null);
+        }
+        return error;
     }
 
     private void admit(Spec spec, Words words) {

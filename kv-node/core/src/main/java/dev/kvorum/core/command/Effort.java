@@ -18,6 +18,10 @@ public final class Effort {
     long seed;
 
     long instructions;
+    long steps;
+
+    /** How many runs have ended for lack of a key or page. */
+    int misses;
 
     /** About the memory that the pages and answers of the last run take. */
     long heldBytes;

@@ -80,10 +80,7 @@ public final class Programs {
         }
         LeaderKeys keys = new LeaderKeys(loaded, times.revision());
         named(request.key(), request.operation()).forEach(keys::require);
-        RequestId id = request.id();
-        Key receipt = id == null || request.operation().isRead()
-                ? null
-                : request.key().hidden(id.identity());
+        Key receipt = receiptKey(request);
         if (receipt != null) {
             keys.require(receipt);
         }
@@ -96,8 +93,14 @@ public final class Programs {
                     ? apply(request, draft, keys, times)
                     : applyOnce(request, receipt, draft, keys, times);
         } catch (NotLoaded lacking) {
+            effort.misses++;
             return new Missing(keys.missing);
         }
+    }
+
+    private static @Nullable Key receiptKey(ClientRequest request) {
+        RequestId id = request.id();
+        return id == null || request.operation().isRead() ? null : request.key().hidden(id.identity());
     }
 
     /** A thousand of the largest values would fill the heap, so they are loaded in portions, and counted. */

@@ -96,7 +96,10 @@ final class Admission {
                         Failed.notApplied(
                                 ErrorCode.QUORUM_UNAVAILABLE,
                                 "node " + here.self.shortName()
-                                        + " has met too few replicas, or they did not agree on the home in time"));
+                                        + " has met too few replicas, or they did not agree on the home in time"
+                                        + (OlderNodes.hasCall(request.request.operation())
+                                                ? ", or it was busy with large reads"
+                                                : "")));
             } else {
                 entrance.enter(request.origin, request.request.withTimeoutMs(leftMs));
             }

@@ -67,8 +67,8 @@ final class Forwards {
     }
 
     /**
-     * Whether only the home can carry out the request: a write, or a read of a leader bucket with an R above one. So can
-     * only the leader run a command, because another replica may hold pages of different rounds.
+     * Whether only the home can carry out the request: a write, or a read of a leader bucket with an R above one. Only
+     * the leader runs its commands, because another replica may hold pages of different rounds.
      */
     boolean needsHome(ClientRequest request) {
         Operation operation = request.operation();

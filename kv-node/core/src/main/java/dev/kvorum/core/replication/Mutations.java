@@ -98,8 +98,8 @@ final class Mutations {
     }
 
     /**
-     * An {@code SADD} that finds its member may be the retry of one that only this node has stored. Its client relies on
-     * the member all the same, so W replicas must hold the object, as for {@link #repeat}.
+     * An {@code SADD} that finds its member may be the retry of one that only this node has stored. Its client relies
+     * on the member all the same, so W replicas must hold the object, as for {@link #repeat}.
      */
     private Result storeAgain(WriteOperation write, ClientReply reply) {
         Sibling newest = Objects.requireNonNull(write.base.latest());

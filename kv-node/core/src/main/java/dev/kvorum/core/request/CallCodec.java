@@ -1,12 +1,12 @@
 package dev.kvorum.core.request;
 
-import java.util.List;
-import dev.kvorum.core.ring.Key;
-import java.util.function.Function;
-import java.util.ArrayList;
-import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 
 /** The part of {@link RequestCodec} for Redis commands. Notices have no binary form: the home passes them on itself. */
 final class CallCodec {
@@ -18,14 +18,18 @@ final class CallCodec {
         out.putVar(call.keys().size());
         call.keys().forEach(key -> key.write(out));
         out.putByte(call.onlyReads() ? 1 : 0);
-        for (List<byte[]> prefixes : List.of(call.grant().readable(), call.grant().writable())) {
+        for (List<byte[]> prefixes :
+                List.of(call.grant().readable(), call.grant().writable())) {
             out.putVar(prefixes.size());
             prefixes.forEach(out::putBytes);
         }
     }
 
     static Operation.Call read(WireReader in) {
-        return new Operation.Call(Words.read(in), list(in, Key::read), in.getByte() != 0,
+        return new Operation.Call(
+                Words.read(in),
+                list(in, Key::read),
+                in.getByte() != 0,
                 new Grant(list(in, WireReader::getBytes), list(in, WireReader::getBytes)));
     }
 

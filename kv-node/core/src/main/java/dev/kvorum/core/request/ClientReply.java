@@ -136,16 +136,18 @@ public sealed interface ClientReply {
             case Ran ran ->
                 ran.steps.stream().mapToLong(ClientReply::revision).max().orElse(0);
             case Answered answered -> answered.revision;
-case Failed _ -> 0;
+            case Failed _ -> 0;
         };
     }
 
     /** What the commands of this request have to tell other clients, in their order. */
-default List<Notice> notices() {
- return this instanceof Ran ran ? ran.steps.stream().flatMap(step -> step.notices().stream()).toList() : List.of();
-}
+    default List<Notice> notices() {
+        return this instanceof Ran ran
+                ? ran.steps.stream().flatMap(step -> step.notices().stream()).toList()
+                : List.of();
+    }
 
-/** This answer with the replicas that were counted for it. */
+    /** This answer with the replicas that were counted for it. */
     default ClientReply with(Achieved reached) {
         return switch (this) {
             case Value it -> new Value(it.object, it.nowHlcMs, reached, it.decidedHlc);
@@ -159,7 +161,7 @@ default List<Notice> notices() {
                         it.failedStep,
                         reached);
             case Answered it -> new Answered(it.answer, it.notices, it.revision, reached);
-case Failed it -> it;
+            case Failed it -> it;
         };
     }
 
@@ -184,7 +186,7 @@ case Failed it -> it;
             case Written it -> it.achieved;
             case ConditionFailed it -> it.achieved;
             case Ran it -> it.achieved;
-case Answered it -> it.achieved;
+            case Answered it -> it.achieved;
             case Failed _ -> Achieved.NOTHING;
         };
     }

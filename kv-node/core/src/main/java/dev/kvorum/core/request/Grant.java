@@ -1,7 +1,7 @@
 package dev.kvorum.core.request;
 
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The prefixes of the keys that a user may read and write in one bucket. The door checks the keys that a command

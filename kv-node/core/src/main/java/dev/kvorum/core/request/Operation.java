@@ -22,7 +22,7 @@ public sealed interface Operation {
             case Put put -> put.value.length;
             case Append append -> append.tail.length;
             case Call call -> call.words.sizeBytes() + call.grant.sizeBytes();
-case WithPrevious asking -> asking.write.sizeBytes();
+            case WithPrevious asking -> asking.write.sizeBytes();
             case Program program ->
                 program.steps.stream()
                                 .mapToLong(step -> step.key().bytes().length
@@ -37,17 +37,23 @@ case WithPrevious asking -> asking.write.sizeBytes();
     /** For how many single requests the operation counts where load is measured. */
     default int weight() {
         if (this instanceof Program program) {
- int steps = program.steps.stream().mapToInt(step -> step.operation().weight()).sum();
- return Math.max(1, steps + program.watched.size());
-}
-return this instanceof Call call ? Math.max(1, call.keys.size()) : 1;
-}
+            int steps = program.steps.stream()
+                    .mapToInt(step -> step.operation().weight())
+                    .sum();
+            return Math.max(1, steps + program.watched.size());
+        }
+        return this instanceof Call call ? Math.max(1, call.keys.size()) : 1;
+    }
 
-/** Whether it is known beforehand that no key will change. */
-default boolean onlyReads() { return this instanceof Read; }
+    /** Whether it is known beforehand that no key will change. */
+    default boolean onlyReads() {
+        return this instanceof Read;
+    }
 
-/** Whether this is a single read, which needs no receipt and may be sent again when its coordinator is gone. */
-default boolean isRead() { return this instanceof Read || (this instanceof Call call && call.onlyReads); }
+    /** Whether this is a single read, which needs no receipt and may be sent again when its coordinator is gone. */
+    default boolean isRead() {
+        return this instanceof Read || (this instanceof Call call && call.onlyReads);
+    }
 
     /** Reads all siblings of the key and their version. */
     record Read() implements Operation {}
@@ -125,8 +131,8 @@ default boolean isRead() { return this instanceof Read || (this instanceof Call 
     }
 
     /**
-     * A Redis command, which is answered with {@link ClientReply.Answered}. The key of its request or step says in which
-     * slot it runs, or in a quorum bucket on which key.
+     * A Redis command, which is answered with {@link ClientReply.Answered}. The key of its request or step says in
+     * which slot it runs, or in a quorum bucket on which key.
      *
      * @param keys those that the words name, if any. They are loaded first
      * @param onlyReads if true, an attempt to write is an error
@@ -160,15 +166,19 @@ default boolean isRead() { return this instanceof Read || (this instanceof Call 
         }
 
         @Override
-public boolean onlyReads() {
+        public boolean onlyReads() {
             return steps.stream().allMatch(step -> step.operation().onlyReads());
         }
 
         /** The keys of the steps, then the watched keys, each once. */
         public Set<Key> keys() {
             Set<Key> keys = new LinkedHashSet<>();
-            for (Step step : steps) { keys.add(step.key());
-if (step.operation() instanceof Call call) { keys.addAll(call.keys); } }
+            for (Step step : steps) {
+                keys.add(step.key());
+                if (step.operation() instanceof Call call) {
+                    keys.addAll(call.keys);
+                }
+            }
             watched.forEach(each -> keys.add(each.key()));
             return keys;
         }

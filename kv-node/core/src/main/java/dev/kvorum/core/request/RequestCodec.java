@@ -26,7 +26,7 @@ public final class RequestCodec {
     private static final int ADD = 5;
     private static final int APPEND = 6;
     private static final int PROGRAM = 7;
-private static final int CALL = 8;
+    private static final int CALL = 8;
 
     /** Marks a write that does not ask for the previous value. Below feature level 9, all writes ask for it. */
     private static final int RESULT_ONLY = 0x80;
@@ -44,7 +44,7 @@ private static final int CALL = 8;
     private static final int RESULT = 6;
     private static final int RAN = 7;
     private static final int EXPLAINED = 8;
-private static final int ANSWERED = 9;
+    private static final int ANSWERED = 9;
 
     private RequestCodec() {}
 
@@ -71,16 +71,20 @@ private static final int ANSWERED = 9;
         WireWriter out = new WireWriter();
         request.key().write(out);
         writeOperation(essence(request.operation()), RESULT_ONLY, out);
-return RequestId.hash(out).getLong();
-}
+        return RequestId.hash(out).getLong();
+    }
 
-private static Operation essence(Operation operation) {
- if (operation instanceof Operation.Program program) {
-  List<Step> steps = program.steps().stream().map(step -> new Step(step.key(), essence(step.operation()))).toList();
-  return new Operation.Program(steps, List.of(), program.onUnmet());
- }
- return operation instanceof Operation.Call call ? new Operation.Call(call.words(), List.of(), false, Grant.ALL) : operation;
-}
+    private static Operation essence(Operation operation) {
+        if (operation instanceof Operation.Program program) {
+            List<Step> steps = program.steps().stream()
+                    .map(step -> new Step(step.key(), essence(step.operation())))
+                    .toList();
+            return new Operation.Program(steps, List.of(), program.onUnmet());
+        }
+        return operation instanceof Operation.Call call
+                ? new Operation.Call(call.words(), List.of(), false, Grant.ALL)
+                : operation;
+    }
 
     private static void writeOperation(Operation operation, int mark, WireWriter out) {
         switch (operation) {
@@ -102,7 +106,7 @@ private static Operation essence(Operation operation) {
             case Operation.Append(byte[] tail) -> out.putByte(APPEND | mark).putBytes(tail);
             case Operation.WithPrevious(Operation.Write write) -> writeOperation(write, 0, out);
             case Operation.Call call -> CallCodec.write(call, out.putByte(CALL));
-case Operation.Program program -> writeProgram(program, out.putByte(PROGRAM));
+            case Operation.Program program -> writeProgram(program, out.putByte(PROGRAM));
         }
     }
 
@@ -151,8 +155,10 @@ case Operation.Program program -> writeProgram(program, out.putByte(PROGRAM));
         if (tag == READ) {
             return new Operation.Read();
         }
-        if (tag == CALL) { return CallCodec.read(in); }
-Operation.Write write = readWrite(tag & ~RESULT_ONLY, in);
+        if (tag == CALL) {
+            return CallCodec.read(in);
+        }
+        Operation.Write write = readWrite(tag & ~RESULT_ONLY, in);
         return (tag & RESULT_ONLY) == 0 ? new Operation.WithPrevious(write) : write;
     }
 
@@ -190,7 +196,7 @@ Operation.Write write = readWrite(tag & ~RESULT_ONLY, in);
             case ClientReply.Value value -> writeValue(value, out);
             case ClientReply.Written written -> writeWritten(written, out);
             case ClientReply.Answered answered -> writeAnswered(answered, out);
-case ClientReply.Ran ran -> {
+            case ClientReply.Ran ran -> {
                 out.putByte(RAN).putEnum(ran.end()).putVar(ran.steps().size());
                 ran.steps().forEach(step -> writeUnexplained(step, out));
                 writeAchieved(ran.achieved(), out.putVar(ran.failedStep() + 1L));
@@ -209,11 +215,11 @@ case ClientReply.Ran ran -> {
     }
 
     private static void writeAnswered(ClientReply.Answered answered, WireWriter out) {
-answered.answer().write(out.putByte(ANSWERED));
-writeAchieved(answered.achieved(), out.putVar(answered.revision()));
-}
+        answered.answer().write(out.putByte(ANSWERED));
+        writeAchieved(answered.achieved(), out.putVar(answered.revision()));
+    }
 
-private static void writeValue(ClientReply.Value value, WireWriter out) {
+    private static void writeValue(ClientReply.Value value, WireWriter out) {
         out.putByte(value.decidedHlc() == 0 ? VALUE : DECIDED_VALUE);
         writeAchieved(value.achieved(), out.putBytes(value.object().encode()).putLong(value.nowHlcMs()));
         if (value.decidedHlc() != 0) {
@@ -271,7 +277,7 @@ private static void writeValue(ClientReply.Value value, WireWriter out) {
                 yield new ClientReply.Value(object, nowHlcMs, readAchieved(in), tag == VALUE ? 0 : in.getLong());
             }
             case ANSWERED -> new ClientReply.Answered(Answer.read(in), List.of(), in.getVar(), readAchieved(in));
-case WRITTEN, RESULT -> readWritten(tag, in);
+            case WRITTEN, RESULT -> readWritten(tag, in);
             case CONDITION_FAILED -> {
                 KvObject object = KvObject.decode(in.getBytes());
                 long nowHlcMs = in.getLong();

@@ -170,6 +170,29 @@ class CallsTest {
     }
 
     @Test
+    void transactionOverManyPagesNeedsFewRunsAndShowsNoGuess() {
+        fill(100, 8_000);
+        Answer answer = led.exec(IntStream.range(0, 100)
+                .mapToObj(i -> Words.of("LSET", "l", "" + i, "v" + i))
+                .toList());
+        assertThat(led.runs).isLessThan(10);
+        assertThat(((Answer.Array) answer).elements()).containsOnly(new Answer.Status("OK"));
+        assertThat(led.call("LINDEX", "l", "77")).isEqualTo(Answer.bulk("v77"));
+    }
+
+    @Test
+    void loopOverUndeclaredKeysNeedsFewRunsAndShowsNoGuess() {
+        List<Step> steps = IntStream.range(0, 500)
+                .mapToObj(i -> new Step(
+                        led.key("k"), new Operation.Call(Words.of("INCR", "k" + i), List.of(), false, Grant.ALL)))
+                .toList();
+        led.run(MemoryRedis.request(steps, List.of()));
+        Answer second = MemoryRedis.answer(led.run(MemoryRedis.request(steps, List.of())));
+        assertThat(((Answer.Array) second).elements()).containsOnly(Answer.integer(2));
+        assertThat(led.runs).isLessThan(10);
+    }
+
+    @Test
     void tooManyLargeValuesAreNotLoaded() {
         led.call("SET", "k", "x".repeat(130_000));
         KvObject large = led.store.values().iterator().next();

@@ -70,8 +70,9 @@ public final class PacedRequests implements Requests {
         switch (reply) {
             case ClientReply.Value value -> objects.note(value.object().valueBytes());
             case ClientReply.Written written -> objects.note(written.result().loadedBytes());
-            case ClientReply.Answered answered -> objects.note(Math.toIntExact(answered.answer().sizeBytes()));
-case ClientReply.Ran ran -> ran.steps().forEach(this::note);
+            case ClientReply.Answered answered ->
+                objects.note(Math.toIntExact(answered.answer().sizeBytes()));
+            case ClientReply.Ran ran -> ran.steps().forEach(this::note);
             case ClientReply.ConditionFailed failed ->
                 objects.note(failed.object().valueBytes());
             case ClientReply.Failed failed -> {}

@@ -45,7 +45,7 @@ public final class RequestMeter {
                 case Operation.Expire expire -> EXPIRE;
                 case Operation.Modify _, Operation.Program _ -> PUT;
                 case Operation.Call call -> call.onlyReads() ? GET : PUT;
-case Operation.WithPrevious asking -> of(asking.write());
+                case Operation.WithPrevious asking -> of(asking.write());
             };
         }
     }
@@ -74,7 +74,7 @@ case Operation.WithPrevious asking -> of(asking.write());
                 case ClientReply.Value value -> OK;
                 case ClientReply.Written written -> OK;
                 case ClientReply.Answered _ -> OK;
-case ClientReply.Ran ran -> ran.end() == ClientReply.Ran.End.DONE ? OK : CONDITION_FAILED;
+                case ClientReply.Ran ran -> ran.end() == ClientReply.Ran.End.DONE ? OK : CONDITION_FAILED;
                 case ClientReply.ConditionFailed failed -> CONDITION_FAILED;
                 case ClientReply.Failed failed -> failed.outcome() == Outcome.UNKNOWN ? UNKNOWN : NOT_APPLIED;
             };
@@ -155,9 +155,9 @@ case ClientReply.Ran ran -> ran.end() == ClientReply.Ran.End.DONE ? OK : CONDITI
             add(bytes, READ, value.object().valueBytes());
             add(counts, value.object().newest(value.nowHlcMs()) == null ? MISSES : HITS, 1);
         } else if (reply instanceof ClientReply.Answered answered) {
-add(bytes, READ, answered.answer().sizeBytes());
-add(bytes, WRITTEN, operation.onlyReads() ? 0 : operation.sizeBytes());
-}
+            add(bytes, READ, answered.answer().sizeBytes());
+            add(bytes, WRITTEN, operation.onlyReads() ? 0 : operation.sizeBytes());
+        }
     }
 
     /**

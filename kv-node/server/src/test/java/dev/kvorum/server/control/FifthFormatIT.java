@@ -1,10 +1,10 @@
 package dev.kvorum.server.control;
 
-import dev.kvorum.core.command.Host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.Effort;
+import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Receipts;
 import dev.kvorum.core.lane.Note;

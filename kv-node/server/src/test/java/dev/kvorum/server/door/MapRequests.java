@@ -1,8 +1,7 @@
 package dev.kvorum.server.door;
 
-import dev.kvorum.core.command.Host;
-import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.command.Edit;
+import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.Meaning;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
