@@ -275,6 +275,7 @@ public final class Commands implements Interpreter {
         }
         Permissions.require(command.needs().given(arguments), command.keys(), connection, arguments);
         if (connection.session().isQueueing()) {
+            connection.client().onCommand(command.name());
             Transactions.queue(command, connection, arguments);
         } else if (!command.hasKeys()
                 || command.name().equals("watch")
