@@ -73,7 +73,7 @@ final class DraftKeyspace implements Keyspace {
         wouldBlock = spec != null
                 && spec.blocking() != null
                 && (answer instanceof Answer.Nil || answer instanceof Answer.NilArray);
-        show(answer.sizeBytes());
+        show(Answer.sizeBytes(answer));
         return new ClientReply.Answered(answer, notices, cells.revision(), Achieved.NOTHING);
     }
 

@@ -95,6 +95,6 @@ public final class Meaning {
     }
 
     private static long expiresAtMs(Expiry expiry, @Nullable Sibling current, long nowMs) {
-        return expiry.atMs(current == null ? 0 : current.expiresAtMs(), nowMs);
+        return Expiry.atMs(expiry, current == null ? 0 : current.expiresAtMs(), nowMs);
     }
 }

@@ -141,7 +141,7 @@ public final class BlockedCommand {
                 return new Try(pinning, null);
             }
         }
-        if (read != null && read.sizeBytes() > Draft.MOST_BYTES) {
+        if (read != null && Answer.sizeBytes(read) > Draft.MOST_BYTES) {
             due.clear();
         }
         int index = due.nextSetBit(read == null ? 0 : present + 1);

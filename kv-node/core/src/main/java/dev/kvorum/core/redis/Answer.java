@@ -108,13 +108,13 @@ public sealed interface Answer {
     }
 
     /** About the bytes that the answer takes in RESP. */
-    default long sizeBytes() {
-        return switch (this) {
+    static long sizeBytes(Answer answer) {
+        return switch (answer) {
             case Status(String text) -> 3L + text.length();
             case Failure(String line) -> 3L + line.length();
             case BigNumber(String digits) -> 3L + digits.length();
             case Bulk(byte[] bytes) -> 6L + bytes.length;
-            case Verbatim(String _, Bulk text) -> 4 + text.sizeBytes();
+            case Verbatim(String _, Bulk text) -> 4 + sizeBytes(text);
             case Array(List<Answer> elements) -> sizeOf(elements);
             case Members(List<Answer> elements) -> sizeOf(elements);
             case Pairs(List<Answer> elements) -> sizeOf(elements);
@@ -123,8 +123,8 @@ public sealed interface Answer {
     }
 
     /** Appends the binary form, and returns {@code out}. */
-    default WireWriter write(WireWriter out) {
-        return switch (this) {
+    static WireWriter write(Answer answer, WireWriter out) {
+        return switch (answer) {
             case Status(String text) -> out.putByte('+').putText(text);
             case Failure(String line) -> out.putByte('-').putText(line);
             case Int(long value) -> out.putByte(':').putVar(value);
@@ -179,14 +179,14 @@ public sealed interface Answer {
 
     private static WireWriter writeAll(List<Answer> elements, WireWriter out) {
         out.putVar(elements.size());
-        elements.forEach(element -> element.write(out));
+        elements.forEach(element -> write(element, out));
         return out;
     }
 
     private static long sizeOf(List<Answer> elements) {
         long bytes = 4;
         for (Answer element : elements) {
-            bytes += element.sizeBytes();
+            bytes += sizeBytes(element);
         }
         return bytes;
     }

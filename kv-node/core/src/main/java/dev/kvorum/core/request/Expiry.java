@@ -25,8 +25,8 @@ public sealed interface Expiry {
      * When the new value expires, in milliseconds since 1970; 0 for never. A time that has passed already is kept, so
      * that the value counts as deleted from the start.
      */
-    default long atMs(long formerMs, long nowMs) {
-        return switch (this) {
+    static long atMs(Expiry expiry, long formerMs, long nowMs) {
+        return switch (expiry) {
             case Never() -> 0;
             case After(long ttlMs) -> Math.max(1, nowMs + Math.min(ttlMs, MOST_MS));
             case At(long epochMs) -> Math.max(1, epochMs);

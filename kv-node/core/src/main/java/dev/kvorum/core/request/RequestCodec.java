@@ -215,7 +215,7 @@ public final class RequestCodec {
     }
 
     private static void writeAnswered(ClientReply.Answered answered, WireWriter out) {
-        answered.answer().write(out.putByte(ANSWERED));
+        Answer.write(answered.answer(), out.putByte(ANSWERED));
         writeAchieved(answered.achieved(), out.putVar(answered.revision()));
     }
 

@@ -1,5 +1,6 @@
 package dev.kvorum.server.door;
 
+import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
@@ -70,8 +71,7 @@ public final class PacedRequests implements Requests {
         switch (reply) {
             case ClientReply.Value value -> objects.note(value.object().valueBytes());
             case ClientReply.Written written -> objects.note(written.result().loadedBytes());
-            case ClientReply.Answered answered ->
-                objects.note(Math.toIntExact(answered.answer().sizeBytes()));
+            case ClientReply.Answered answered -> objects.note(Math.toIntExact(Answer.sizeBytes(answered.answer())));
             case ClientReply.Ran ran -> ran.steps().forEach(this::note);
             case ClientReply.ConditionFailed failed ->
                 objects.note(failed.object().valueBytes());

@@ -1,5 +1,6 @@
 package dev.kvorum.server.metrics;
 
+import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
@@ -155,7 +156,7 @@ public final class RequestMeter {
             add(bytes, READ, value.object().valueBytes());
             add(counts, value.object().newest(value.nowHlcMs()) == null ? MISSES : HITS, 1);
         } else if (reply instanceof ClientReply.Answered answered) {
-            add(bytes, READ, answered.answer().sizeBytes());
+            add(bytes, READ, Answer.sizeBytes(answered.answer()));
             add(bytes, WRITTEN, operation.onlyReads() ? 0 : operation.sizeBytes());
         }
     }

@@ -73,7 +73,7 @@ public final class GenericCommands {
     /** Sets the expiry if the key exists and the rule allows it. A time that has passed deletes the key. */
     static boolean expire(Keyspace keyspace, byte[] key, Expiry expiry, ExpiryRule rule) {
         long formerMs = keyspace.expiresAtMs(key);
-        long atMs = expiry.atMs(formerMs, keyspace.nowMs());
+        long atMs = Expiry.atMs(expiry, formerMs, keyspace.nowMs());
         if (!keyspace.exists(key) || !rule.allows(formerMs, atMs)) {
             return false;
         }

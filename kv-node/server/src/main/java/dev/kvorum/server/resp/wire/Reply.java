@@ -37,7 +37,7 @@ public interface Reply {
                         : answer instanceof Answer.Pairs it ? it.elements() : List.of();
         return 32
                 + (elements.isEmpty()
-                        ? answer.sizeBytes()
+                        ? Answer.sizeBytes(answer)
                         : elements.stream().mapToLong(Reply::heapBytes).sum());
     }
 
