@@ -2,7 +2,6 @@ package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
@@ -20,8 +19,6 @@ import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.Shape;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
-import dev.kvorum.server.value.CollectionKind;
-import dev.kvorum.server.value.CollectionText;
 import dev.kvorum.server.value.ContentTypes;
 import dev.kvorum.server.value.Etag;
 import dev.kvorum.server.value.Target;
@@ -130,16 +127,13 @@ final class VersionCommands {
         List<Sibling> live = target.values(read);
         List<Sibling> several = live.size() > 1 ? live : List.of();
         Sibling newest = live.isEmpty() ? null : live.getFirst();
-        if (newest != null && CollectionKind.of(newest) != null) {
-            return Reply.error(CommandError.wrongType().line());
-        }
         return Reply.map(
                 OF_READ,
                 List.of(
                         newest == null ? Reply.NOTHING : Reply.bulk(newest.value()),
                         Reply.bulk(target.context(read.object(), read.nowHlcMs())),
                         Reply.array(several.stream()
-                                .map(each -> Reply.bulk(CollectionText.shown(each)))
+                                .map(each -> Reply.bulk(each.value()))
                                 .toList()),
                         newest == null ? Reply.NOTHING : type(newest),
                         KeyShape.TTL_MS.of(newest, read.nowHlcMs(), null),
