@@ -1,12 +1,15 @@
 package dev.kvorum.server.door;
 
 import dev.kvorum.core.command.Edit;
+import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.Meaning;
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
@@ -103,12 +106,26 @@ public final class MapRequests implements Requests {
         Achieved achieved = new Achieved(
                 request.levels().write(), 1, request.levels().durability(), 1, Achieved.Repair.NONE_NEEDED);
         return switch (request.operation()) {
+            case Operation.Program _, Operation.Call _ -> ran(request, nowMs);
             case Operation.Read read -> new ClientReply.Value(before, nowMs, achieved);
             case Operation.Write write
             when Meaning.of(write, request.key(), before, nowMs, Host.PLAIN) == null ->
                 new ClientReply.ConditionFailed(before, nowMs, achieved);
             case Operation.Write write -> written(request, write, before, nowMs, achieved);
         };
+    }
+
+    /** Runs a program as a leader would. */
+    private ClientReply ran(ClientRequest request, long nowMs) {
+        lastHlc = Hlc.next(nowMs, lastHlc);
+        var done = (Programs.Done) Programs.run(
+                request,
+                key -> objects.getOrDefault(key, KvObject.ABSENT),
+                new Programs.Times(lastHlc, 0, 0),
+                Host.of(BucketSettings.led("default")),
+                new Effort());
+        objects.putAll(done.changed());
+        return done.reply();
     }
 
     private ClientReply written(

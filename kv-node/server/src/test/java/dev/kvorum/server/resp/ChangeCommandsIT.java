@@ -49,7 +49,7 @@ class ChangeCommandsIT extends RespTalk {
         says("INCR n", "-ERR increment or decrement would overflow\r\n");
         says("DECRBY n -1", "-ERR increment or decrement would overflow\r\n");
         says("DECRBY n -9223372036854775808", "-ERR decrement would overflow\r\n");
-        says("INCRBY n 1.5", "-ERR value is not an integer or out of range: '1.5'\r\n");
+        says("INCRBY n 1.5", "-ERR value is not an integer or out of range\r\n");
         says("SET n -9223372036854775808", "+OK\r\n");
         says("DECR n", "-ERR increment or decrement would overflow\r\n");
     }
@@ -113,7 +113,7 @@ class ChangeCommandsIT extends RespTalk {
         says("EXPIRE k 10 GT NX", "-ERR NX and XX, GT or LT options at the same time are not compatible\r\n");
         says("EXPIRE k 10 GT LT", "-ERR GT and LT options at the same time are not compatible\r\n");
         says("EXPIRE k 10 SOON", "-ERR Unsupported option SOON\r\n");
-        says("EXPIRE k x NX", "-ERR value is not an integer or out of range: 'x'\r\n");
+        says("EXPIRE k x NX", "-ERR value is not an integer or out of range\r\n");
     }
 
     /** The expected replies were checked against Redis 7.0. */
@@ -121,7 +121,7 @@ class ChangeCommandsIT extends RespTalk {
     @CsvSource(delimiter = '|', textBlock = """
             SET k 1 XX XX                        | +OK
             SET k 1 EX 5 EX 900                  | +OK
-            SET k 1 EX x SOON                    | -ERR syntax error: option 'SOON'
+            SET k 1 EX x SOON                    | -ERR syntax error
             EXPIRE k x SOON                      | -ERR Unsupported option SOON
             EXPIRE k x NX XX                     | -ERR NX and XX, GT or LT options
             INCRBY k 01                          | -ERR value is not an integer or out of range

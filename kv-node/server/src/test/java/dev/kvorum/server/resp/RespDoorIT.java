@@ -25,9 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RespDoorIT {
 
-    private static final String EXCLUDE =
-            "-ERR syntax error: only one of EX, PX, EXAT, PXAT and KEEPTTL, and only one of NX and XX, may be "
-                    + "given\r\n";
+    private static final String EXCLUDE = "-ERR syntax error\r\n";
     private static final String[] IDS = {
         "abcd" + "0".repeat(36), "abcd000000000001" + "0".repeat(23) + "1", "abcd000000000002" + "0".repeat(23) + "2"
     };
@@ -89,13 +87,11 @@ class RespDoorIT {
         says("SETNX k 3", ":0\r\n");
         says("SETNX other 3", ":1\r\n");
         says("SET k 3 NX XX", EXCLUDE);
-        says("SET k 3 EX", "-ERR syntax error: a number is missing after 'EX'\r\n");
+        says("SET k 3 EX", "-ERR syntax error\r\n");
         says("SET k 3 EX 1 PX 1", EXCLUDE);
-        says(
-                "SET k 3 NOW",
-                "-ERR syntax error: option 'NOW' is unknown; use EX, PX, EXAT, PXAT, KEEPTTL, NX, XX or GET\r\n");
+        says("SET k 3 NOW", "-ERR syntax error\r\n");
         says("SET k 3 EX 0", "-ERR invalid expire time in 'set' command\r\n");
-        says("SET k 3 EX x", "-ERR value is not an integer or out of range: 'x'\r\n");
+        says("SET k 3 EX x", "-ERR value is not an integer or out of range\r\n");
     }
 
     @Test
@@ -200,12 +196,12 @@ class RespDoorIT {
         says("SET " + "k".repeat(1_025) + " v", "-ERR key_too_large key of 1025 bytes; a key has at most 1024\r\n");
         says(
                 "SET kk " + "v".repeat(10_239),
-                "-ERR value_too_large key and value of 10241 bytes; together they have at most 10240\r\n");
+                "-ERR value_too_large key and value of 10241 bytes; together they have at most 10240 (maxPairBytes)\r\n");
         says("SET kk " + "v".repeat(10_238), "+OK\r\n");
         socket.send("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$20000\r\n" + "v".repeat(20_000) + "\r\n");
         assertThat(socket.readThrough("\r\n"))
-                .isEqualTo(
-                        "-ERR value_too_large argument of 20000 bytes; key and value together have at most 10240\r\n");
+                .isEqualTo("-ERR value_too_large argument of 20000 bytes;"
+                        + " key and value together have at most 10240 (maxPairBytes)\r\n");
         says("GET \"\"", "-ERR bad_request key is empty; a key has 1 to 1024 bytes\r\n");
         says("PING", "+PONG\r\n");
     }
@@ -234,9 +230,8 @@ class RespDoorIT {
         assertThat(socket.read(unknown.length())).isEqualTo(unknown);
         socket.send("*70000\r\n$4\r\nLPUP\r\n" + "$1\r\nx\r\n".repeat(69_999));
         assertThat(socket.read(unknown.length())).isEqualTo(unknown);
-        socket.send("*2\r\n$4\r\nEVAL\r\n$26000\r\n" + "x".repeat(26_000) + "\r\n");
-        assertThat(socket.readThrough("\r\n"))
-                .isEqualTo("-ERR EVAL is not available: this release runs no scripts\r\n");
+        socket.send("*2\r\n$5\r\nFCALL\r\n$26000\r\n" + "x".repeat(26_000) + "\r\n");
+        assertThat(socket.readThrough("\r\n")).startsWith("-ERR FCALL is not available: ");
     }
 
     @ParameterizedTest
@@ -258,7 +253,9 @@ class RespDoorIT {
         says("GET", "-ERR wrong number of arguments for 'get' command\r\n");
         says("SELECT 1", "-ERR DB index is out of range; no bucket has database: 1\r\n");
         says("AUTH secret", "-ERR AUTH is not available: this cluster has no users\r\n");
-        says("CONFIG SET save x", "-ERR only CONFIG GET is available: a node is set by its kv-node.yaml\r\n");
+        says(
+                "CONFIG SET save x",
+                "-ERR CONFIG SET failed (possibly related to argument 'save') - can't set immutable config\r\n");
         says(
                 "CLUSTER FORGET x",
                 "-ERR unknown subcommand 'forget'; use one of SLOTS, SHARDS, NODES, INFO, MYID, KEYSLOT, "
@@ -266,7 +263,7 @@ class RespDoorIT {
         says("CLUSTER KEYSLOT", "-ERR wrong number of arguments for 'cluster|keyslot' command\r\n");
         says("CLIENT ID x", "-ERR wrong number of arguments for 'client|id' command\r\n");
         says("CONFIG GET", "-ERR wrong number of arguments for 'config|get' command\r\n");
-        says("COMMAND WHAT", "-ERR unknown subcommand 'what'; use one of COUNT, DOCS, INFO, LIST\r\n");
+        says("COMMAND WHAT", "-ERR unknown subcommand 'what'; use one of COUNT, DOCS, GETKEYS, INFO, LIST\r\n");
     }
 
     @Test
@@ -369,7 +366,8 @@ class RespDoorIT {
 
     @Test
     void theTableDescribesItself() {
-        says("COMMAND COUNT", ":57\r\n");
+        String count = socket.send("COMMAND COUNT\r\n").readThrough("\r\n").substring(1);
+        assertThat(socket.send("COMMAND\r\nPING\r\n").readThrough("+PONG\r\n")).startsWith("*" + count);
         String unused = "*0\r\n".repeat(4);
         says(
                 "COMMAND INFO get nope",

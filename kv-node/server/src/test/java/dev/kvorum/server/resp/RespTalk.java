@@ -2,6 +2,7 @@ package dev.kvorum.server.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
 import java.util.Map;
@@ -13,8 +14,9 @@ import org.junit.jupiter.api.AfterEach;
 class RespTalk {
 
     final DoorFixture fixture = new DoorFixture();
-    final RespDoor door = new RespDoor(
-            fixture.vertx, DoorFixture.doors(), fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
+    final DoorSettings settings = DoorFixture.doors();
+    final RespDoor door =
+            new RespDoor(fixture.vertx, settings, fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
     final int port = fixture.on(() -> door.listen("127.0.0.1", 0));
     final RawSocket socket = new RawSocket(port);
 

@@ -33,9 +33,9 @@ class TransactionsIT extends RespTalk {
      */
     @Test
     void scriptsAreRefusedInWordsThatNoClientTakesForAnotherAdvice() {
-        says("EVALSHA abc 1 k", "-ERR EVALSHA is not available: this release runs no scripts\r\n");
-        says("eval \"return 1\" 0", "-ERR EVAL is not available: this release runs no scripts\r\n");
-        says("SCRIPT LOAD x", "-ERR SCRIPT is not available: this release runs no scripts\r\n");
+        for (String command : List.of("EVALSHA abc 1 k", "EVAL x 0", "SCRIPT LOAD x", "FCALL f 0")) {
+            assertThat(replies(command)).startsWith("-ERR ").doesNotContain("unknown command");
+        }
     }
 
     @Test

@@ -181,9 +181,10 @@ public final class Commands implements Interpreter {
 
     private static Command derived(Spec spec, Map<String, Handler> handlers, Calls calls) {
         String name = spec.name().toLowerCase(Locale.ROOT);
-        boolean isFree = spec.onlyReads() && spec.places().equals(KeyPlaces.NONE);
+        boolean isKeyless = spec.places().equals(KeyPlaces.NONE);
+        boolean isFree = isKeyless && (spec.group() == Spec.Group.CONNECTION || spec.group() == Spec.Group.SERVER);
         Need need = switch (spec.use()) {
-            case READ -> isFree ? Need.LOGIN : Need.READ;
+            case READ -> isFree ? Need.LOGIN : isKeyless ? Need.LIST : Need.READ;
             case WRITE -> Need.WRITE;
             case BOTH -> Need.READ_AND_WRITE;
         };

@@ -8,18 +8,29 @@ import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.AdminRole;
 import dev.kvorum.core.access.Right;
 import dev.kvorum.core.access.Rights;
+import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.FakeUsers;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.server.resp.connection.Need;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Sends every command and subcommand of the command table as every kind of principal, to both ports. A command that has
- * no example here fails the test.
+ * no example here fails the test, unless one can be made from its declaration in the home's table.
  */
 class CommandRightsIT {
 
@@ -38,7 +49,8 @@ class CommandRightsIT {
             client setname x, client setinfo lib-name x, client info, client list, command, command count,
             command docs, command info, command list, info, config get save, time, cluster slots, cluster shards,
             cluster nodes, cluster info, cluster myid, cluster keyslot x, multi, exec, discard, unwatch, kv.level r 1,
-            eval, evalsha, eval_ro, evalsha_ro, script, fcall, fcall_ro, function""",
+            command getkeys get x, config set maxmemory 0, slowlog get, slowlog len, slowlog reset,
+            client reply on, client unblock 0, unsubscribe, punsubscribe, sunsubscribe, fcall, fcall_ro, function""",
             Need.LIST, "scan 0, dbsize, cluster countkeysinslot 1, keys *, randomkey",
             Need.CLEAR, "flushdb, flushall async",
             Need.READ, """
@@ -51,6 +63,20 @@ class CommandRightsIT {
             Need.READ_AND_WRITE, """
             set eu:1 1 get, getset eu:1 1, getdel eu:1, getex eu:1 ex 9, append eu:1 1, incr eu:1, incrby eu:1 1,
             decr eu:1, decrby eu:1 1, kv.put eu:1 1 nx, kv.del eu:1 xx, kv.once id kv.explain incr eu:1"""));
+    /** Commands whose words the door itself reads, to find their keys or their timeout. */
+    private static final String WITH_SYNTAX = """
+            sintercard 2 eu:1 eu:2, zintercard 2 eu:1 eu:2, zunion 2 eu:1 eu:2, zinter 2 eu:1 eu:2, zdiff 2 eu:1 eu:2,
+            zunionstore eu:1 1 eu:2, zinterstore eu:1 1 eu:2, zdiffstore eu:1 1 eu:2, lmpop 2 eu:1 eu:2 left,
+            blmpop 1 2 eu:1 eu:2 left, zmpop 2 eu:1 eu:2 min, bzmpop 1 2 eu:1 eu:2 min, sort eu:1 store eu:2,
+            xread streams eu:1 eu:2 0 0, blmove eu:1 eu:2 left left 1, eval x 2 eu:1 eu:2, eval_ro x 2 eu:1 eu:2,
+            evalsha x 2 eu:1 eu:2, evalsha_ro x 2 eu:1 eu:2""";
+
+    /** Commands that name no key, and yet reach into the bucket. */
+    private static final String WITHOUT_KEYS = """
+            publish c m, spublish c m, subscribe c, psubscribe *, ssubscribe c, pubsub channels, pubsub numsub c,
+            pubsub numpat, pubsub shardchannels, pubsub shardnumsub c, script load x, script flush, eval x 0,
+            xack, xautoclaim, xclaim, xgroup, xpending, xreadgroup""";
+
     private static final String LOGIN = "AUTH PASSWORD\r\n";
 
     private final DoorFixture fixture = new DoorFixture();
@@ -65,6 +91,7 @@ class CommandRightsIT {
     @BeforeEach
     void watchTheStore() {
         fixture.node.policy(FakeUsers.NO_ANONYMOUS);
+        fixture.node.defaultBucket(BucketSettings.named("default").with(new BucketTraits(false, false, 10_240, true)));
         fixture.run(() -> fixture.requests.failWhen(request -> {
             touchedBuckets.add(request.key().bucket());
             return null;
@@ -81,6 +108,9 @@ class CommandRightsIT {
         Stream.concat(commands.table().all().stream(), commands.refused().all().stream())
                 // A prefix needs what the command behind it needs. KvCommandsIT tests the rights of KV.BUCKET.
                 .filter(command -> !command.name().matches("kv.(bucket|once|explain)"))
+                .filter(command -> Stream.of(WITHOUT_KEYS.split(",\\s", -1))
+                        .noneMatch(line -> (line + ' ').startsWith(command.name() + ' ')))
+                .filter(command -> specs().noneMatch(spec -> spec.name().equalsIgnoreCase(command.name())))
                 .forEach(command -> {
                     requireExample(command.name(), command.needs().alone());
                     command.needs()
@@ -118,6 +148,34 @@ class CommandRightsIT {
     }
 
     @Test
+    void channelsAndScriptsNeedARightInTheBucket() {
+        grant(List.of(right("", READ, WRITE)));
+        for (String line : WITHOUT_KEYS.split(",\\s", -1)) {
+            isRefused(line, "-NOAUTH ");
+            assertThat(replies(LOGIN + "KV.BUCKET default\r\n" + line))
+                    .as(line)
+                    .allMatch(reply -> reply.lines().toList().get(2).startsWith("-NOPERM "));
+        }
+    }
+
+    @Test
+    void everyCommandOfTheHomeNeedsItsRightsOnEachKey() {
+        fixture.node.defaultBucket(BucketSettings.led("default").with(new BucketTraits(true, false, 10_240, true)));
+
+        List<Right> rights = List.of(
+                new Right("default", "eu:", List.of(READ, WRITE)),
+                new Right("default", "r:", List.of(READ)),
+                new Right("default", "w:", List.of(WRITE)));
+        fixture.node.users(FakeUsers.of(FakeUsers.user("shop", new Rights("default", rights, AdminRole.NONE, 0))));
+        fixture.run(
+                () -> fixture.requests.failWhen(_ -> ClientReply.Failed.notApplied(ErrorCode.BAD_REQUEST, "reached")));
+        try (var socket = new RawSocket(ports.getFirst())) {
+            socket.send("AUTH " + FakeUsers.password("shop") + "\r\n").readThrough("\r\n");
+            specs().forEach(spec -> checkEachKey(spec, socket));
+        }
+    }
+
+    @Test
     void withoutALoginOnlyALoginWorks() {
         grant(List.of(right("", READ, WRITE)));
         examples(Need.NOTHING).forEach(example -> isServed(example, Need.NOTHING, 1));
@@ -143,6 +201,40 @@ class CommandRightsIT {
         Stream.of(Need.values()).forEach(need -> examples(need).forEach(example -> isServed(example, need, 0)));
     }
 
+    private static Stream<Spec> specs() {
+        return Specs.all().stream().filter(spec -> !spec.places().equals(KeyPlaces.NONE));
+    }
+
+    private static String example(Spec spec) {
+        String name = spec.name().toLowerCase(Locale.ROOT);
+        return Stream.of(WITH_SYNTAX.split(",\\s", -1))
+                .filter(example -> example.startsWith(name + ' '))
+                .findFirst()
+                .orElseGet(() -> {
+                    String[] words = new String
+                            [Math.max(Math.abs(spec.arity()), spec.places().first() + 1)];
+                    Arrays.setAll(words, at -> at == 0 ? name : "1");
+                    IntStream.of(spec.places().in(Words.of(words))).forEach(at -> words[at] = "eu:" + at);
+                    return String.join(" ", words);
+                });
+    }
+
+    private static void checkEachKey(Spec spec, RawSocket socket) {
+        String example = example(spec);
+        assertThat(example).contains("eu:");
+        reachesHomeIf(true, socket, example);
+        Stream.of(example.split(" ", -1)).filter(word -> word.startsWith("eu:")).forEach(key -> {
+            reachesHomeIf(spec.use() == Spec.Use.READ, socket, example.replace(key, "r:1"));
+            reachesHomeIf(spec.use() == Spec.Use.WRITE, socket, example.replace(key, "w:1"));
+        });
+    }
+
+    private static void reachesHomeIf(boolean isAllowed, RawSocket socket, String line) {
+        assertThat(socket.send(line + "\r\n").readThrough("\r\n"))
+                .as(line)
+                .containsPattern(isAllowed ? "^-(ERR bad_request reached|NOSCRIPT)" : "^-NOPERM forbidden");
+    }
+
     private void allows(List<Right> rights, Need... met) {
         grant(rights);
         for (Need need : Need.values()) {
@@ -160,7 +252,7 @@ class CommandRightsIT {
     }
 
     private void isServed(String lines, Need need, int bucket) {
-        String error = "(?m)^-(?!ERR precondition_failed|ERR \\w+ (is not available: this release|without MULTI))";
+        String error = "(?m)^-(?!ERR precondition_failed|ERR \\w+ (is not available: |without MULTI))";
         assertThat(replies(lines))
                 .as(lines)
                 .allSatisfy(reply -> assertThat(reply).isNotEmpty().doesNotContainPattern(error));

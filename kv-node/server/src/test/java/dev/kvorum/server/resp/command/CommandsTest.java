@@ -10,9 +10,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,22 +19,40 @@ import org.junit.jupiter.api.Test;
 
 class CommandsTest {
 
-    private static final Path PAGE = Path.of("../../docs/reference/resp.md");
-    private static final Pattern NAME = Pattern.compile("`([A-Z.]+)");
+    private static final Path PAGE = Path.of("../../docs/redis.md");
+    private static final String HEAD = "| command | group | needs | does |\n|---|---|---|---|\n";
 
     @Test
-    void theReferencePageNamesEveryCommandAndNoOther() throws IOException {
-        Set<String> onThePage = new TreeSet<>();
-        String commands = Files.readString(PAGE).split("\n## Commands\n", -1)[1].split("\n## ", -1)[0];
-        for (String line : commands.lines().toList()) {
-            Matcher name = NAME.matcher(line.startsWith("| ") ? line.replaceAll("\\(`[^)]*`\\)", "") : "");
-            while (name.find()) {
-                onThePage.add(name.group(1).toLowerCase(Locale.ROOT));
-            }
+    void thePageHasTheTableOfCommands() throws IOException {
+        String rows = table().all().stream()
+                .sorted(Comparator.comparing(Command::group).thenComparing(Command::name))
+                .map(CommandsTest::row)
+                .collect(Collectors.joining());
+        String page = Files.readString(PAGE)
+                .replaceFirst(Pattern.quote(HEAD) + "(\\|.*\n)*+", Matcher.quoteReplacement(HEAD + rows));
+        if (Boolean.getBoolean("kvorum.write")) {
+            Files.writeString(PAGE, page);
         }
-        Set<String> inTheTable =
-                table().all().stream().map(Command::name).collect(Collectors.toCollection(TreeSet::new));
-        assertThat(onThePage).isEqualTo(inTheTable);
+        assertThat(Files.readString(PAGE))
+                .as("run this test with -Dkvorum.write=true")
+                .contains(HEAD)
+                .isEqualTo(page);
+    }
+
+    private static String row(Command command) {
+        String needs = switch (command.needs().alone()) {
+            case NOTHING -> "nothing";
+            case LOGIN -> "login";
+            case LIST -> "read some keys";
+            case CLEAR -> "write some keys";
+            case READ -> "read";
+            case WRITE -> "write";
+            case READ_AND_WRITE -> "read, write";
+        };
+        String subcommands = String.join(" ", command.needs().subcommands().keySet());
+        String name = '`' + command.name() + (subcommands.isEmpty() ? "`" : "` (`" + subcommands + "`)");
+        return "| " + String.join(" | ", name.toUpperCase(Locale.ROOT), command.group(), needs, command.summary())
+                + " |\n";
     }
 
     @Test
@@ -45,7 +62,7 @@ class CommandsTest {
             assertThat(table.find(command.name())).isSameAs(command);
             byte[] shouted = (" " + command.name().toUpperCase(Locale.ROOT)).getBytes(StandardCharsets.US_ASCII);
             assertThat(table.find(shouted, 1, shouted.length - 1)).isSameAs(command);
-            assertThat(table.find(command.name() + "x")).isNull();
+            assertThat(table.find(command.name() + "?")).isNull();
         }
         assertThat(table.find("")).isNull();
         assertThat(table.find("Ge\u0014")).isNull();

@@ -55,7 +55,8 @@ class RespParserTest {
     void aCommandBeyondALimitIsSkippedAndTheNextOneIsFound() {
         assertThat(parsed("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$10241\r\n" + BIG + "\r\n*1\r\n$4\r\nPING\r\n"))
                 .containsExactly(
-                        "? value_too_large argument of 10241 bytes; key and value together have at most 10240",
+                        "? value_too_large argument of 10241 bytes;"
+                                + " key and value together have at most 10240 (maxPairBytes)",
                         "[PING]");
         assertThat(parsed("*1025\r\n" + "$1\r\na\r\n".repeat(1_025) + "*1\r\n$4\r\nPING\r\n"))
                 .containsExactly("? bad_request array of 1025 elements; a command has at most 1024", "[PING]");
@@ -105,8 +106,8 @@ class RespParserTest {
     @Test
     void anArgumentThatIsAnnouncedTooLargeIsRefusedBeforeItArrives() {
         assertThat(parsed("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$419430400\r\n"))
-                .containsExactly(
-                        "? value_too_large argument of 419430400 bytes; key and value together have at most 10240");
+                .containsExactly("? value_too_large argument of 419430400 bytes;"
+                        + " key and value together have at most 10240 (maxPairBytes)");
     }
 
     @Test
