@@ -1,6 +1,7 @@
 package dev.kvorum.core.command;
 
 import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.version.Kind;
@@ -14,6 +15,7 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
 
     private static final int SEARCH_STEPS = 64;
     private static final int ENTRY_STEPS = 48;
+    private static final int READ_AHEAD_MOST_BYTES = 2 << 20;
 
     /** An entry also holds what orders it, such as a hash and a score, which does not count against the element. */
     private static final int ORDER_BYTES = 24;
@@ -25,9 +27,17 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
 
     @Override
     public byte @Nullable [] get(byte[] name) {
-        byte[] value = tree.get(name);
-        search(name.length + (value == null ? 0 : value.length));
-        return value;
+        try {
+            byte[] value = tree.get(name);
+            search(name.length + (value == null ? 0 : value.length));
+            return value;
+        } catch (NotLoaded lacking) {
+            if (tree.sizeBytes() <= READ_AHEAD_MOST_BYTES && cells.takeReadAhead()) {
+                // Asks for all pages, and so ends the run too.
+                tree.range(0, size());
+            }
+            throw lacking;
+        }
     }
 
     /** As in Redis, setting a field to its own value breaks a {@code WATCH}, and adding a member again does not. */

@@ -21,6 +21,7 @@ final class Cells {
     private static final long ALL_RUNS_MOST_STEPS = 3 * Keyspace.MOST_STEPS;
 
     private static final int MISSES_BEFORE_GUESSING = 3;
+    private static final int MISSES_BEFORE_READ_AHEAD = 16;
     private static final int MOST_GUESSED_KEYS = 128;
 
     final Draft draft;
@@ -38,6 +39,7 @@ final class Cells {
     private final Map<Cell, Boolean> changing = new LinkedHashMap<>();
 
     private boolean hasGuessed;
+    private boolean hasReadAhead;
     private int guessedKeys;
     private long steps;
     private long revision;
@@ -121,6 +123,13 @@ final class Cells {
             throw new NotLoaded();
         }
         hasGuessed = true;
+    }
+
+    /** True once in each late run. Guesses do not help a script that fails on the first nil. */
+    boolean takeReadAhead() {
+        boolean isDue = !hasReadAhead && draft.effort.misses >= MISSES_BEFORE_READ_AHEAD;
+        hasReadAhead = true;
+        return isDue;
     }
 
     boolean hasGuessed() {

@@ -134,7 +134,7 @@ class CallsTest {
         RequestId id = RequestId.parse("", bytes("id"));
         Supplier<ClientReply> pop =
                 () -> led.run(MemoryRedis.request(step("BLPOP", "l", "0")).withId(id));
-        pop.get();
+        assertThat(MemoryRedis.answer(pop.get())).isEqualTo(Answer.NIL_ARRAY);
         led.call("RPUSH", "l", "a", "b");
         ClientReply first = pop.get();
         led.notices.clear();
