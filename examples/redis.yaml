@@ -16,7 +16,7 @@ spec:
   - name: zone-b
   - name: zone-c
   replication: {factor: 3, read: quorum, write: quorum, durability: fsync}
-  storage: {size: 1Gi}
+  storage: {size: 1Gi} # enough to try it; raise it before the cluster is created for real data
   resources:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 1Gi}

@@ -1,5 +1,6 @@
 package dev.kvorum.client;
 
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.client.route.Slots;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
@@ -53,7 +54,7 @@ final class ThreeNodes {
         }
         var quorum = dev.kvorum.core.ring.Level.QUORUM;
         var buckets =
-                List.of(BucketSettings.named("default"), BucketSettings.named("orders"), BucketSettings.led("locks"));
+                List.of(BucketSettings.named("default"), BucketSettings.named("orders"), BucketSettings.led("locks"), BucketSettings.led("redis").with(new BucketTraits(true, false, 100_000, false)));
         var document = new Bootstrap(
                 "it", 1, SHARDS, 3, quorum, quorum, dev.kvorum.core.ring.Durability.FSYNC, nodes, ids, buckets);
         servers.forEach(server -> server.process().found(document).await());

@@ -1,5 +1,6 @@
 package dev.kvorum.server.node;
 
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,6 +54,7 @@ class WholeBucketIT {
         commandsKeepTheirPlaceInAPipeline("redis");
         pairsAreBoundedByTheirBucket();
         watchAndBatchFindTheSlot();
+        scanTellsKindsAndHidesPages();
         listingsSpanPages();
         flushKeepsToTheRightsAndTheBucket();
         int slot = Slots.slotOf("redis".getBytes(UTF_8));
@@ -92,6 +94,17 @@ class WholeBucketIT {
         assertThat(ask(0, "redis", "DEL b", "DBSIZE", "SCAN 0")).containsExactly(":1", ":0", "*2", "0", "*0");
     }
 
+    private void scanTellsKindsAndHidesPages() {
+        String push = "RPUSH list " + "v".repeat(6_000);
+        assertThat(ask(0, "redis", push, push, push, "HSET hash a 1", "SADD set a", "ZADD zset 1 a", "SET string 1"))
+                .containsExactly(":1", ":2", ":3", ":1", ":1", ":1", "+OK");
+        assertThat(ask(1, "redis", "XADD stream 1-1 a 1", "DBSIZE")).containsExactly("1-1", ":6");
+        for (String kind : List.of("list", "hash", "set", "zset", "string", "stream")) {
+            assertThat(ask(2, "redis", "SCAN 0 TYPE " + kind)).containsExactly("*2", "0", "*1", kind);
+        }
+        assertThat(ask(2, "redis", "FLUSHDB", "DBSIZE", "LLEN list")).containsExactly("+OK", ":0", ":0");
+    }
+
     private void listingsSpanPages() {
         List<String> keys = IntStream.range(0, 1_200)
                 .mapToObj(number -> "k" + number)
@@ -105,13 +118,23 @@ class WholeBucketIT {
                 .forEach(node -> assertThat(ask(node, "redis", "DBSIZE")).containsExactly(":1200"));
         assertThat(ask(1, "redis", "KEYS *").stream().skip(1)).isEqualTo(keys);
         assertThat(ask(1, "redis", "KEYS k99*")).startsWith("*11", "k99");
-        List<String> first = ask(1, "redis", "SCAN 0 COUNT 1000");
-        assertThat(first.stream().skip(3)).isEqualTo(keys.subList(0, 999));
-        assertThat(ask(2, "redis", "SCAN " + first.get(1) + " COUNT 1000"))
-                .startsWith("*2", "0", "*201", keys.get(999));
+        assertThat(scan()).isEqualTo(keys);
         JsonObject page = list("");
         assertThat(page.getJsonArray("keys")).hasSize(10).startsWith("k55");
         assertThat(list(page.getString("cursor")).encode()).isEqualTo("{\"keys\":[\"k559\"],\"cursor\":null}");
+    }
+
+    /** Asks another node for each page. */
+    private List<String> scan() {
+        List<String> keys = new ArrayList<>();
+        String cursor = "0";
+        int pages = 0;
+        do {
+            List<String> page = ask(pages++ % 3, "redis", "SCAN " + cursor + " COUNT 500");
+            cursor = page.get(1);
+            keys.addAll(page.subList(3, page.size()));
+        } while (!cursor.equals("0"));
+        return keys;
     }
 
     private JsonObject list(String cursor) {
