@@ -167,7 +167,8 @@ class KvorumClientIT {
         Bucket redis = client.bucket("redis");
         List<Key> keys = List.of(Key.of("a"), Key.of("b"));
         Value one = Value.json("1");
-        redis.commit(Transaction.empty().put(keys.getFirst(), one).put(keys.getLast(), one)).await();
+        redis.commit(Transaction.empty().put(keys.getFirst(), one).put(keys.getLast(), one))
+                .await();
         redis.plain().put(keys.getFirst(), new byte[99_999]).await();
         assertThat(redis.plain().get(keys.getFirst()).await().orElseThrow()).hasSize(99_999);
         assertRefused(redis.plain().put(keys.getFirst(), new byte[100_000]), "value_too_large");

@@ -1,9 +1,9 @@
 package dev.kvorum.client;
 
-import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.client.route.Slots;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
@@ -53,8 +53,11 @@ final class ThreeNodes {
             nodes.add(new RingNode(ids.getLast(), "node-" + node, "zone-" + node, 1, host(node), ports));
         }
         var quorum = dev.kvorum.core.ring.Level.QUORUM;
-        var buckets =
-                List.of(BucketSettings.named("default"), BucketSettings.named("orders"), BucketSettings.led("locks"), BucketSettings.led("redis").with(new BucketTraits(true, false, 100_000, false)));
+        var buckets = List.of(
+                BucketSettings.named("default"),
+                BucketSettings.named("orders"),
+                BucketSettings.led("locks"),
+                BucketSettings.led("redis").with(new BucketTraits(true, false, 100_000, false)));
         var document = new Bootstrap(
                 "it", 1, SHARDS, 3, quorum, quorum, dev.kvorum.core.ring.Durability.FSYNC, nodes, ids, buckets);
         servers.forEach(server -> server.process().found(document).await());

@@ -13,9 +13,6 @@ public final class Limits {
     /** The length of the longest key, in bytes. */
     public static final int KEY_MOST_BYTES = 1_024;
 
-    /** The limit on the combined size of key and value in one client write, in bytes. */
-    public static final int ENTRY_MOST_BYTES = 10_240;
-
     /**
      * The limit on the encoded size of a key's siblings and their version, in bytes. Merging replicas can exceed it;
      * such a key then accepts only writes that do not make it grow.

@@ -2,7 +2,7 @@ package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.redis.Glob;
 import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.version.Limits;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
@@ -108,7 +108,7 @@ final class Settings {
                                 .read(broker -> broker.flags(bucket.number()).text()));
         settings.put(
                 "proto-max-bulk-len",
-                Integer.toString(bucket == null ? Limits.ENTRY_MOST_BYTES : bucket.maxPairBytes()));
+                Integer.toString(bucket == null ? BucketTraits.PAIR_STANDARD_BYTES : bucket.maxPairBytes()));
         settings.put("save", "");
         settings.put("slowlog-log-slower-than", Long.toString(SlowLog.SLOW_NS / 1_000));
         settings.put("slowlog-max-len", Integer.toString(SlowLog.MOST_ENTRIES));
