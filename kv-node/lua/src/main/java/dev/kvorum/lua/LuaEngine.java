@@ -38,8 +38,8 @@ public final class LuaEngine implements ScriptEngine {
     }
 
     /**
-     * Loads and links the native library, and runs each part a few times, so that the first script is not charged for that.
-     * Blocks for about a second, so it must not run on an event loop.
+     * Loads and links the native library, and runs each part a few times, so that the first script is not charged for
+     * that. Blocks for about a second, so it must not run on an event loop.
      */
     public static void warmUp() {
         var engine = new LuaEngine(Long.MAX_VALUE);

@@ -10,8 +10,8 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 
 /**
- * The stack of one Lua state, through which Java reads arguments and pushes results. Tables are read and written without
- * metamethods, so no method runs a script's code or raises a Lua error. Strings are charged by their length.
+ * The stack of one Lua state, through which Java reads arguments and pushes results. Tables are read and written
+ * without metamethods, so no method runs a script's code or raises a Lua error. Strings are charged by their length.
  */
 final class LuaStack {
 
@@ -56,7 +56,9 @@ final class LuaStack {
         cutTo(-2);
     }
 
-    /** Makes room for eight more values. Lua does not check a push, so each loop or recursion that pushes calls this. */
+    /**
+     * Makes room for eight more values. Lua does not check a push, so each loop or recursion that pushes calls this.
+     */
     void reserve() {
         meter.spend(4);
         if ((int) Api.CHECK_STACK.call(state, 8) == 0) {
@@ -101,7 +103,10 @@ final class LuaStack {
         return isAbsent(at) ? otherwise : (int) number(at);
     }
 
-    /** Where the string's bytes are. A number becomes a string in place, which must not happen to a key of {@link #next}. */
+    /**
+     * Where the string's bytes are. A number becomes a string in place, which must not happen to a key of {@link
+     * #next}.
+     */
     long address(int at) {
         long address = Api.TO_STRING.call(state, at, scratch.address());
         if (address == 0) {

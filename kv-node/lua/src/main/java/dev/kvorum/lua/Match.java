@@ -3,8 +3,9 @@ package dev.kvorum.lua;
 import java.util.HexFormat;
 
 /**
- * Searches a text for a pattern of Lua 5.1 (its manual, section 5.4.1) by backtracking, and charges each step. The private
- * methods take a place {@code t} in the text and a place {@code p} in the pattern, and return where the match ends.
+ * Searches a text for a pattern of Lua 5.1 (its manual, section 5.4.1) by backtracking, and charges each step. The
+ * private methods take a place {@code t} in the text and a place {@code p} in the pattern, and return where the match
+ * ends.
  */
 final class Match {
 

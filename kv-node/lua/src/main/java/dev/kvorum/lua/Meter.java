@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the scripts of one state to their limits on instructions, memory and processor time. It owns the state's hook and
- * allocator. Once a script is stopped, each of its instructions and calls raises an error, so {@code pcall} cannot go on.
+ * Holds the scripts of one state to their limits on instructions, memory and processor time. It owns the state's hook
+ * and allocator. Once a script is stopped, each of its instructions and calls raises an error, so {@code pcall} cannot
+ * go on.
  *
  * <p>One instruction can take milliseconds, as when it compares two long strings. So a second thread samples the
  * processor time of the script's thread, and a run costs the greater of its count and its time.
@@ -130,7 +131,9 @@ final class Meter {
         }
     }
 
-    /** Calls the function on top, with limited memory and the error handler at place 1. Returns whether it succeeded. */
+    /**
+     * Calls the function on top, with limited memory and the error handler at place 1. Returns whether it succeeded.
+     */
     boolean callLimited() {
         grownBytes = 0;
         Api.SET_ALLOCATOR.call(state, ALLOCATOR);

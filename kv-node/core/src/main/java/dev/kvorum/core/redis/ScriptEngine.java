@@ -3,8 +3,8 @@ package dev.kvorum.core.redis;
 import java.util.List;
 
 /**
- * Runs Lua scripts for one thread. No script sees anything of an earlier one. Both methods throw {@link CommandError} if
- * the script cannot start, {@link LimitPassed} at a limit, and whatever the {@link Caller} throws.
+ * Runs Lua scripts for one thread. No script sees anything of an earlier one. Both methods throw {@link CommandError}
+ * if the script cannot start, {@link LimitPassed} at a limit, and whatever the {@link Caller} throws.
  */
 public interface ScriptEngine {
 

@@ -7,7 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The texts of the scripts of all buckets. When it is full, it forgets those that were not used for the longest time. */
+/**
+ * The texts of the scripts of all buckets. When it is full, it forgets those that were not used for the longest time.
+ */
 final class TextCache {
 
     static final long MOST_BYTES = 4 << 20;

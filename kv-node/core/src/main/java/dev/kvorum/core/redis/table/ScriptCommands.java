@@ -51,7 +51,7 @@ final class ScriptCommands {
             throw new CommandError("NOSCRIPT No matching script. Please use EVAL.");
         }
         int end = 3 + (int) count;
-        return scripts.engine().run(text, words.all().subList(3, end), words.from(end), new Run(keyspace, flags(text)));
+        return new ScriptRun(keyspace, flags(text)).run(scripts.engine(), text, words.all().subList(3, end), words.from(end));
     }
 
     private static Answer script(Keyspace keyspace, Words words) {
@@ -61,7 +61,7 @@ final class ScriptCommands {
                 if (words.size() != 3) {
                     throw CommandError.arity("script|load");
                 }
-                scripts.engine().compile(words.get(2), new Run(keyspace, flags(words.get(2))));
+                scripts.engine().compile(words.get(2), new ScriptRun(keyspace, flags(words.get(2))));
                 yield Answer.bulk(scripts.texts().add(words.get(2)));
             }
             case "EXISTS" -> scripts.texts().exists(words);
@@ -93,26 +93,6 @@ final class ScriptCommands {
     private static void require(boolean holds, String otherwise) {
         if (!holds) {
             throw new CommandError("ERR " + otherwise);
-        }
-    }
-
-    private record Run(Keyspace keyspace, List<String> flags) implements Caller {
-        @Override
-        public Answer call(Words words) {
-            Spec spec = flags.contains("no-writes") ? Specs.named(words.name()) : null;
-            return spec == null || spec.onlyReads()
-                    ? keyspace.call(words)
-                    : Answer.error("ERR Write commands are not allowed from read-only scripts.");
-        }
-
-        @Override
-        public long seed() {
-            return keyspace.random(Long.MAX_VALUE);
-        }
-
-        @Override
-        public long instructions(long more) {
-            return keyspace.instructions(more);
         }
     }
 }
