@@ -48,9 +48,8 @@ class LuaEngineTest {
 
     @Test
     void onlyHarmlessGlobalsExist() {
-        assertThat(
-                        run(
-                                "local t = {} for k in pairs(_G) do t[#t + 1] = k end table.sort(t)" + " return table.concat(t, ' ')"))
+        assertThat(run("local t = {} for k in pairs(_G) do t[#t + 1] = k end table.sort(t)"
+                        + " return table.concat(t, ' ')"))
                 .isEqualTo("\"ARGV KEYS _G _VERSION assert bit cjson cmsgpack collectgarbage error getmetatable ipairs"
                         + " math next pairs pcall rawequal rawget rawset redis select server setmetatable string"
                         + " struct table tonumber tostring type unpack xpcall\"");

@@ -7,4 +7,8 @@ public record Scripts(ScriptEngine engine, ScriptTexts texts) {
     public static CommandError forbiddenIn(String bucket) {
         return new CommandError("ERR scripting is not available: set scripts: true for the bucket " + bucket);
     }
+
+    public static CommandError unknown() {
+        return new CommandError("NOSCRIPT No matching script. Please use EVAL.");
+    }
 }

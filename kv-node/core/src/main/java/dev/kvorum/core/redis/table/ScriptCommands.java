@@ -6,7 +6,6 @@ import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.ScriptEngine.Caller;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Spec.Group;
@@ -48,10 +47,11 @@ final class ScriptCommands {
         }
         byte[] text = words.name().startsWith("EVALSHA") ? scripts.texts().get(words.text(1)) : words.get(1);
         if (text == null) {
-            throw new CommandError("NOSCRIPT No matching script. Please use EVAL.");
+            throw Scripts.unknown();
         }
         int end = 3 + (int) count;
-        return new ScriptRun(keyspace, flags(text)).run(scripts.engine(), text, words.all().subList(3, end), words.from(end));
+        return new ScriptRun(keyspace, flags(text))
+                .run(scripts.engine(), text, words.all().subList(3, end), words.from(end));
     }
 
     private static Answer script(Keyspace keyspace, Words words) {

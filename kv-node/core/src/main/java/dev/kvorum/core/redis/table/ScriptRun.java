@@ -1,16 +1,16 @@
 package dev.kvorum.core.redis.table;
 
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.NotLoaded;
+import dev.kvorum.core.redis.ScriptEngine;
+import dev.kvorum.core.redis.ScriptEngine.Caller;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.Words;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.LinkedHashMap;
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Words;
-import dev.kvorum.core.redis.ScriptEngine;
-import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.ScriptEngine.Caller;
-import dev.kvorum.core.redis.NotLoaded;
-import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**

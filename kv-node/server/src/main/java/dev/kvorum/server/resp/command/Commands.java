@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The table of all commands, and a second one of commands that are known only so that they can be refused with a useful
- * message, such as scripts.
+ * message, such as functions.
  */
 public final class Commands implements Interpreter {
 
@@ -50,7 +50,7 @@ public final class Commands implements Interpreter {
     private final SlowLog slowLog;
     private final Redirects redirects;
     private final CommandTable table;
-    private final CommandTable refused = new CommandTable(ofScripts(new Scripts()));
+    private final CommandTable refused = new CommandTable(ofFunctions());
 
     public Commands(NodeView node, Vertx vertx) {
         this.node = node;
@@ -71,6 +71,7 @@ public final class Commands implements Interpreter {
         handlers.putAll(Map.of("ping", connection::ping, "echo", connection::echo, "time", server::time));
         handlers.put("publish", channels::publish);
         all.addAll(channels.commands());
+        ScriptCommands.NAMES.forEach(name -> handlers.put(name, new ScriptCommands(keys, node.scripts())::run));
         Specs.all().forEach(spec -> all.add(derived(spec, handlers, calls)));
         all.addAll(ofBuckets(new BucketCommands(keys), new VersionCommands(keys)));
         all.addAll(ofTransactions(new Transactions(keys)));
@@ -110,9 +111,9 @@ public final class Commands implements Interpreter {
                 write("kv.del", -2, KeyPlaces.ONE, "Deletes a key, with a context or a condition.", versions::del));
     }
 
-    private static List<Command> ofScripts(Scripts scripts) {
-        return Scripts.NAMES.stream()
-                .map(name -> of(name, -1, "Is refused.", scripts::refuse))
+    private static List<Command> ofFunctions() {
+        return ScriptCommands.FUNCTIONS.stream()
+                .map(name -> of(name, -1, "Is refused.", ScriptCommands::refuse))
                 .toList();
     }
 
@@ -309,7 +310,9 @@ public final class Commands implements Interpreter {
         if (name.isEmpty() || table.find(name) != null) {
             return "ERR " + problem;
         }
-        return Scripts.NAMES.contains(name.toLowerCase(Locale.ROOT)) ? Scripts.refusal(name) : unknown(name);
+        return ScriptCommands.FUNCTIONS.contains(name.toLowerCase(Locale.ROOT))
+                ? ScriptCommands.refusal(name)
+                : unknown(name);
     }
 
     private static void unknown(RespConnection connection, Arguments arguments) {

@@ -1,0 +1,96 @@
+package dev.kvorum.core.redis.table;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.command.Host;
+import dev.kvorum.core.command.MemoryRedis;
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.LimitPassed;
+import dev.kvorum.core.redis.ScriptEngine;
+import dev.kvorum.core.redis.ScriptEngine.Caller;
+import dev.kvorum.core.redis.ScriptTexts;
+import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.request.Grant;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Key;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Runs scripts that are written in Java on a real keyspace. */
+class ScriptRunTest implements Host, ScriptEngine, ScriptTexts {
+
+    private final MemoryRedis redis = new MemoryRedis(this);
+    private Function<Caller, Answer> script = _ -> Answer.NIL;
+
+    @Test
+    void aLoopOverUndeclaredKeysNeedsFewRunsAndNoGuessShows() {
+        IntStream.range(0, 900).forEach(n -> redis.call("SET", "k" + n, Integer.toString(n)));
+        script = caller -> Answer.array(IntStream.range(0, 900)
+                .mapToObj(n -> caller.call(Words.of("INCR", "k" + n)))
+                .toList());
+        assertThat(redis.call("EVAL", "", "0"))
+                .isEqualTo(Answer.array(
+                        IntStream.rangeClosed(1, 900).mapToObj(Answer::integer).toList()));
+        assertThat(redis.runs).isLessThan(30);
+    }
+
+    @Test
+    void aFailureThatComesOfAGuessIsForgotten() {
+        redis.call("SET", "k40", "end");
+        script = caller -> IntStream.range(0, 42)
+                .mapToObj(n -> caller.call(Words.of("GET", "k" + n)))
+                .filter(answer -> !answer.equals(Answer.NIL))
+                .findFirst()
+                .orElseThrow(() -> new LimitPassed("went too far"));
+        assertThat(redis.call("EVAL", "", "0")).isEqualTo(Answer.bulk("end"));
+    }
+
+    @Test
+    void aScriptWritesOnlyWhatItsFlagsAndItsUserAllow() {
+        script = caller -> caller.call(Words.of("SET", "theirs", "1"));
+        assertThat(redis.call("EVAL_RO", "", "0").toString()).contains("read-only");
+        assertThat(redis.call("EVAL", "#!lua flags=allow-oom,no-writes\n", "0").toString())
+                .contains("read-only");
+        assertThat(redis.call("EVAL", "#!lua flags=odd\n", "0").toString()).contains("Unexpected flag");
+        redis.grant = new Grant(List.of(new byte[0]), List.of("mine".getBytes(UTF_8)));
+        assertThat(redis.call("EVAL", "", "1", "mine").toString()).contains("NOPERM");
+        assertThat(redis.store).isEmpty();
+    }
+
+    @Override
+    public BucketSettings settings(Key key) {
+        return BucketSettings.led("redis").with(new BucketTraits(true, false, BucketTraits.PAIR_MOST_BYTES, true));
+    }
+
+    @Override
+    public Scripts scripts(int bucket) {
+        return new Scripts(this, this);
+    }
+
+    @Override
+    public Answer run(byte[] text, List<byte[]> keys, List<byte[]> arguments, Caller caller) {
+        return script.apply(caller);
+    }
+
+    @Override
+    public void compile(byte[] text, Caller caller) {}
+
+    @Override
+    public String add(byte[] text) {
+        return ScriptTexts.sha(text);
+    }
+
+    @Override
+    public byte @Nullable [] get(String sha) {
+        return null;
+    }
+
+    @Override
+    public void clear() {}
+}

@@ -1,0 +1,103 @@
+package dev.kvorum.server.resp.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.core.access.Access;
+import dev.kvorum.core.access.User;
+import dev.kvorum.core.redis.ScriptTexts;
+import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.script.NodeScripts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Remembers the scripts that pass this node, and forwards their texts in place of their SHA-1. An unknown SHA-1 goes to
+ * the home as it is, because the script may have been loaded there through another node.
+ */
+final class ScriptCommands {
+
+    static final Set<String> NAMES = Set.of("eval", "evalsha", "eval_ro", "evalsha_ro", "script");
+
+    /** These get an error of their own. After "unknown command", Redisson would retry at once and for ever. */
+    static final List<String> FUNCTIONS = List.of("fcall", "fcall_ro", "function");
+
+    private final KeyCommands keys;
+    private final NodeScripts scripts;
+
+    ScriptCommands(KeyCommands keys, NodeScripts scripts) {
+        this.keys = keys;
+        this.scripts = scripts;
+    }
+
+    static void refuse(RespConnection connection, Arguments arguments) {
+        connection.refuse(refusal(arguments.text(0)));
+    }
+
+    static String refusal(String name) {
+        return "ERR " + name.toUpperCase(Locale.ROOT) + " is not available: there are no functions; use EVAL";
+    }
+
+    void run(RespConnection connection, Arguments arguments) {
+        CurrentRing.Bucket bucket = keys.bucket(connection);
+        Words words = arguments.words(connection);
+        if (!bucket.scripts()) {
+            connection.refuse(Scripts.forbiddenIn(bucket.name()).line());
+        } else if (!hasAnyRight(connection, bucket, words.is(1, "FLUSH") ? Access.WRITE : Access.READ)) {
+            connection.refuse("NOPERM this user lacks the rights for that in the bucket " + bucket.name());
+        } else if (words.is(0, "SCRIPT")) {
+            script(connection, bucket, words);
+        } else if (words.name().startsWith("EVALSHA")) {
+            evalsha(connection, bucket, words);
+        } else {
+            scripts.texts(bucket.number()).add(words.get(1));
+            forward(connection, bucket, words);
+        }
+    }
+
+    /** A command without keys passes the check of keys, but takes time in the bucket and changes its texts. */
+    private static boolean hasAnyRight(RespConnection connection, CurrentRing.Bucket bucket, Access access) {
+        User user = connection.visitor().user();
+        return user == null || !user.rights().prefixes(access, bucket.name()).isEmpty();
+    }
+
+    private void evalsha(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
+        byte[] text = scripts.texts(bucket.number()).get(words.text(1));
+        List<byte[]> all = new ArrayList<>(words.all());
+        if (text != null) {
+            all.set(0, words.name().replace("SHA", "").getBytes(UTF_8));
+            all.set(1, text);
+        } else if (connection.session().options().id() != null) {
+            // A receipt holds a hash of the words, so all attempts must travel in the same form.
+            throw Scripts.unknown();
+        }
+        forward(connection, bucket, new Words(all, words.protocol()));
+    }
+
+    private void script(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
+        ScriptTexts texts = scripts.texts(bucket.number());
+        // Only with one slot does every EVALSHA go to the home that SCRIPT goes to, so only then does its answer help.
+        if (words.is(1, "EXISTS") && !(bucket.oneSlot() && words.size() > 2 && texts.get(words.text(2)) == null)) {
+            connection.session().reply(Reply.of(texts.exists(words)));
+            return;
+        }
+        if (words.is(1, "LOAD") && words.size() == 3) {
+            texts.add(words.get(2));
+        } else if (words.is(1, "FLUSH")) {
+            texts.flush(words);
+        }
+        forward(connection, bucket, words);
+    }
+
+    private static void forward(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
+        connection.session().call(bucket, Objects.requireNonNull(Specs.named(words.name())), words);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.kvorum.server.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.redis.ScriptTexts;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests Lua scripts on three real nodes. A bar separates the words of a command. */
+class ScriptsIT {
+
+    private static final String COUNT = "return redis.call('incr', KEYS[1])";
+    private static final String SHA = ScriptTexts.sha(COUNT.getBytes(UTF_8));
+
+    private final LoopbackNodes nodes;
+
+    ScriptsIT(@TempDir Path directory) throws Exception {
+        nodes = new LoopbackNodes(directory, Map.of("KVORUM_LOOPS", "1", "KVORUM_REQUEST_TIMEOUT_MS", "9000"));
+    }
+
+    @AfterEach
+    void close() {
+        nodes.close();
+    }
+
+    @Test
+    void scriptsRunThroughEveryNode() throws Exception {
+        nodes.buckets.add(BucketSettings.led("redis").with(new BucketTraits(true, false, 10_240, true)));
+        nodes.buckets.add(BucketSettings.named("locks").with(new BucketTraits(false, false, 10_240, true)));
+        nodes.foundAll();
+        nodes.awaitFirstHomes();
+        LoopbackNodes.awaitTrue(
+                "the slot has a leader", () -> ask(0, "redis", "EXISTS|n").equals(":0"));
+        assertThat(ask(0, "default", "EVAL|return 1|0")).contains("scripts: true");
+        aScriptThatOneNodeLoadedRunsThroughAll();
+        anErrorKeepsEarlierWritesAndALimitDiscardsAll();
+        aQuorumBucketAllowsOneKey();
+    }
+
+    private void aScriptThatOneNodeLoadedRunsThroughAll() {
+        assertThat(ask(0, "redis", "EVALSHA|" + SHA + "|1|n")).startsWith("-NOSCRIPT");
+        assertThat(ask(0, "redis", "SCRIPT|LOAD|return (")).startsWith("-ERR Error compiling");
+        for (int node = 0; node < 3; node++) {
+            // The load is repeated, because a new home would not know the script.
+            assertThat(ask(0, "redis", "SCRIPT|LOAD|" + COUNT)).endsWith(SHA);
+            assertThat(ask(node, "redis", "MULTI", "SCRIPT|EXISTS|" + SHA, "EVALSHA|" + SHA + "|1|n", "EXEC"))
+                    .isEqualTo("*2 *1 :1 :" + (node + 1));
+        }
+        assertThat(ask(0, "redis", "SCRIPT|FLUSH")).isEqualTo("+OK");
+        assertThat(ask(0, "redis", "EVALSHA|" + SHA + "|1|n")).startsWith("-NOSCRIPT");
+    }
+
+    private void anErrorKeepsEarlierWritesAndALimitDiscardsAll() {
+        String write = "EVAL|" + " ".repeat(40_000) + "redis.call('incr', 'a') ";
+        assertThat(ask(1, "redis", write + "error('x')|0")).startsWith("-ERR user_script:1: x");
+        for (String endless :
+                List.of("while true do end", "string.rep('x', 1e9)", "string.rep('a', 150):find('.-.-.-.-b')")) {
+            assertThat(ask(1, "redis", "MULTI", "INCR|a", write + endless + "|0", "EXEC"))
+                    .startsWith("-")
+                    .contains("the script needs more");
+        }
+        assertThat(ask(2, "redis", "EVAL_RO|return redis.call('get', 'a')|0")).isEqualTo("$1 1");
+    }
+
+    private void aQuorumBucketAllowsOneKey() {
+        assertThat(ask(1, "locks", "EVAL|" + COUNT + "|1|n", "EVALSHA|" + SHA + "|1|n"))
+                .isEqualTo(":2");
+        assertThat(ask(1, "locks", "EVAL|redis.call('del', 'n') redis.pcall('get', 'm')|1|n"))
+                .startsWith("-CROSSSLOT");
+        assertThat(ask(2, "locks", "MULTI", "EVAL|return 7|0", "GET|n", "EXEC")).isEqualTo("*2 :7 $1 2");
+    }
+
+    /** The reply to the last command. */
+    private String ask(int node, String bucket, String... commands) {
+        try (var talk = new RedisTalk(new InetSocketAddress(nodes.host(node), 6379))) {
+            return talk.ask(Stream.concat(Stream.of("KV.BUCKET|" + bucket), Stream.of(commands))
+                            .map(command -> List.of(command.split("[|]", -1)))
+                            .toList())
+                    .getLast();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+}
