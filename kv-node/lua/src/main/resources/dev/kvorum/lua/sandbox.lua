@@ -41,6 +41,7 @@ end
 
 function _G.unpack(list, from, to)
   if type(list) ~= 'table' then fail("bad argument #1 to 'unpack' (table expected, got " .. type(list) .. ')') end
+  if from == nil and to == nil and #list < 1e9 then return unpack(list) end
   return unpack(list, from and position(from), position(to or #list))
 end
 

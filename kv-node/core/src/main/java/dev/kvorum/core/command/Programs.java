@@ -94,7 +94,7 @@ public final class Programs {
                     : applyOnce(request, receipt, draft, keys, times);
         } catch (NotLoaded lacking) {
             effort.misses++;
-            return new Missing(keys.missing);
+            return new Missing(keys.missing.stream().distinct().toList());
         }
     }
 
