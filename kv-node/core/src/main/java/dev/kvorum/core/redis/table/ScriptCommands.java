@@ -50,8 +50,8 @@ final class ScriptCommands {
             throw Scripts.unknown();
         }
         int end = 3 + (int) count;
-        return new ScriptRun(keyspace, flags(text))
-                .run(scripts.engine(), text, words.all().subList(3, end), words.from(end));
+        var run = new ScriptRun(keyspace, flags(text));
+        return scripts.engine().run(text, words.all().subList(3, end), words.from(end), run);
     }
 
     private static Answer script(Keyspace keyspace, Words words) {
