@@ -196,7 +196,8 @@ class RespDoorIT {
         says("SET " + "k".repeat(1_025) + " v", "-ERR key_too_large key of 1025 bytes; a key has at most 1024\r\n");
         says(
                 "SET kk " + "v".repeat(10_239),
-                "-ERR value_too_large key and value of 10241 bytes; together they have at most 10240 (maxPairBytes)\r\n");
+                "-ERR value_too_large key and value of 10241 bytes;"
+                        + " together they have at most 10240 (maxPairBytes)\r\n");
         says("SET kk " + "v".repeat(10_238), "+OK\r\n");
         socket.send("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$20000\r\n" + "v".repeat(20_000) + "\r\n");
         assertThat(socket.readThrough("\r\n"))

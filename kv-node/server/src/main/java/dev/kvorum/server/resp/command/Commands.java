@@ -307,6 +307,9 @@ public final class Commands implements Interpreter {
 
     @Override
     public String skipped(String name, String problem) {
+        if (ScriptCommands.NAMES.contains(name.toLowerCase(Locale.ROOT))) {
+            return "ERR " + problem + "; with scripts: true, a script may have " + BucketTraits.PAIR_MOST_BYTES;
+        }
         if (name.isEmpty() || table.find(name) != null) {
             return "ERR " + problem;
         }

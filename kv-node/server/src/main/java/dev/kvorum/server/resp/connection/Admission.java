@@ -1,8 +1,10 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.server.access.Verdict;
 import dev.kvorum.server.access.Visitor;
 import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.resp.wire.RespParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +101,24 @@ public final class Admission {
             }
         }
         return !waiting;
+    }
+
+    String userName() {
+        User user = visitor.user();
+        return user == null ? User.ANY_NAME : user.name();
+    }
+
+    void refuseTooLarge(RespParser parser) {
+        refuseSkipped(parser, connection.loop().commands().skipped(parser.skippedName(), parser.problem()));
+    }
+
+    /** A login that was too large to be read has failed like any other. */
+    void refuseSkipped(RespParser parser, String line) {
+        if (parser.skippedName().equalsIgnoreCase("auth")
+                || parser.skippedName().equalsIgnoreCase("hello")) {
+            visitor.awaitPassword();
+        }
+        connection.refuse(line);
     }
 
     void afterCommand() {

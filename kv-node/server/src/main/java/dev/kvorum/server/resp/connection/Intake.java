@@ -2,6 +2,8 @@ package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.server.memory.Budget;
 import io.vertx.core.internal.net.NetSocketInternal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether a connection reads from its socket while its commands have to wait. Normally it does not, which slows
@@ -13,6 +15,8 @@ final class Intake {
 
     /** A client that takes no reply for this long is taken to be still sending. */
     static final int STALL_MS = 50;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Intake.class);
 
     private final NetSocketInternal socket;
     private final RespLoop loop;
@@ -45,6 +49,15 @@ final class Intake {
             // After pause() alone, Vert.x would read up to eight more times, and keep in memory what arrived.
             socket.channelHandlerContext().channel().config().setAutoRead(false);
         }
+    }
+
+    void warnOfClosing(long nowMs, long waitingBytes) {
+        LOG.warn(
+                "closed the RESP connection of {}: it has read no reply for {} ms, {} bytes of its commands wait, and"
+                        + " the node is short of memory; send shorter pipelines, or raise clientMemoryBytes",
+                socket.remoteAddress(),
+                output.stalledMs(nowMs),
+                waitingBytes);
     }
 
     boolean isPaused() {

@@ -1,6 +1,5 @@
 package dev.kvorum.server.resp.connection;
 
-import dev.kvorum.core.access.User;
 import dev.kvorum.server.access.Visitor;
 import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.resp.wire.EarlyArguments;
@@ -12,8 +11,6 @@ import dev.kvorum.server.resp.wire.RespParser;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.vertx.core.internal.net.NetSocketInternal;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The RESP connection of one client. Commands on the same key take effect in the order in which they were sent, and
@@ -27,8 +24,6 @@ public final class RespConnection {
 
     /** The error for a command that would fit into the node's memory, if other clients had not taken it. */
     public static final String NO_ROOM = "BUSY overloaded other requests take this node's memory; try again";
-
-    private static final Logger LOG = LoggerFactory.getLogger(RespConnection.class);
 
     /** How many waiting reads one turn works off, so that a long pipeline does not keep the loop from other work. */
     private static final int TURN_READS = 4;
@@ -123,8 +118,7 @@ public final class RespConnection {
 
     /** The name of the connection's user; {@code default} if it has none, as in Redis. */
     public String userName() {
-        User user = visitor().user();
-        return user == null ? User.ANY_NAME : user.name();
+        return admission.userName();
     }
 
     RespOutput output() {
@@ -137,8 +131,7 @@ public final class RespConnection {
     }
 
     public String clientLine() {
-        long nowMs = loop.nowMs();
-        return client.line(userName(), session.describe(), nowMs, nowMs - lastReadMs);
+        return client.line(userName(), session.describe(), loop.nowMs(), lastReadMs);
     }
 
     /** Replies to the command that is being carried out. */
@@ -238,12 +231,7 @@ public final class RespConnection {
     }
 
     private void giveUp(long nowMs) {
-        LOG.warn(
-                "closed the RESP connection of {}: it has read no reply for {} ms, {} bytes of its commands wait, and"
-                        + " the node is short of memory; send shorter pipelines, or raise clientMemoryBytes",
-                socket.remoteAddress(),
-                output.stalledMs(nowMs),
-                input.keptBytes());
+        intake.warnOfClosing(nowMs, input.keptBytes());
         abort();
         input.release();
     }
@@ -261,7 +249,8 @@ public final class RespConnection {
         pipeline.onBytesArrived();
         try {
             if (!ending && !input.append(received)) {
-                endForLackOfMemory();
+                // Bytes of the client are lost, so nobody can tell where its next command begins.
+                refuseAndEnd(NO_ROOM);
             }
             lastReadMs = loop.nowMs();
             if (held) {
@@ -301,7 +290,7 @@ public final class RespConnection {
 
     private void keepInput() {
         if (!ending && !input.keepRest()) {
-            endForLackOfMemory();
+            refuseAndEnd(NO_ROOM);
         }
         if (!ending && !admission.mayKeep(input.keptBytes())) {
             endWhenAnswered();
@@ -310,11 +299,6 @@ public final class RespConnection {
             input.release();
             parser.forget();
         }
-    }
-
-    /** Bytes of the client are lost, so nobody can tell where its next command begins. */
-    private void endForLackOfMemory() {
-        refuseAndEnd(NO_ROOM);
     }
 
     private boolean hasInput() {
@@ -353,24 +337,15 @@ public final class RespConnection {
                 return false;
             }
             case COMMAND -> command();
-            case REFUSED -> refuseSkipped(loop.commands().skipped(parser.skippedName(), parser.problem()));
+            case REFUSED -> admission.refuseTooLarge(parser);
             case SKIPPED -> {}
-            case NO_ROOM -> refuseSkipped(NO_ROOM);
+            case NO_ROOM -> admission.refuseSkipped(parser, NO_ROOM);
             case NEEDS_LOGIN -> refuseAndEnd(admission.refusal("large command") + "; " + parser.problem());
             case MALFORMED -> refuseAndEnd("ERR " + parser.problem());
         }
         admission.afterCommand();
         parser.forget();
         return true;
-    }
-
-    /** A login that was too large to be read has failed like any other. */
-    private void refuseSkipped(String line) {
-        if (parser.skippedName().equalsIgnoreCase("auth")
-                || parser.skippedName().equalsIgnoreCase("hello")) {
-            visitor().awaitPassword();
-        }
-        refuse(line);
     }
 
     private void command() {

@@ -126,9 +126,9 @@ public final class RespClient {
     }
 
     /** The line of {@code CLIENT INFO} and {@code CLIENT LIST}. */
-    public String line(String user, String state, long nowMs, long idleMs) {
+    public String line(String user, String state, long nowMs, long lastReadMs) {
         return "id=" + id + " addr=" + address + " laddr=" + localAddress + " name=" + name + " age="
-                + (nowMs - sinceMs) / 1_000 + " idle=" + idleMs / 1_000 + ' ' + state
+                + (nowMs - sinceMs) / 1_000 + " idle=" + (nowMs - lastReadMs) / 1_000 + ' ' + state
                 + " cmd=" + command + " user=" + user + " lib-name=" + library + " lib-ver=" + libraryVersion + " resp="
                 + version;
     }
