@@ -176,7 +176,7 @@ final class Cells {
                 notices.addFirst(new Notice.Event('n', "new", cell.key));
             }
             if (added > 0) {
-                notices.add(new Notice.Filled(cell.key, added));
+                notices.add(new Notice.Filled(cell.key));
             }
         });
         changing.clear();

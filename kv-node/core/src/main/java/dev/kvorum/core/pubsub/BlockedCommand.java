@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * One blocking command at its door. It tries its keys in turn, waits, and tries a key again when that is woken. The
  * shell reports each event, and then asks for what comes {@link #next}.
  *
- * <p>The pops of one key share an id, because an empty one leaves no receipt. A pop whose outcome is unknown is repeated before anything else happens,
- * even beyond the timeout, because only its receipt may hold the element.
+ * <p>The pops of one key share an id, because an empty one leaves no receipt. A pop whose outcome is unknown is
+ * repeated before anything else happens, even beyond the timeout, because only its receipt may hold the element.
  */
 public final class BlockedCommand {
     public static final long NEVER = Long.MAX_VALUE;

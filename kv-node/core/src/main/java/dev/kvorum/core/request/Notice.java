@@ -16,6 +16,6 @@ public sealed interface Notice {
      */
     record Event(char group, String name, Key key) implements Notice {}
 
-    /** A collection got up to this many elements, for which blocked clients may be waiting. */
-    record Filled(Key key, long elements) implements Notice {}
+    /** A collection got elements, for which blocked clients may be waiting. */
+    record Filled(Key key) implements Notice {}
 }

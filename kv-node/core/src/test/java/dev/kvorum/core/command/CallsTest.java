@@ -116,7 +116,7 @@ class CallsTest {
                 Words.of("RPUSH", "k", "a", "b")));
         assertThat(led.call("TTL", "k")).isEqualTo(Answer.integer(-1));
         led.call("RENAME", "k", "other");
-        assertThat(led.notices).contains(new Notice.Filled(led.key("k"), 2), new Notice.Filled(led.key("other"), 2));
+        assertThat(led.notices).contains(new Notice.Filled(led.key("k")), new Notice.Filled(led.key("other")));
     }
 
     @Test

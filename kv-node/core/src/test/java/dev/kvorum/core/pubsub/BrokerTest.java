@@ -100,7 +100,7 @@ class BrokerTest {
     @Test
     void elementThatComesBeforeTheHomeKnowsTheLineIsNotMissed() {
         join(0, 1, JOBS);
-        notice(1, new Notice.Filled(KEY, 1));
+        notice(1, new Notice.Filled(KEY));
         assertThat(told).isEmpty();
         assertThat(pass()).containsExactly("wake [1]");
     }
@@ -110,7 +110,7 @@ class BrokerTest {
         List.of(3, 1, 2).forEach(client -> join(0, client, JOBS));
         List.of(4, 5).forEach(client -> join(0, client, new Topic(0, Kind.STREAM, "jobs")));
         pass();
-        notice(1, new Notice.Filled(KEY, 2));
+        notice(1, new Notice.Filled(KEY));
         assertThat(pass()).containsExactly("wake [3]", "wake [4, 5]");
         step(0, new BrokerInput.Leave(3, List.of(JOBS)));
         assertThat(pass()).containsExactly("wake [1]");
