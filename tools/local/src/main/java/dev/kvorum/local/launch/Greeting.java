@@ -24,7 +24,7 @@ final class Greeting {
 
                 Try:
                   curl -X PUT -d world http://%s:%d/v1/buckets/%s/keys/hello
-                  redis-cli -h %s -p %d GET hello
+                  redis-cli -h %7$s -p %d GET hello
                   ./kvorum kubectl get kvclusters,pods -o wide
                 """,
                 Meta.name(cluster),
@@ -36,7 +36,6 @@ final class Greeting {
                 addresses.getFirst(),
                 HTTP,
                 firstDatabase(cluster),
-                addresses.getFirst(),
                 RESP);
     }
 
