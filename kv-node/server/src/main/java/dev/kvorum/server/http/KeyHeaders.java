@@ -60,10 +60,9 @@ record KeyHeaders(
         Expiry expiry = ttl == null ? Expiry.NEVER : expiry(ttl, method);
         ContextToken token = target.parseContext(context, "header Kvorum-Context");
         List<Long> tags = ifMatch == null || ifMatch.strip().equals("*") ? List.of() : Etag.digests(ifMatch.strip());
-        if (ifNoneMatch != null && !reads(method)) {
-            return new KeyHeaders(token, absent(ifNoneMatch, ifMatch != null, method), tags, expiry, null, kind);
-        }
-        return new KeyHeaders(token, condition(ifMatch != null, tags), tags, expiry, ifNoneMatch, kind);
+        return ifNoneMatch != null && !reads(method)
+                ? new KeyHeaders(token, absent(ifNoneMatch, ifMatch != null, method), tags, expiry, null, kind)
+                : new KeyHeaders(token, condition(ifMatch != null, tags), tags, expiry, ifNoneMatch, kind);
     }
 
     /** The bytes of the header {@code Idempotency-Key}; null if there is none. */

@@ -55,13 +55,12 @@ final class KeyRequests {
         if (!(headers.condition() instanceof Condition.None)) {
             permit.require(Access.READ, target.key());
         }
-        HttpMethod method = request.method();
         if (headers.kind() != null) {
-            checkCollection(method, permit);
+            checkCollection(request.method(), permit);
         }
-        if (method.equals(HttpMethod.PUT)) {
+        if (request.method().equals(HttpMethod.PUT)) {
             put(request, target, asked, headers);
-        } else if (method.equals(HttpMethod.DELETE)) {
+        } else if (request.method().equals(HttpMethod.DELETE)) {
             submit(request, target, asked, headers, new Operation.Delete(headers.condition()));
         } else if (headers.condition() instanceof Condition.None) {
             submit(request, target, asked, headers, READ);
