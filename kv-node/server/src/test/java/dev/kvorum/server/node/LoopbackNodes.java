@@ -212,7 +212,17 @@ final class LoopbackNodes implements AutoCloseable {
             nodes.add(new RingNode(
                     id, "node-" + node, "zone-" + node % 3, 1, host(node), new Ports(8080, 6379, 7600, 7601, 9600)));
         }
-        return new Bootstrap(clusterId, 1, 64, 3, Level.QUORUM, Level.QUORUM, Durability.FSYNC, nodes, voters, buckets);
+        return new Bootstrap(
+                clusterId,
+                1,
+                64,
+                Math.min(3, nodes.size()),
+                Level.QUORUM,
+                Level.QUORUM,
+                Durability.FSYNC,
+                nodes,
+                voters,
+                buckets);
     }
 
     ClusterControl.Founding found(int node, Bootstrap document) throws Exception {

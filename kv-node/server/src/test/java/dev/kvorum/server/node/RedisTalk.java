@@ -15,6 +15,16 @@ import java.util.List;
 /** One connection to anything that speaks RESP. Strings are encoded as Latin-1, and replies are returned raw. */
 final class RedisTalk implements AutoCloseable {
 
+    /** A reply: its first line, with the text of a bulk string, and its elements. */
+    record Said(String head, List<Said> elements) {
+        @Override
+        public String toString() {
+            StringBuilder all = new StringBuilder(head);
+            elements.forEach(element -> all.append(' ').append(element));
+            return all.toString();
+        }
+    }
+
     private final SocketChannel channel;
     private final InputStream in;
 
@@ -25,10 +35,14 @@ final class RedisTalk implements AutoCloseable {
 
     /** Sends all commands at once and waits for their replies. */
     List<String> ask(List<List<String>> commands) throws IOException {
+        return askParsed(commands).stream().map(Said::toString).toList();
+    }
+
+    List<Said> askParsed(List<List<String>> commands) throws IOException {
         send(commands);
-        List<String> replies = new ArrayList<>();
+        List<Said> replies = new ArrayList<>();
         while (replies.size() < commands.size()) {
-            replies.add(reply());
+            replies.add(said());
         }
         return replies;
     }
@@ -50,16 +64,20 @@ final class RedisTalk implements AutoCloseable {
     }
 
     String reply() throws IOException {
+        return said().toString();
+    }
+
+    private Said said() throws IOException {
         String line = line();
-        int count = "$*".indexOf(line.charAt(0)) < 0 ? 0 : Integer.parseInt(line.substring(1));
+        int count = "$*~%".indexOf(line.charAt(0)) < 0 ? 0 : Integer.parseInt(line.substring(1));
         if (line.charAt(0) == '$') {
-            return count < 0 ? line : line + ' ' + text(count + 2).substring(0, count);
+            return new Said(count < 0 ? line : line + ' ' + text(count + 2).substring(0, count), List.of());
         }
-        StringBuilder all = new StringBuilder(line);
-        for (int i = 0; i < count; i++) {
-            all.append(' ').append(reply());
+        List<Said> elements = new ArrayList<>();
+        for (int left = line.charAt(0) == '%' ? 2 * count : count; left > 0; left--) {
+            elements.add(said());
         }
-        return all.toString();
+        return new Said(line, elements);
     }
 
     private String line() throws IOException {

@@ -3,6 +3,10 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,12 +28,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sends the same random commands to a three-node cluster and to a real Redis server, and compares the replies. */
+/** Sends the same random commands to a cluster and to a real Redis server, and compares the replies. */
 @Timeout(60)
 class SameAsRedisIT {
 
@@ -47,7 +52,18 @@ class SameAsRedisIT {
         boolean installed = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
                 .anyMatch(place -> new File(place, "redis-server").canExecute());
         assumeTrue(installed, "there is no redis-server on the PATH to compare with");
-        redis = new ProcessBuilder("redis-server", "--port", "0", "--unixsocket", socket().toString(), "--save", "")
+        redis = new ProcessBuilder(
+                        "env",
+                        "LC_ALL=C",
+                        "redis-server",
+                        "--port",
+                        "0",
+                        "--unixsocket",
+                        socket().toString(),
+                        "--save",
+                        "",
+                        "--hz",
+                        "100")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("redis.log").toFile())
@@ -82,6 +98,35 @@ class SameAsRedisIT {
                 assertThat(found.get()).isEmpty();
             }
         }
+    }
+
+    /** On one node, so that no stall of a busy machine moves the leader and leaves a command's outcome unknown. */
+    @Test
+    @Timeout(600)
+    void allFamiliesGetTheSameAnswersAloneInTransactionsAndInScripts() throws Exception {
+        try (LoopbackNodes nodes = new LoopbackNodes(directory, Map.of(), 1)) {
+            int bytes = BucketTraits.PAIR_MOST_BYTES;
+            nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, bytes, true)));
+            nodes.buckets.add(BucketSettings.named("quorum").with(new BucketTraits(false, false, bytes, true)));
+            nodes.foundAll();
+            List<String> differences = new ArrayList<>();
+            for (int seed = 0; seed < Integer.getInteger("kvorum.redis.rounds", 20); seed++) {
+                try (RedisTalk ours = new RedisTalk(node(nodes, 0));
+                        RedisTalk theirs = new RedisTalk(UnixDomainSocketAddress.of(socket()))) {
+                    differences.addAll(new ComparedRound(seed, ours, theirs).differences());
+                }
+            }
+            assertThat(String.join("\n", differences)).isEmpty();
+        }
+    }
+
+    @Test
+    void everyCommandWithAComparableAnswerIsDrawn() {
+        assertThat(Specs.all().stream()
+                        .filter(spec -> spec.group() != Spec.Group.SCRIPTING)
+                        .map(Spec::name))
+                .filteredOn(name -> !FamilyCommands.draws(name))
+                .containsOnly("TIME", "XINFO", "XACK", "XAUTOCLAIM", "XCLAIM", "XGROUP", "XPENDING", "XREADGROUP");
     }
 
     /**

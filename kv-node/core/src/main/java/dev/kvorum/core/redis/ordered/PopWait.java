@@ -38,6 +38,9 @@ enum PopWait implements Blocking {
     @Override
     public long timeoutMs(Words words) {
         var _ = keys(words); // Redis reports a mistake among these first
+        for (int at = 3; this == MOVE && at < words.size() - 1; at++) {
+            var _ = End.of(words, at, "LEFT", "RIGHT");
+        }
         byte[] seconds = words.get(this == COUNTED ? 1 : words.size() - 1);
         return checkedMs((long) Math.ceil(1000 * Numbers.real(seconds, "ERR timeout is not a float or out of range")));
     }
