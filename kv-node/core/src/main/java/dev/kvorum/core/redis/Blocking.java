@@ -3,7 +3,9 @@ package dev.kvorum.core.redis;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How the door waits for a blocking command. The command itself never blocks: it answers nil, and the door repeats it. */
+/**
+ * How the door waits for a blocking command. The command itself never blocks: it answers nil, and the door repeats it.
+ */
 public interface Blocking {
 
     /** The timeout of a command that does not wait, such as {@code XREAD} without {@code BLOCK}. */

@@ -7,7 +7,8 @@ import java.util.function.Function;
 
 /**
  * One call of {@code HSCAN}, {@code SSCAN} or {@code ZSCAN}. The cursor is the lowest hash (see {@link Elements}) that
- * was not shown yet, and elements with the same hash are shown together. So an element that stays is shown exactly once.
+ * was not shown yet, and elements with the same hash are shown together. So an element that stays is shown exactly
+ * once.
  */
 public final class ElementScan {
 

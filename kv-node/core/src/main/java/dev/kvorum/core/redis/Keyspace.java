@@ -5,11 +5,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of one bucket as a running program sees them, with its own changes. An expired key is absent. Nobody changes
- * the arrays that go in or come out. Any method may throw {@link CommandError}, {@link NotLoaded} or {@link LimitPassed}.
+ * the arrays that go in or come out. Any method may throw {@link CommandError}, {@link NotLoaded} or {@link
+ * LimitPassed}.
  */
 public interface Keyspace {
 
-    /** The steps that a program may {@link #spend}. A step takes a few nanoseconds, like comparing or copying a byte. */
+    /**
+     * The steps that a program may {@link #spend}. A step takes a few nanoseconds, like comparing or copying a byte.
+     */
     long MOST_STEPS = 16L << 20;
 
     /** The time, which stands still during a program. */

@@ -43,7 +43,10 @@ public interface Tree {
     /** How many entries have a lower name. The name itself need not exist. */
     long rank(byte[] name);
 
-    /** The entries from one rank to just before the other, both within 0 and the size. Later changes leave the list as it is. */
+    /**
+     * The entries from one rank to just before the other, both within 0 and the size. Later changes leave the list as
+     * it is.
+     */
     List<Entry> range(long fromRank, long toRank);
 
     void removeRange(long fromRank, long toRank);

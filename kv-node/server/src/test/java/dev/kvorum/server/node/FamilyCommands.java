@@ -13,7 +13,9 @@ final class FamilyCommands {
 
     static final List<String> KINDS = List.of("str", "hash", "set", "list", "zset", "stream");
 
-    /** Words in lower case are drawn; {@code a|b} is one of both; {@code a?} may be left out; {@code a+b} is two words. */
+    /**
+     * Words in lower case are drawn; {@code a|b} is one of both; {@code a?} may be left out; {@code a+b} is two words.
+     */
     private static final List<String> FORMS =
             """
             GET|STRLEN|INCR|DECR|GETDEL str, SET str value|int NX|XX? GET? KEEPTTL|EXAT+sec|PXAT+ms?, MGET str any

@@ -8,7 +8,10 @@ import dev.kvorum.core.request.ExpiryRule.Present;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Parses expiry times and the conditions for setting them. A form of time is {@code ex}, {@code px}, {@code exat} or {@code pxat}. */
+/**
+ * Parses expiry times and the conditions for setting them. A form of time is {@code ex}, {@code px}, {@code exat} or
+ * {@code pxat}.
+ */
 public final class Expiries {
 
     private static final List<String> FORMS = List.of("ex", "px", "exat", "pxat");

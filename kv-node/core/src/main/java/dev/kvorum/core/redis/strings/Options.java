@@ -3,7 +3,9 @@ package dev.kvorum.core.redis.strings;
 import dev.kvorum.core.redis.Words;
 import java.util.Locale;
 
-/** The words of a command as a parser of options needs them. The door offers them without copying the value of a SET. */
+/**
+ * The words of a command as a parser of options needs them. The door offers them without copying the value of a SET.
+ */
 public interface Options {
 
     int count();
