@@ -98,7 +98,7 @@ class ReplicatedCallsTest {
         nodes.run(0);
         assertThat(nodes.isAnswered(small)).isTrue();
         assertThat(reads).filteredOn(nodes::isAnswered).hasSize(1);
-        assertThat(reads).allMatch(read -> MemoryRedis.answer(nodes.reply(read)).sizeBytes() > 4_500_000);
+        assertThat(reads).allMatch(read -> Answer.sizeBytes(MemoryRedis.answer(nodes.reply(read))) > 4_500_000);
     }
 
     private static Answer answer(ThreeLanes nodes, ClientRequest request) {
