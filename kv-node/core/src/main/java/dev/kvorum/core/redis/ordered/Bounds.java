@@ -14,7 +14,7 @@ enum Bounds {
     LEX;
 
     /**
-     * Reads two bounds, of which the first is nearer to {@code end}. They are applied to a set only later, because Redis
+     * Reads two bounds, of which the first is nearer to {@code end}. They are applied only later, because Redis
      * reports a wrong bound before a wrong type.
      */
     Function<Scores, Ranks> read(Words words, int at, End end) {
