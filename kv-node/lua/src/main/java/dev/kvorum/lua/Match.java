@@ -217,6 +217,7 @@ final class Match {
         return NONE;
     }
 
+    @SuppressWarnings("OrphanedFormatString") // %f is Lua's syntax for a frontier
     private int frontier(int t, int p) {
         if (symbol(p) != '[') {
             throw new LuaError("missing '[' after '%f' in pattern");

@@ -48,7 +48,7 @@ final class Strings {
 
     private int find() {
         Match match = newMatch();
-        boolean found = stack.isTrue(4) || match.isPlain() ? match.findPlain(start()) : match.find(start());
+        boolean found = (stack.isTrue(4) || match.isPlain()) ? match.findPlain(start()) : match.find(start());
         return found ? pushBounds(match) + pushCaptures(match, 0) : stack.pushNil();
     }
 

@@ -99,7 +99,7 @@ class SixthFormatIT {
 
     @Test
     void receiptsOfCommandsStillAnswerTheirRetries() {
-        RequestId id = RequestId.parse("", "first".getBytes(UTF_8));
+        RequestId id = Objects.requireNonNull(RequestId.parse("", "first".getBytes(UTF_8)));
         KvObject list = object(key(QUORUM, "list"));
         ClientReply found = new Receipts(list, Hlc.millis(list.highestHlc())).find(id, request(QUORUM, "RPUSH list z"));
         assertThat(((ClientReply.Answered) Objects.requireNonNull(found)).answer())

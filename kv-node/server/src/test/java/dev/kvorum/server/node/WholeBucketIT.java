@@ -82,12 +82,12 @@ class WholeBucketIT {
 
     private void watchAndBatchFindTheSlot() throws Exception {
         String batch = """
-                {"atomic":true,"operations":[{"op":"delete","key":"big"},{"op":"put","key":"b","value":"%s"}]}""";
+                {"atomic":true,"operations":[{"op":"delete","key":"big"},{"op":"put","key":"b","value":"%s"}]}
+                """.formatted("v".repeat(20_000));
         String url = "http://" + nodes.host(1) + REDIS + "watch?prefix=b";
         try (var watch = new EventReader(HttpClient.Version.HTTP_1_1, url)) {
             assertThat(watch.until("progress")).anyMatch(event -> event.startsWith("put {\"key\":\"big\""));
-            assertThat(admin.send(2, "POST", REDIS + "batch", batch.formatted("v".repeat(20_000)))
-                            .statusCode())
+            assertThat(admin.send(2, "POST", REDIS + "batch", batch).statusCode())
                     .isEqualTo(200);
             watch.until("delete {\"key\":\"big\"");
         }
