@@ -27,6 +27,7 @@ import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,6 +89,8 @@ public final class NodeServer {
     private static VertxOptions options(int loops) {
         // Let Vert.x measure only its thread pools. The node counts client and peer traffic itself.
         var metrics = new MicrometerMetricsOptions().setEnabled(true);
+        // Vert.x keeps its registries in a static map, where the nodes of one JVM would share the first.
+        metrics.setRegistryName(UUID.randomUUID().toString());
         for (MetricsDomain domain : MetricsDomain.values()) {
             if (domain != MetricsDomain.NAMED_POOLS) {
                 metrics.addDisabledMetricsCategory(domain);
