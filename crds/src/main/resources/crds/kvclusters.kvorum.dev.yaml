@@ -49,6 +49,10 @@ spec:
           spec:
             description: "What is asked for. Only people and their tools write it."
             properties:
+              asleep:
+                description: "No node runs while this is true; the volumes are kept.\
+                  \ Absent: false."
+                type: "boolean"
               autoscaling:
                 default:
                   mode: "Off"
@@ -138,6 +142,10 @@ spec:
                         minimum: 1
                         type: "integer"
                     type: "object"
+                  wholeRounds:
+                    description: "Rounds spec.replicas up to equally many nodes in\
+                      \ each zone, as for an HPA."
+                    type: "boolean"
                 type: "object"
                 x-kubernetes-validations:
                 - message: "spec.autoscaling.mode is Auto without minReplicas and\
@@ -384,6 +392,70 @@ spec:
                   rule: "!['name', 'zone', 'dataDir', 'bindHost', 'advertiseHost',\
                     \ 'httpPort', 'respPort', 'peerPort', 'membershipPort', 'adminPort',\
                     \ 'endpointPort', 'adminTokenFile'].exists(k, k in self)"
+              external:
+                description: "A Service for clients outside Kubernetes. Only for a\
+                  \ closed cluster."
+                properties:
+                  annotations:
+                    additionalProperties:
+                      maxLength: 1024
+                      type: "string"
+                    default: {}
+                    description: "Annotations of the Service, such as those a load\
+                      \ balancer reads."
+                    maxProperties: 32
+                    type: "object"
+                  externalTrafficPolicy:
+                    description: "As in a Service: Local keeps the clients' addresses.\
+                      \ Absent: Cluster."
+                    enum:
+                    - "Cluster"
+                    - "Local"
+                    type: "string"
+                  from:
+                    description: "Blocks of addresses that the load balancer admits.\
+                      \ Empty: all."
+                    items:
+                      maxLength: 49
+                      type: "string"
+                    maxItems: 32
+                    type: "array"
+                    x-kubernetes-validations:
+                    - message: "spec.external.from has what is no block of addresses;\
+                        \ use addresses and the lengths of their prefixes, such as\
+                        \ 10.1.0.0/16"
+                      rule: "self.all(block, block.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$'))"
+                  host:
+                    description: "The name or address that clients dial. It is announced\
+                      \ to them, and added to the certificate. Absent: the address\
+                      \ of the load balancer."
+                    maxLength: 253
+                    minLength: 1
+                    pattern: "^(([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?[.])*[a-z]([-a-z0-9]{0,61}[a-z0-9])?|((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7})$"
+                    type: "string"
+                  type:
+                    default: "LoadBalancer"
+                    description: "How the Service is reached. ClusterIP is for a TCP\
+                      \ proxy of your own."
+                    enum:
+                    - "ClusterIP"
+                    - "LoadBalancer"
+                    - "NodePort"
+                    type: "string"
+                type: "object"
+                x-kubernetes-validations:
+                - fieldPath: ".host"
+                  message: "spec.external has no host, and no load balancer that would\
+                    \ give one; set the name that clients dial"
+                  rule: "has(self.host) || self.type == 'LoadBalancer'"
+                - fieldPath: ".from"
+                  message: "spec.external.from is set, but only a load balancer checks\
+                    \ sources; change spec.external.type"
+                  rule: "!has(self.from) || size(self.from) == 0 || self.type == 'LoadBalancer'"
+                - fieldPath: ".externalTrafficPolicy"
+                  message: "spec.external.externalTrafficPolicy is set, but a Service\
+                    \ of type ClusterIP has none; remove it, or change the type"
+                  rule: "!has(self.externalTrafficPolicy) || self.type != 'ClusterIP'"
               image:
                 description: "The node image. Absent: the operator's default."
                 maxLength: 512
@@ -478,13 +550,9 @@ spec:
                     type: "array"
                   serviceMonitor:
                     default: false
-                    description: "Whether to make a ServiceMonitor. Not in this release."
+                    description: "Whether to make a ServiceMonitor for the Prometheus\
+                      \ Operator."
                     type: "boolean"
-                    x-kubernetes-validations:
-                    - message: "spec.monitoring.serviceMonitor is true, but this release\
-                        \ makes no ServiceMonitor; set it to false and scrape port\
-                        \ 9600 of the pods"
-                      rule: "!self"
                 type: "object"
               paused:
                 default: false
@@ -982,8 +1050,8 @@ spec:
                 - type: "integer"
                 - type: "string"
                 default: "30m"
-                description: "Has no effect yet. How long a node may be gone before\
-                  \ it is replaced; 0 is never."
+                description: "How long a node may be gone before it is replaced; 0\
+                  \ is never."
                 x-kubernetes-int-or-string: true
                 x-kubernetes-validations:
                 - messageExpression: "'spec.replaceAfter is ' + (type(self) == int\
@@ -998,6 +1066,14 @@ spec:
                     \ % 10 + 1)) : self) + '; use a number with s, m, h or d, such\
                     \ as 30m, or 0 for never'"
                   rule: "type(self) == int ? self == 0 : self.matches('^(0|[1-9][0-9]{0,4}[smhd])$')"
+              replaceWhen:
+                description: "MachineGone replaces a dead node only if no machine\
+                  \ is left for its volume. Unreachable needs no such proof. Absent:\
+                  \ MachineGone."
+                enum:
+                - "MachineGone"
+                - "Unreachable"
+                type: "string"
               replicas:
                 description: "Nodes in all zones together. In mode Auto only the size\
                   \ at creation."
@@ -1166,8 +1242,8 @@ spec:
                 properties:
                   maxUnavailable:
                     default: 1
-                    description: "Has no effect: the operator restarts one node at\
-                      \ a time."
+                    description: "How many nodes of one zone may restart together,\
+                      \ if every shard keeps its quorum."
                     maximum: 64
                     minimum: 1
                     type: "integer"
@@ -1247,6 +1323,61 @@ spec:
                       \ balancer reads."
                     maxProperties: 32
                     type: "object"
+                  externalTrafficPolicy:
+                    description: "As in a Service: Local keeps the clients' addresses.\
+                      \ Absent: Cluster."
+                    enum:
+                    - "Cluster"
+                    - "Local"
+                    type: "string"
+                  from:
+                    description: "Blocks of addresses that the load balancer admits.\
+                      \ Empty: all."
+                    items:
+                      maxLength: 49
+                      type: "string"
+                    maxItems: 32
+                    type: "array"
+                    x-kubernetes-validations:
+                    - message: "spec.service.from has what is no block of addresses;\
+                        \ use addresses and the lengths of their prefixes, such as\
+                        \ 10.1.0.0/16"
+                      rule: "self.all(block, block.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$'))"
+                  ipFamilyPolicy:
+                    description: "As in a Service, for all Services of the cluster.\
+                      \ Absent: SingleStack."
+                    enum:
+                    - "PreferDualStack"
+                    - "RequireDualStack"
+                    - "SingleStack"
+                    type: "string"
+                  nodePorts:
+                    description: "Fixed node ports. Kubernetes chooses those that\
+                      \ are absent."
+                    properties:
+                      http:
+                        description: "For HTTP, port 8080."
+                        maximum: 65535
+                        minimum: 1
+                        type: "integer"
+                      resp:
+                        description: "For RESP, port 6379."
+                        maximum: 65535
+                        minimum: 1
+                        type: "integer"
+                      single:
+                        description: "For the single endpoint, port 6380."
+                        maximum: 65535
+                        minimum: 1
+                        type: "integer"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "spec.service.nodePorts has a number twice; give every\
+                        \ port a number of its own"
+                      rule: "!(has(self.http) && has(self.resp) && self.http == self.resp)\
+                        \ && !(has(self.http) && has(self.single) && self.http ==\
+                        \ self.single) && !(has(self.resp) && has(self.single) &&\
+                        \ self.resp == self.single)"
                   type:
                     default: "ClusterIP"
                     description: "How the Service is reached."
@@ -1256,6 +1387,19 @@ spec:
                     - "NodePort"
                     type: "string"
                 type: "object"
+                x-kubernetes-validations:
+                - fieldPath: ".nodePorts"
+                  message: "spec.service.nodePorts is set, but a Service of type ClusterIP\
+                    \ has none; change spec.service.type"
+                  rule: "!has(self.nodePorts) || self.type != 'ClusterIP'"
+                - fieldPath: ".from"
+                  message: "spec.service.from is set, but only a load balancer checks\
+                    \ sources; change spec.service.type"
+                  rule: "!has(self.from) || size(self.from) == 0 || self.type == 'LoadBalancer'"
+                - fieldPath: ".externalTrafficPolicy"
+                  message: "spec.service.externalTrafficPolicy is set, but a Service\
+                    \ of type ClusterIP has none; remove it, or change the type"
+                  rule: "!has(self.externalTrafficPolicy) || self.type != 'ClusterIP'"
               shards:
                 default: 256
                 description: "Slices of the key space, the unit of movement. A power\
@@ -1316,10 +1460,34 @@ spec:
                   whenScaled: "Retain"
                 description: "The volume of each node."
                 properties:
+                  autoGrow:
+                    description: "Lets volumes grow as they fill. Absent: they grow\
+                      \ only when size is raised."
+                    properties:
+                      atPercent:
+                        default: 70
+                        description: "When one volume is fuller than this, all of\
+                          \ its pool grow."
+                        maximum: 95
+                        minimum: 1
+                        type: "integer"
+                      byPercent:
+                        default: 50
+                        description: "By how much of their size they grow."
+                        maximum: 400
+                        minimum: 1
+                        type: "integer"
+                      maxSize:
+                        description: "No volume grows beyond this size by itself."
+                        maxLength: 16
+                        type: "string"
+                    required:
+                    - "maxSize"
+                    type: "object"
                   size:
                     default: "10Gi"
                     description: "Size of each volume, such as 10Gi, 1.5Ti or 2G.\
-                      \ Volumes that are there stay as they are."
+                      \ Volumes grow to it, but never shrink."
                     maxLength: 16
                     type: "string"
                     x-kubernetes-validations:
@@ -1363,18 +1531,32 @@ spec:
                     \ (has(oldSelf.storageClassName) ? oldSelf.storageClassName :\
                     \ 'the default class') + ' to ' + (has(self.storageClassName)\
                     \ ? self.storageClassName : 'the default class') + ', but a volume\
-                    \ keeps its class; restore the old value, or make a new cluster'"
+                    \ keeps its class; restore the old value, and add pools of the\
+                    \ new class'"
                   rule: "has(self.storageClassName) == has(oldSelf.storageClassName)\
                     \ && (!has(self.storageClassName) || self.storageClassName ==\
                     \ oldSelf.storageClassName)"
+                - fieldPath: ".autoGrow.maxSize"
+                  messageExpression: "'spec.storage.autoGrow.maxSize is ' + self.autoGrow.maxSize\
+                    \ + '; use bytes with a unit, at least spec.storage.size ' + self.size"
+                  rule: "!has(self.autoGrow) || !isQuantity(self.size) || (self.autoGrow.maxSize.matches('^([0-9]{1,7}([.][0-9]{1,6})?([KMGT]i|[kMGT])|[0-9]{1,15})$')\
+                    \ && !quantity(self.autoGrow.maxSize).isLessThan(quantity(self.size)))"
               zones:
-                description: "Where nodes run. Nodes are spread over the zones by\
-                  \ weight."
+                description: "Where nodes run: zones, or pools within zones. Nodes\
+                  \ are spread by weight."
                 items:
                   properties:
+                    inZone:
+                      description: "The pool's zone, by default also the value of\
+                        \ topology.kubernetes.io/zone. It cannot change. Absent: the\
+                        \ pool's name."
+                      maxLength: 40
+                      minLength: 1
+                      pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                      type: "string"
                     name:
-                      description: "The zone's name, by default also the value of\
-                        \ topology.kubernetes.io/zone."
+                      description: "The pool's name. Without inZone, also the name\
+                        \ of its zone."
                       maxLength: 40
                       minLength: 1
                       type: "string"
@@ -1399,16 +1581,97 @@ spec:
                           \ key or its value'"
                         rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                           \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
-                    weight:
-                      description: "Share of the nodes, relative to the other zones.\
+                    nodeWeight:
+                      description: "Shards of each node, relative to the other nodes.\
                         \ Absent: 1."
+                      maximum: 100
+                      minimum: 1
+                      type: "integer"
+                    resources:
+                      description: "CPU and memory of each node, instead of the whole\
+                        \ of spec.resources."
+                      properties:
+                        limits:
+                          description: "What the container may not exceed."
+                          properties:
+                            cpu:
+                              description: "Cores as in a pod, such as 2, 0.5 or 500m."
+                              x-kubernetes-preserve-unknown-fields: true
+                              pattern: "^([1-9][0-9]{0,5}m?|[0-9]{1,4}[.][0-9]{1,3})$"
+                              minimum: 0
+                              exclusiveMinimum: true
+                            memory:
+                              anyOf:
+                              - type: "integer"
+                              - type: "string"
+                              description: "Bytes as in a pod, such as 1Gi, 1.5Gi\
+                                \ or 1500M."
+                              x-kubernetes-int-or-string: true
+                              pattern: "^[0-9]{1,15}([.][0-9]{1,6})?([KMGT]i|[kMGT])?$"
+                              minimum: 1
+                          type: "object"
+                        requests:
+                          description: "What the scheduler sets aside."
+                          properties:
+                            cpu:
+                              description: "Cores as in a pod, such as 2, 0.5 or 500m."
+                              x-kubernetes-preserve-unknown-fields: true
+                              pattern: "^([1-9][0-9]{0,5}m?|[0-9]{1,4}[.][0-9]{1,3})$"
+                              minimum: 0
+                              exclusiveMinimum: true
+                            memory:
+                              anyOf:
+                              - type: "integer"
+                              - type: "string"
+                              description: "Bytes as in a pod, such as 1Gi, 1.5Gi\
+                                \ or 1500M."
+                              x-kubernetes-int-or-string: true
+                              pattern: "^[0-9]{1,15}([.][0-9]{1,6})?([KMGT]i|[kMGT])?$"
+                              minimum: 1
+                          type: "object"
+                      type: "object"
+                    storage:
+                      description: "The volume of each node, where it differs from\
+                        \ spec.storage."
+                      properties:
+                        size:
+                          description: "Size of each volume. Absent: spec.storage.size."
+                          maxLength: 16
+                          type: "string"
+                          x-kubernetes-validations:
+                          - messageExpression: "'spec.zones[].storage.size is ' +\
+                              \ self + '; use a size with a unit, at least 512Mi'"
+                            rule: "self.matches('^([0-9]{1,7}([.][0-9]{1,6})?([KMGT]i|[kMGT])|[0-9]{1,15})$')\
+                              \ && !quantity(self).isLessThan(quantity('512Mi'))"
+                        storageClassName:
+                          description: "Storage class. It cannot change. Absent: spec.storage.storageClassName."
+                          maxLength: 253
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                          type: "string"
+                      type: "object"
+                    weight:
+                      description: "Share of its zone's nodes. The largest weight\
+                        \ in a zone is the zone's share of all nodes. Absent: 1."
                       maximum: 100
                       minimum: 1
                       type: "integer"
                   required:
                   - "name"
                   type: "object"
-                maxItems: 9
+                  x-kubernetes-validations:
+                  - message: "spec.zones[].inZone changes, but nodes keep their zone;\
+                      \ restore it, or add a pool with another name"
+                    rule: "(has(self.inZone) ? self.inZone : self.name) == (has(oldSelf.inZone)\
+                      \ ? oldSelf.inZone : oldSelf.name)"
+                  - message: "spec.zones[].storage.storageClassName changes, but a\
+                      \ volume keeps its class; restore it, or add a pool with another\
+                      \ name"
+                    rule: "(has(self.storage) && has(self.storage.storageClassName)\
+                      \ ? self.storage.storageClassName : '') == (has(oldSelf.storage)\
+                      \ && has(oldSelf.storage.storageClassName) ? oldSelf.storage.storageClassName\
+                      \ : '')"
+                maxItems: 18
                 minItems: 1
                 type: "array"
                 x-kubernetes-list-type: "map"
@@ -1432,12 +1695,22 @@ spec:
               rule: "self.replicas >= self.replication.factor || self.replicas < 1"
             - fieldPath: ".replicas"
               messageExpression: "'spec.replicas is ' + (self.replicas < 0 ? 'less\
-                \ than 0' : self.replicas > 9 ? 'more than 9' : '0123456789'.substring(self.replicas\
+                \ than 0' : self.replicas > 999 ? 'more than 999' : (self.replicas\
+                \ < 100 ? '' : '0123456789'.substring(self.replicas / 100 % 10, self.replicas\
+                \ / 100 % 10 + 1)) + (self.replicas < 10 ? '' : '0123456789'.substring(self.replicas\
+                \ / 10 % 10, self.replicas / 10 % 10 + 1)) + '0123456789'.substring(self.replicas\
                 \ % 10, self.replicas % 10 + 1)) + ', but spec.zones has ' + (size(self.zones)\
-                \ < 0 ? 'less than 0' : size(self.zones) > 9 ? 'more than 9' : '0123456789'.substring(size(self.zones)\
-                \ % 10, size(self.zones) % 10 + 1)) + ' zones and none may stay empty;\
-                \ set replicas to at least ' + (size(self.zones) < 0 ? 'less than\
-                \ 0' : size(self.zones) > 9 ? 'more than 9' : '0123456789'.substring(size(self.zones)\
+                \ < 0 ? 'less than 0' : size(self.zones) > 999 ? 'more than 999' :\
+                \ (size(self.zones) < 100 ? '' : '0123456789'.substring(size(self.zones)\
+                \ / 100 % 10, size(self.zones) / 100 % 10 + 1)) + (size(self.zones)\
+                \ < 10 ? '' : '0123456789'.substring(size(self.zones) / 10 % 10, size(self.zones)\
+                \ / 10 % 10 + 1)) + '0123456789'.substring(size(self.zones) % 10,\
+                \ size(self.zones) % 10 + 1)) + ' zones and none may stay empty; set\
+                \ replicas to at least ' + (size(self.zones) < 0 ? 'less than 0' :\
+                \ size(self.zones) > 999 ? 'more than 999' : (size(self.zones) < 100\
+                \ ? '' : '0123456789'.substring(size(self.zones) / 100 % 10, size(self.zones)\
+                \ / 100 % 10 + 1)) + (size(self.zones) < 10 ? '' : '0123456789'.substring(size(self.zones)\
+                \ / 10 % 10, size(self.zones) / 10 % 10 + 1)) + '0123456789'.substring(size(self.zones)\
                 \ % 10, size(self.zones) % 10 + 1)) + ' or remove a zone'"
               rule: "self.replicas >= size(self.zones) || self.replicas < 1"
             - fieldPath: ".zones"
@@ -1509,15 +1782,30 @@ spec:
                 \ 10, self.autoscaling.maxReplicas / 100 % 10 + 1)) + (self.autoscaling.maxReplicas\
                 \ < 10 ? '' : '0123456789'.substring(self.autoscaling.maxReplicas\
                 \ / 10 % 10, self.autoscaling.maxReplicas / 10 % 10 + 1)) + '0123456789'.substring(self.autoscaling.maxReplicas\
-                \ % 10, self.autoscaling.maxReplicas % 10 + 1)) + (size(self.zones)\
-                \ == self.replication.factor ? ' in whole rounds of ' + (size(self.zones)\
-                \ < 0 ? 'less than 0' : size(self.zones) > 9 ? 'more than 9' : '0123456789'.substring(size(self.zones)\
-                \ % 10, size(self.zones) % 10 + 1)) + ' nodes, one per zone' : '')\
-                \ + '; raise maxReplicas or lower minReplicas'"
+                \ % 10, self.autoscaling.maxReplicas % 10 + 1)) + (size(self.zones.filter(z,\
+                \ self.zones.all(o, o.name >= z.name || (has(o.inZone) ? o.inZone\
+                \ : o.name) != (has(z.inZone) ? z.inZone : z.name)))) == self.replication.factor\
+                \ ? ' in whole rounds of ' + (self.replication.factor < 0 ? 'less\
+                \ than 0' : self.replication.factor > 9 ? 'more than 9' : '0123456789'.substring(self.replication.factor\
+                \ % 10, self.replication.factor % 10 + 1)) + ' nodes, one per zone'\
+                \ : '') + '; raise maxReplicas or lower minReplicas'"
               rule: "!has(self.autoscaling.minReplicas) || !has(self.autoscaling.maxReplicas)\
-                \ || (size(self.zones) == self.replication.factor ? (self.autoscaling.minReplicas\
-                \ + size(self.zones) - 1) / size(self.zones) <= self.autoscaling.maxReplicas\
-                \ / size(self.zones) : self.autoscaling.minReplicas <= self.autoscaling.maxReplicas)"
+                \ || (size(self.zones.filter(z, self.zones.all(o, o.name >= z.name\
+                \ || (has(o.inZone) ? o.inZone : o.name) != (has(z.inZone) ? z.inZone\
+                \ : z.name)))) == self.replication.factor ? (self.autoscaling.minReplicas\
+                \ + self.replication.factor - 1) / self.replication.factor <= self.autoscaling.maxReplicas\
+                \ / self.replication.factor : self.autoscaling.minReplicas <= self.autoscaling.maxReplicas)"
+            - fieldPath: ".autoscaling.mode"
+              message: "spec.autoscaling.mode is Auto, but the pools differ in nodeWeight;\
+                \ give all the same nodeWeight, or set the mode to Recommend"
+              rule: "self.autoscaling.mode != 'Auto' || self.zones.all(z, (has(z.nodeWeight)\
+                \ ? z.nodeWeight : 1) == (has(self.zones[0].nodeWeight) ? self.zones[0].nodeWeight\
+                \ : 1))"
+            - fieldPath: ".external"
+              message: "spec.external is set, but the cluster is not closed; set spec.security.tls\
+                \ to Required and spec.security.anonymous to false, or remove spec.external"
+              rule: "!has(self.external) || (has(self.security) && self.security.tls\
+                \ == 'Required' && !self.security.anonymous)"
           status:
             description: "What is there. Only the operator writes it."
             properties:
@@ -1584,6 +1872,16 @@ spec:
               endpoints:
                 description: "Where clients connect inside the Kubernetes cluster."
                 properties:
+                  externalHttp:
+                    description: "HTTP address for clients outside Kubernetes. Absent\
+                      \ until it can be used."
+                    maxLength: 300
+                    type: "string"
+                  externalResp:
+                    description: "RESP address for clients outside Kubernetes. Absent\
+                      \ until it can be used."
+                    maxLength: 300
+                    type: "string"
                   http:
                     description: "HTTP address of the client Service."
                     maxLength: 256
@@ -1704,7 +2002,7 @@ spec:
                       - "name"
                       - "nodes"
                       type: "object"
-                    maxItems: 9
+                    maxItems: 64
                     type: "array"
                 type: "object"
               selector:

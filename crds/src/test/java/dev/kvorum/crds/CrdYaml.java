@@ -50,7 +50,8 @@ final class CrdYaml {
     static String generated() {
         JsonNode crd = definition(KVCluster.class);
         JsonNode spec = crd.at("/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties");
-        spec.get("resources").findValues("cpu").forEach(cpu -> takeFractions((ObjectNode) cpu));
+        spec.findValues("cpu").forEach(cpu -> takeFractions((ObjectNode) cpu));
+        fitIntoList(spec.at("/zones/items/properties/resources"));
         takeNamesAndReferences((ObjectNode) spec.at("/pod/properties/imagePullSecrets"));
 
         var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
@@ -132,6 +133,24 @@ final class CrdYaml {
                 .put("pattern", Resources.Amounts.CPU)
                 .put("minimum", 0)
                 .put("exclusiveMinimum", true);
+    }
+
+    /**
+     * Adapts {@code resources} to an item of a list. Items have no defaults, and the API server would refuse rules on
+     * the amounts of all pools as too costly. So a pattern checks memory, and the operator does the rest.
+     */
+    private static void fitIntoList(JsonNode resources) {
+        resources
+                .findValues("memory")
+                .forEach(memory -> ((ObjectNode) memory)
+                        .put("pattern", "^[0-9]{1,15}([.][0-9]{1,6})?([KMGT]i|[kMGT])?$")
+                        .put("minimum", 1));
+        dropDefaultsAndRules(resources);
+    }
+
+    private static void dropDefaultsAndRules(JsonNode schema) {
+        ((ObjectNode) schema).remove(List.of("default", "x-kubernetes-validations"));
+        schema.path("properties").forEach(CrdYaml::dropDefaultsAndRules);
     }
 
     /**

@@ -44,16 +44,21 @@ public record Autoscaling(
         ScaleUp scaleUp,
 
         @JsonPropertyDescription("How fast nodes are removed.") @Default("{}")
-        ScaleDown scaleDown) {
+        ScaleDown scaleDown,
+
+        @JsonPropertyDescription("Rounds spec.replicas up to equally many nodes in each zone, as for an HPA.")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        Boolean wholeRounds) {
 
     static final Autoscaling DEFAULT =
-            new Autoscaling(Mode.OFF, null, null, Targets.NONE, ScaleUp.DEFAULT, ScaleDown.DEFAULT);
+            new Autoscaling(Mode.OFF, null, null, Targets.NONE, ScaleUp.DEFAULT, ScaleDown.DEFAULT, false);
 
     public Autoscaling {
         mode = Objects.requireNonNullElse(mode, Mode.OFF);
         targets = Objects.requireNonNullElse(targets, Targets.NONE);
         scaleUp = Objects.requireNonNullElse(scaleUp, ScaleUp.DEFAULT);
         scaleDown = Objects.requireNonNullElse(scaleDown, ScaleDown.DEFAULT);
+        wholeRounds = Objects.requireNonNullElse(wholeRounds, false);
     }
 
     /** Who decides the number of nodes. */

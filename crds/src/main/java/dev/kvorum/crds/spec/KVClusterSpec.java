@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param replicas the number of nodes in all zones together; with autoscaling mode Auto, only the size at creation
  * @param shards the number of shards, a power of two; an update may only keep or double it
- * @param replaceAfter how long a node may be gone before it is to be replaced; {@code 0} means never. The operator
- *     validates this field, but does not act on it yet
+ * @param replaceAfter how long a node may be gone before it is replaced; {@code 0} means never
+ * @param replaceWhen absent means {@link ReplaceWhen#MACHINE_GONE}
  * @param config node settings, by their names in {@code kv-node.yaml}
  * @param image the container image of the nodes; absent means the operator's default image
  */
@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "self.replicas >= size(self.zones) || self.replicas < 1",
         fieldPath = ".replicas",
-        messageExpression = "'spec.replicas is ' + digit(self.replicas) + ', but spec.zones has ' +"
-                + " digit(size(self.zones)) + ' zones and none may stay empty; set replicas to at least ' +"
-                + " digit(size(self.zones)) + ' or remove a zone'")
+        messageExpression = "'spec.replicas is ' + digits(self.replicas) + ', but spec.zones has ' +"
+                + " digits(size(self.zones)) + ' zones and none may stay empty; set replicas to at least ' +"
+                + " digits(size(self.zones)) + ' or remove a zone'")
 @ValidationRule(
         value = "self.zones.all(z, self.zones.exists_one(o, o.name == z.name))",
         fieldPath = ".zones",
@@ -87,16 +87,26 @@ import org.jspecify.annotations.Nullable;
                 + " spec.replication.factor ' + digit(self.replication.factor) + '; raise it to the factor'")
 @ValidationRule(
         value = "!has(self.autoscaling.minReplicas) || !has(self.autoscaling.maxReplicas)"
-                + " || (size(self.zones) == self.replication.factor"
-                + " ? (self.autoscaling.minReplicas + size(self.zones) - 1) / size(self.zones)"
-                + " <= self.autoscaling.maxReplicas / size(self.zones)"
+                + " || (" + KVClusterSpec.DOMAINS + " == self.replication.factor"
+                + " ? (self.autoscaling.minReplicas + self.replication.factor - 1) / self.replication.factor"
+                + " <= self.autoscaling.maxReplicas / self.replication.factor"
                 + " : self.autoscaling.minReplicas <= self.autoscaling.maxReplicas)",
         fieldPath = ".autoscaling.maxReplicas",
         messageExpression = "'spec.autoscaling allows no size between minReplicas ' +"
                 + " digits(self.autoscaling.minReplicas) + ' and maxReplicas ' +"
-                + " digits(self.autoscaling.maxReplicas) + (size(self.zones) == self.replication.factor ?"
-                + " ' in whole rounds of ' + digit(size(self.zones)) + ' nodes, one per zone' : '') + '; raise"
+                + " digits(self.autoscaling.maxReplicas) + (" + KVClusterSpec.DOMAINS + " == self.replication.factor ?"
+                + " ' in whole rounds of ' + digit(self.replication.factor) + ' nodes, one per zone' : '') + '; raise"
                 + " maxReplicas or lower minReplicas'")
+@ValidationRule(
+        value = "self.autoscaling.mode != 'Auto' || self.zones.all(z, (has(z.nodeWeight) ? z.nodeWeight : 1)"
+                + " == (has(self.zones[0].nodeWeight) ? self.zones[0].nodeWeight : 1))",
+        fieldPath = ".autoscaling.mode",
+        message = SpecRules.UNEQUAL_IN_AUTO)
+@ValidationRule(
+        value = "!has(self.external)"
+                + " || (has(self.security) && self.security.tls == 'Required' && !self.security.anonymous)",
+        fieldPath = ".external",
+        message = ServiceRules.EXTERNAL_BUT_OPEN)
 public record KVClusterSpec(
         @JsonPropertyDescription("Nodes in all zones together. In mode Auto only the size at creation.")
         @Required
@@ -105,9 +115,9 @@ public record KVClusterSpec(
         @SpecReplicas
         Integer replicas,
 
-        @JsonPropertyDescription("Where nodes run. Nodes are spread over the zones by weight.")
+        @JsonPropertyDescription("Where nodes run: zones, or pools within zones. Nodes are spread by weight.")
         @Required
-        @Size(min = 1, max = 9)
+        @Size(min = 1, max = 18)
         List<Zone> zones,
 
         @JsonPropertyDescription("How many copies, and how many must answer.") @Default("{}")
@@ -141,7 +151,7 @@ public record KVClusterSpec(
         @JsonPropertyDescription("How data moves when the ring changes.") @Default("{}")
         Rebalance rebalance,
 
-        @JsonPropertyDescription("Has no effect yet. How long a node may be gone before it is replaced; 0 is never.")
+        @JsonPropertyDescription("How long a node may be gone before it is replaced; 0 is never.")
         @Default("30m")
         @ValidationRule(
                 value = "type(self) == int ? self == 0 : self.matches('^(0|[1-9][0-9]{0,4}[smhd])$')",
@@ -149,6 +159,11 @@ public record KVClusterSpec(
                         "'spec.replaceAfter is ' + (type(self) == int ? number(int(self)) : self) + '; use a"
                                 + " number with s, m, h or d, such as 30m, or 0 for never'")
         IntOrString replaceAfter,
+
+        @JsonPropertyDescription("MachineGone replaces a dead node only if no machine is left for its volume."
+                + " Unreachable needs no such proof. Absent: MachineGone.")
+        @Nullable
+        ReplaceWhen replaceWhen,
 
         @JsonPropertyDescription("How nodes are restarted for a change.") @Default("{}")
         Rolling rolling,
@@ -185,6 +200,9 @@ public record KVClusterSpec(
         @JsonPropertyDescription("The Service that clients use.") @Default("{}")
         ServiceSettings service,
 
+        @JsonPropertyDescription("A Service for clients outside Kubernetes. Only for a closed cluster.") @Nullable
+        External external,
+
         @JsonPropertyDescription("What else the pods of the nodes carry.") @Default("{}")
         PodSettings pod,
 
@@ -192,7 +210,15 @@ public record KVClusterSpec(
         String image,
 
         @JsonPropertyDescription("The operator changes nothing while this is true; status goes on.") @Default("false")
-        Boolean paused) {
+        Boolean paused,
+
+        @JsonPropertyDescription("No node runs while this is true; the volumes are kept. Absent: false.")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        Boolean asleep) {
+
+    /** CEL for the number of failure domains: it counts the pools that come first by name in theirs. */
+    static final String DOMAINS = "size(self.zones.filter(z, self.zones.all(o, o.name >= z.name"
+            + " || (has(o.inZone) ? o.inZone : o.name) != (has(z.inZone) ? z.inZone : z.name))))";
 
     private static final String RESERVED = "['name', 'zone', 'dataDir', 'bindHost', 'advertiseHost', 'httpPort',"
             + " 'respPort', 'peerPort', 'membershipPort', 'adminPort', 'endpointPort', 'adminTokenFile']";
@@ -214,5 +240,11 @@ public record KVClusterSpec(
         service = Objects.requireNonNullElse(service, ServiceSettings.DEFAULT);
         pod = Objects.requireNonNullElse(pod, PodSettings.DEFAULT);
         paused = Objects.requireNonNullElse(paused, false);
+        asleep = Objects.requireNonNullElse(asleep, false);
+    }
+
+    /** The failure domains of the pools, each once, in the order of {@code zones}. */
+    public List<String> domains() {
+        return zones.stream().map(Zone::domain).distinct().toList();
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
-import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import java.util.Objects;
 
@@ -12,7 +11,7 @@ import java.util.Objects;
  * Who may read the nodes' metrics, which are served on the admin port.
  *
  * @param from who may reach the admin port, besides the pods in the operator's namespace
- * @param serviceMonitor must be false, because this release cannot create a Prometheus ServiceMonitor
+ * @param serviceMonitor whether the operator makes a ServiceMonitor that has Prometheus scrape the nodes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Monitoring(
@@ -21,12 +20,7 @@ public record Monitoring(
         @Size(max = 32)
         List<PolicyPeer> from,
 
-        @JsonPropertyDescription("Whether to make a ServiceMonitor. Not in this release.")
-        @Default("false")
-        @ValidationRule(
-                value = "!self",
-                message = "spec.monitoring.serviceMonitor is true, but this release makes no ServiceMonitor; set"
-                        + " it to false and scrape port 9600 of the pods")
+        @JsonPropertyDescription("Whether to make a ServiceMonitor for the Prometheus Operator.") @Default("false")
         Boolean serviceMonitor) {
 
     static final Monitoring DEFAULT = new Monitoring(List.of(), false);

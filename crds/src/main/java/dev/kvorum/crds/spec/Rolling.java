@@ -7,10 +7,10 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import java.util.Objects;
 
-/** Settings for rolling restarts after a change of the spec. The operator does not read them. */
+/** Settings for rolling restarts after a change of the spec. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Rolling(
-        @JsonPropertyDescription("Has no effect: the operator restarts one node at a time.")
+        @JsonPropertyDescription("How many nodes of one zone may restart together, if every shard keeps its quorum.")
         @Default("1")
         @Min(1)
         @Max(64)

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SpecRules {
 
-    private static final String NAME = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
+    static final String UNEQUAL_IN_AUTO = "spec.autoscaling.mode is Auto, but the pools differ in nodeWeight; give"
+            + " all the same nodeWeight, or set the mode to Recommend";
 
     /** Matches any Kubernetes quantity. Amounts below one byte are refused later, by their value. */
     private static final String MEMORY =
@@ -42,11 +43,15 @@ public final class SpecRules {
         rules.judgeSize();
         rules.judgeLevels();
         rules.judgeBuckets();
+        spec.zones().forEach(rules::judgePool);
+        rules.judgeStorage();
         rules.judgeAmounts();
         rules.judgeAutoscaling();
+        rules.judgeNodeWeights();
         rules.judgeRest();
         rules.judgePods();
         rules.judgeSecurity();
+        rules.broken.addAll(ServiceRules.broken(spec));
         rules.broken.addAll(SchemaLimits.broken(spec));
         return rules.broken;
     }
@@ -60,7 +65,7 @@ public final class SpecRules {
                         + ", and the number of zones, " + zones.size());
         unless(isDistinct(zones), "spec.zones names a zone twice; give every zone a name of its own");
         unless(
-                zones.stream().allMatch(zone -> zone.matches(NAME)),
+                zones.stream().allMatch(zone -> zone.matches(Syntax.NAME)),
                 "spec.zones has a name that is no label; use lower-case letters, digits and \"-\"");
         unless(
                 spec.zones().stream().allMatch(zone -> areLabels(zone.nodeSelector())),
@@ -136,21 +141,40 @@ public final class SpecRules {
                 "bucket " + bucket.name() + " has conflict: lww with write " + text(write) + "; use quorum");
     }
 
+    private void judgePool(Zone pool) {
+        String path = "spec.zones[" + pool.name() + "]";
+        unless(
+                pool.inZone() == null || pool.inZone().matches(Syntax.NAME),
+                path + ".inZone is " + pool.inZone() + "; use lower-case letters, digits and \"-\"");
+        judgeVolume(path + ".storage", pool.sizeOr(Storage.SMALLEST), pool.storageClassOr(null));
+        judgeResources(path + ".resources", pool.resourcesOr(Resources.DEFAULT));
+    }
+
+    private void judgeStorage() {
+        Storage storage = spec.storage();
+        judgeVolume("spec.storage", storage.size(), storage.storageClassName());
+        if (storage.autoGrow() != null && storage.size().matches(Storage.SIZE)) {
+            judgeBytes("spec.storage.autoGrow.maxSize", storage.autoGrow().maxSize(), storage.size());
+        }
+    }
+
+    private void judgeVolume(String path, String size, @Nullable String storageClass) {
+        judgeBytes(path + ".size", size, Storage.SMALLEST);
+        unless(
+                storageClass == null || Syntax.isSubdomain(storageClass),
+                path + ".storageClassName is " + storageClass + "; use lower-case letters, digits, \"-\" and \".\"");
+    }
+
+    private void judgeBytes(String path, @Nullable String size, String least) {
+        unless(
+                size != null
+                        && size.matches(Storage.SIZE)
+                        && amount(new IntOrString(size)).compareTo(amount(new IntOrString(least))) >= 0,
+                path + " is " + size + "; use bytes with a unit, at least " + least);
+    }
+
     private void judgeAmounts() {
-        String size = spec.storage().size();
-        unless(
-                size.matches(Storage.SIZE)
-                        && amount(new IntOrString(size)).compareTo(amount(new IntOrString(Storage.SMALLEST))) >= 0,
-                "spec.storage.size is " + size + "; use bytes with a unit, at least " + Storage.SMALLEST);
-        unless(
-                spec.storage().storageClassName() == null
-                        || Syntax.isSubdomain(spec.storage().storageClassName()),
-                "spec.storage.storageClassName is " + spec.storage().storageClassName()
-                        + "; use lower-case letters, digits, \"-\" and \".\"");
-        Resources resources = spec.resources();
-        Stream.of(resources.requests(), resources.limits()).forEach(this::judgeAmounts);
-        judgeLimit("cpu", resources.requests().cpu(), resources.limits().cpu());
-        judgeLimit("memory", resources.requests().memory(), resources.limits().memory());
+        judgeResources("spec.resources", spec.resources());
         unless(
                 text(spec.rebalance().bytesPerSecondPerNode()).matches("[1-9][0-9]{0,9}(Ki|Mi|Gi)?"),
                 "spec.rebalance.bytesPerSecondPerNode is "
@@ -160,23 +184,31 @@ public final class SpecRules {
                 "spec.replaceAfter is " + text(spec.replaceAfter()) + "; use a duration such as 30m, or 0 for never");
     }
 
-    private void judgeAmounts(Resources.Amounts amounts) {
-        judgeAmount(amounts.cpu(), Resources.Amounts.CPU, "cpu", "cores such as 2, 0.5 or 500m");
-        judgeAmount(amounts.memory(), MEMORY, "memory", "bytes with a unit, such as 1Gi");
+    private void judgeResources(String path, Resources resources) {
+        for (Resources.Amounts amounts : List.of(resources.requests(), resources.limits())) {
+            judgeAmount(amounts.cpu(), Resources.Amounts.CPU, path + " has cpu", "cores such as 2, 0.5 or 500m");
+            judgeAmount(amounts.memory(), MEMORY, path + " has memory", "bytes with a unit, such as 1Gi");
+        }
+        judgeLimit(path, "cpu", resources.requests().cpu(), resources.limits().cpu());
+        judgeLimit(
+                path,
+                "memory",
+                resources.requests().memory(),
+                resources.limits().memory());
     }
 
     private void judgeAmount(@Nullable IntOrString amount, String form, String what, String remedy) {
         unless(
                 amount == null || (isAmount(amount, form) && (!form.equals(MEMORY) || isAByte(amount))),
-                "spec.resources has " + what + " " + (amount == null ? "" : text(amount)) + "; use " + remedy);
+                what + " " + (amount == null ? "" : text(amount)) + "; use " + remedy);
     }
 
-    private void judgeLimit(String what, @Nullable IntOrString request, @Nullable IntOrString limit) {
+    private void judgeLimit(String path, String what, @Nullable IntOrString request, @Nullable IntOrString limit) {
         if (request != null && limit != null && isAmount(request, MEMORY) && isAmount(limit, MEMORY)) {
             unless(
                     amount(request).compareTo(amount(limit)) <= 0,
-                    "spec.resources.requests." + what + " is " + text(request) + ", above limits." + what + " "
-                            + text(limit) + "; raise the limit or lower the request");
+                    path + ".requests." + what + " is " + text(request) + ", above limits." + what + " " + text(limit)
+                            + "; raise the limit or lower the request");
         }
     }
 
@@ -194,12 +226,17 @@ public final class SpecRules {
                 scaling.minReplicas() == null || scaling.minReplicas() >= factor(),
                 "spec.autoscaling.minReplicas is " + scaling.minReplicas() + "; raise it to the factor, " + factor());
         if (scaling.minReplicas() != null && scaling.maxReplicas() != null) {
-            int round = spec.zones().size() == factor() ? factor() : 1;
+            int round = spec.domains().size() == factor() ? factor() : 1;
             unless(
                     (scaling.minReplicas() + round - 1) / round <= scaling.maxReplicas() / round,
                     "spec.autoscaling allows no size between " + scaling.minReplicas() + " and " + scaling.maxReplicas()
                             + " in rounds of " + round + "; raise maxReplicas");
         }
+    }
+
+    private void judgeNodeWeights() {
+        long weights = spec.zones().stream().map(Zone::weightOfNode).distinct().count();
+        unless(spec.autoscaling().mode() != Autoscaling.Mode.AUTO || weights <= 1, UNEQUAL_IN_AUTO);
     }
 
     private void judgeRest() {
@@ -216,9 +253,6 @@ public final class SpecRules {
                 Stream.concat(spec.clients().from().stream(), spec.monitoring().from().stream())
                         .allMatch(SpecRules::canBeWritten),
                 "a peer in a from list has a bad label or block of addresses; use blocks such as 10.0.0.0/8");
-        unless(
-                !spec.monitoring().serviceMonitor(),
-                "spec.monitoring.serviceMonitor is true; set it to false in this release");
     }
 
     private void judgeSecurity() {
@@ -234,7 +268,8 @@ public final class SpecRules {
                 .map(Security.UserNamespace::name)
                 .toList();
         unless(
-                isDistinct(namespaces) && namespaces.stream().allMatch(name -> name != null && name.matches(NAME)),
+                isDistinct(namespaces)
+                        && namespaces.stream().allMatch(name -> name != null && name.matches(Syntax.NAME)),
                 "spec.security.userNamespaces has a bad name, or one name twice; list each namespace once");
     }
 

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Objects;
@@ -12,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The persistent volume of each node.
  *
- * @param size bytes as in a claim; a change does not resize existing volumes
+ * @param size bytes as in a claim; volumes grow to it, but never shrink
  * @param storageClassName absent means the default class of the Kubernetes cluster
  * @param whenDeleted whether the volumes are kept or deleted when the KVCluster is deleted
  * @param whenScaled whether a node's volume is kept or deleted when a scale-down removes the node
@@ -24,10 +27,16 @@ import org.jspecify.annotations.Nullable;
         messageExpression = "'spec.storage.storageClassName goes from ' + (has(oldSelf.storageClassName) ?"
                 + " oldSelf.storageClassName : 'the default class') + ' to ' + (has(self.storageClassName) ?"
                 + " self.storageClassName : 'the default class') + ', but a volume keeps its class; restore the old"
-                + " value, or make a new cluster'")
+                + " value, and add pools of the new class'")
+@ValidationRule(
+        value = "!has(self.autoGrow) || !isQuantity(self.size) || (self.autoGrow.maxSize.matches('" + Storage.SIZE
+                + "') && !quantity(self.autoGrow.maxSize).isLessThan(quantity(self.size)))",
+        fieldPath = ".autoGrow.maxSize",
+        messageExpression = "'spec.storage.autoGrow.maxSize is ' + self.autoGrow.maxSize + '; use bytes with a unit,"
+                + " at least spec.storage.size ' + self.size")
 public record Storage(
         @JsonPropertyDescription(
-                "Size of each volume, such as 10Gi, 1.5Ti or 2G. Volumes that are there stay as they are.")
+                "Size of each volume, such as 10Gi, 1.5Ti or 2G. Volumes grow to it, but never shrink.")
         @Default("10Gi")
         @Size(max = 16)
         @ValidationRule(
@@ -51,16 +60,48 @@ public record Storage(
         Policy whenDeleted,
 
         @JsonPropertyDescription("What becomes of the volume of a node that left for good.") @Default("Retain")
-        Policy whenScaled) {
+        Policy whenScaled,
+
+        @JsonPropertyDescription("Lets volumes grow as they fill. Absent: they grow only when size is raised.")
+        @Nullable
+        AutoGrow autoGrow) {
 
     static final String SIZE = "^([0-9]{1,7}([.][0-9]{1,6})?([KMGT]i|[kMGT])|[0-9]{1,15})$";
     static final String SMALLEST = "512Mi";
+    static final String SIZE_RULE =
+            "self.matches('" + SIZE + "') && !quantity(self).isLessThan(quantity('" + SMALLEST + "'))";
     static final Storage DEFAULT = new Storage("10Gi", null, Policy.RETAIN, Policy.RETAIN);
 
     public Storage {
         size = Objects.requireNonNullElse(size, "10Gi");
         whenDeleted = Objects.requireNonNullElse(whenDeleted, Policy.RETAIN);
         whenScaled = Objects.requireNonNullElse(whenScaled, Policy.RETAIN);
+    }
+
+    /** Volumes that do not grow by themselves. */
+    public Storage(String size, @Nullable String storageClassName, Policy whenDeleted, Policy whenScaled) {
+        this(size, storageClassName, whenDeleted, whenScaled, null);
+    }
+
+    /** When and how far volumes grow by themselves. */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record AutoGrow(
+            @JsonPropertyDescription("When one volume is fuller than this, all of its pool grow.")
+            @Default("70")
+            @Min(1)
+            @Max(95)
+            Integer atPercent,
+
+            @JsonPropertyDescription("By how much of their size they grow.") @Default("50") @Min(1) @Max(400)
+            Integer byPercent,
+
+            @JsonPropertyDescription("No volume grows beyond this size by itself.") @Required @Size(max = 16)
+            String maxSize) {
+
+        public AutoGrow {
+            atPercent = Objects.requireNonNullElse(atPercent, 70);
+            byPercent = Objects.requireNonNullElse(byPercent, 50);
+        }
     }
 
     /** Whether a node's volume is kept or deleted when the node or the whole KVCluster is removed. */

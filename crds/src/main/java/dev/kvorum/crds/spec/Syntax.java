@@ -9,6 +9,7 @@ import java.util.Map;
  */
 final class Syntax {
 
+    static final String NAME = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$";
     static final String SUBDOMAIN = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$";
     private static final String LABEL_KEY =
             "^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$";
@@ -16,6 +17,10 @@ final class Syntax {
     private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
     private static final String CIDR = "^((" + BYTE + "[.]){3}" + BYTE + "/(3[0-2]|[12]?[0-9])"
             + "|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$";
+
+    /** A DNS name whose last part begins with a letter, an IPv4 address, or an IPv6 address without brackets. */
+    static final String HOST = "^(([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?[.])*[a-z]([-a-z0-9]{0,61}[a-z0-9])?|(" + BYTE
+            + "[.]){3}" + BYTE + "|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7})$";
 
     static final String SUBDOMAIN_RULE = "self.matches('" + SUBDOMAIN + "')";
     static final String SUBDOMAIN_REMEDY = "\"; use lower-case letters, digits, \"-\" and \".\"'";

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
-/** Where clients connect inside the Kubernetes cluster: a URL for HTTP, and {@code host:port} for RESP. */
+/** Where clients connect: a URL for HTTP, and {@code host:port} for RESP. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Endpoints(
         @JsonPropertyDescription("HTTP address of the client Service.") @Size(max = 256) @Nullable
@@ -18,4 +18,20 @@ public record Endpoints(
                 "RESP address at which the cluster looks like one node. Absent while no pod offers it.")
         @Size(max = 256)
         @Nullable
-        String single) {}
+        String single,
+
+        @JsonPropertyDescription("HTTP address for clients outside Kubernetes. Absent until it can be used.")
+        @Size(max = 300)
+        @Nullable
+        String externalHttp,
+
+        @JsonPropertyDescription("RESP address for clients outside Kubernetes. Absent until it can be used.")
+        @Size(max = 300)
+        @Nullable
+        String externalResp) {
+
+    /** The addresses of a cluster that serves only inside Kubernetes. */
+    public Endpoints(@Nullable String http, @Nullable String resp, @Nullable String single) {
+        this(http, resp, single, null, null);
+    }
+}

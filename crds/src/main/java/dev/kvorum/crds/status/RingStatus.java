@@ -27,7 +27,7 @@ public record RingStatus(
         @JsonPropertyDescription("Shards of the ring.") @Nullable
         Integer shards,
 
-        @JsonPropertyDescription("Nodes of the ring in each zone.") @Size(max = 9)
+        @JsonPropertyDescription("Nodes of the ring in each zone.") @Size(max = 64)
         List<ZoneNodes> zones,
 
         @JsonPropertyDescription("Shards that still change nodes.") @Nullable

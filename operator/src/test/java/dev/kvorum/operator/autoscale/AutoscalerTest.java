@@ -174,7 +174,7 @@ class AutoscalerTest {
 
     @Test
     void keepsLimitsThatHaveNoWholeRoundBetweenThem() {
-        Autoscaling spec = new Autoscaling(Mode.AUTO, 4, 5, Scaled.OPS, new ScaleUp(0), new ScaleDown(0, 1));
+        Autoscaling spec = new Autoscaling(Mode.AUTO, 4, 5, Scaled.OPS, new ScaleUp(0), new ScaleDown(0, 1), false);
         Policy policy = new Policy(spec, 3, 3, 256, 1);
         assertThat(List.of(policy.min(), policy.max())).containsExactly(4, 5);
     }

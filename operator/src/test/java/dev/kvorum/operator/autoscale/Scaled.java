@@ -41,7 +41,8 @@ final class Scaled {
 
     static Policy policy(Targets targets, int upSeconds, int downSeconds) {
         return new Policy(
-                new Autoscaling(Mode.AUTO, 2, 31, targets, new ScaleUp(upSeconds), new ScaleDown(downSeconds, 34)),
+                new Autoscaling(
+                        Mode.AUTO, 2, 31, targets, new ScaleUp(upSeconds), new ScaleDown(downSeconds, 34), false),
                 3,
                 3,
                 256,

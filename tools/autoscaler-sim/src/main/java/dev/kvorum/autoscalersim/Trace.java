@@ -77,7 +77,8 @@ final class Trace {
         Targets targets = targetsCpu()
                 ? new Targets(null, CPU_PERCENT, STORAGE_PERCENT, 20)
                 : new Targets(OPS_PER_NODE, null, STORAGE_PERCENT, 20);
-        Autoscaling spec = new Autoscaling(Mode.AUTO, MIN, MAX, targets, new ScaleUp(60), new ScaleDown(3600, 34));
+        Autoscaling spec =
+                new Autoscaling(Mode.AUTO, MIN, MAX, targets, new ScaleUp(60), new ScaleDown(3600, 34), false);
         return new Policy(spec, ROUND, MIN, SHARDS, 1);
     }
 
