@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
@@ -160,7 +161,7 @@ public class Actor {
             case Action.Touch(Pod patch) -> touch(patch);
             case Action.Repair repair -> putBack(withUid(repair.object(), repair.uid()));
             case Action.Remove remove -> remove(remove.object());
-            case Action.Evict(Pod pod) -> api.evict(pod);
+            case Action.Evict evict -> evict(evict);
             case Action.MarkClaim mark -> api.applyFirmly(mark.mark());
             case Action.Found found -> fence.during(() -> nodes.found(door(found.address(), seen), found.document()));
             case Action.ChangeSettings change ->
@@ -241,6 +242,16 @@ public class Actor {
                 throw e;
             }
         }
+    }
+
+    private void evict(Action.Evict evict) {
+        api.evict(evict.pod());
+        evict.along().forEach(this::remove);
+    }
+
+    private static String names(Action.Evict evict) {
+        return name(evict.pod())
+                + evict.along().stream().map(pod -> ", " + name(pod)).collect(Collectors.joining());
     }
 
     private void create(Secret secret, ClusterRef cluster) {
@@ -334,7 +345,7 @@ public class Actor {
             case Action.Repair repair ->
                 name(repair.object()) + (isOurChange(repair) ? "" : " (" + repair.because() + ")");
             case Action.Remove remove -> name(remove.object()) + " (" + remove.because() + ")";
-            case Action.Evict(Pod pod) -> name(pod);
+            case Action.Evict evict -> names(evict);
             case Action.MarkClaim mark -> mark.mark().getMetadata().getName();
             case Action.Found found -> found.pod();
             case Action.Join join -> join.pod();

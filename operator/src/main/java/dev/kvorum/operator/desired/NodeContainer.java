@@ -60,7 +60,7 @@ final class NodeContainer {
                         mount(DATA, DATA_PATH),
                         mount(SCRATCH, "/tmp"))
                 .addAllToVolumeMounts(zoneSettings.mountsKeys() ? List.of(mount(KEYS, KEYS_PATH)) : List.of())
-                .withResources(resources(zoneSettings.resources()))
+                .withResources(resources(zone.resourcesOr(zoneSettings.resources())))
                 // The admin API answers even before the store is open, so 600 s of silence mean a hung process.
                 .withStartupProbe(probe("/health/started", 1, 600))
                 .withLivenessProbe(probe("/health/live", 10, 6))
@@ -116,7 +116,7 @@ final class NodeContainer {
                         .withNewFieldRef("v1", "metadata.name")
                         .endValueFrom()
                         .build(),
-                variable("KVORUM_ZONE", zone.name()),
+                variable("KVORUM_ZONE", zone.domain()),
                 variable("KVORUM_ADVERTISE_HOST", cluster.host("$(KVORUM_NAME)")),
                 variable("KVORUM_DATA_DIR", DATA_PATH),
                 variable("KVORUM_ADMIN_TOKEN_FILE", ADMIN_PATH + "/" + AdminSecret.TOKEN));

@@ -25,7 +25,7 @@ public final class Placement {
      * that its nodes may run on any host.
      */
     public static Map<String, String> nodeSelector(Zone zone) {
-        return Objects.requireNonNullElse(zone.nodeSelector(), Map.of("topology.kubernetes.io/zone", zone.name()));
+        return Objects.requireNonNullElse(zone.nodeSelector(), Map.of("topology.kubernetes.io/zone", zone.domain()));
     }
 
     /**
@@ -44,7 +44,7 @@ public final class Placement {
                 .withMatchLabels(blueprint.cluster().selector())
                 .endLabelSelector()
                 .build();
-        if (blueprint.topology().zones().size() < blueprint.factor()) {
+        if (zones(blueprint) < blueprint.factor()) {
             apart.setRequiredDuringSchedulingIgnoredDuringExecution(
                     with(apart.getRequiredDuringSchedulingIgnoredDuringExecution(), otherHost));
         } else {
@@ -54,6 +54,13 @@ public final class Placement {
         }
         affinity.setPodAntiAffinity(apart);
         return affinity;
+    }
+
+    private static long zones(Blueprint blueprint) {
+        return blueprint.topology().zones().stream()
+                .map(pool -> blueprint.zone(pool.zone()).domain())
+                .distinct()
+                .count();
     }
 
     private static <T> List<T> with(List<T> list, T more) {

@@ -7,7 +7,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The number of nodes in each zone. Zones are sorted by name, and everything that lists nodes uses this order. */
+/**
+ * The number of nodes of each pool. As in {@code spec.zones}, "zone" here is the name of the pool, not its failure
+ * domain. Pools are sorted by name, and everything that lists nodes uses this order.
+ */
 public record Topology(List<ZoneSize> zones) {
 
     public Topology {

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rendering version of the operator's rules for building pods; after an update of the operator the old version
  *     stays in use until some change restarts the nodes anyway
+ * @param resources those of pools without their own
+ * @param volumeSize of the pool that these settings are stored for, like {@code storageClassName}
  * @param users who decides under which user id pods run; null means the operator
  * @param claims version of the rules for building volume claims, fixed once the StatefulSet exists; null means version
  *     1
@@ -133,7 +135,6 @@ public record ZoneSettings(
                 settings.put(name, value);
             }
         });
-        var known = zones.stream().map(Zone::name).toList();
         return new ZoneSettings(
                 rendering,
                 image,
@@ -142,11 +143,34 @@ public record ZoneSettings(
                 pod,
                 other.volumeSize,
                 other.storageClassName,
-                Stream.concat(zones.stream(), other.zones.stream().filter(zone -> !known.contains(zone.name())))
-                        .toList(),
+                zonesAfter(other),
                 users,
                 other.claims,
                 imageNamed);
+    }
+
+    /** A {@code nodeWeight} that the spec has dropped is stored as 1, so that the nodes return to that. */
+    private List<Zone> zonesAfter(ZoneSettings other) {
+        return Stream.concat(
+                        zones.stream().map(zone -> other.zone(zone.name()).nodeWeight() == null ? zone : weighed(zone)),
+                        other.zones.stream().filter(zone -> !names(zone.name())))
+                .toList();
+    }
+
+    private static Zone weighed(Zone zone) {
+        return new Zone(
+                zone.name(),
+                zone.weight(),
+                zone.nodeSelector(),
+                zone.inZone(),
+                zone.weightOfNode(),
+                zone.resources(),
+                zone.storage());
+    }
+
+    public ZoneSettings withVolume(String size, @Nullable String className) {
+        return new ZoneSettings(
+                rendering, image, resources, config, pod, size, className, zones, users, claims, imageNamed);
     }
 
     /**
@@ -188,7 +212,7 @@ public record ZoneSettings(
         var pods = new ZoneSettings(
                 rendering,
                 image,
-                resources,
+                zone(zone).resourcesOr(resources),
                 config,
                 pod,
                 "",
@@ -241,6 +265,12 @@ public record ZoneSettings(
         var names = new ArrayList<String>();
         addIf(names, !image.equals(wanted.image), "image " + image + " → " + wanted.image);
         addIf(names, !resources.equals(wanted.resources), "resources");
+        addIf(
+                names,
+                zones.stream()
+                        .anyMatch(zone -> !Objects.equals(
+                                zone.resources(), wanted.zone(zone.name()).resources())),
+                "zones[].resources");
         addIf(names, !config.equals(wanted.config), "config");
         addIf(names, !pod.equals(wanted.pod), "pod");
         addIf(names, !selectors().equals(wanted.selectors()) && sameZones(wanted), "zones[].nodeSelector");

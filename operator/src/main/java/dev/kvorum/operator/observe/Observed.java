@@ -285,7 +285,7 @@ public record Observed(
                 .map(status -> status.getUpdateRevision());
     }
 
-    private Optional<StatefulSet> statefulSet(String zone) {
+    public Optional<StatefulSet> statefulSet(String zone) {
         return statefulSets()
                 .filter(set -> set.getMetadata().getName().equals(cluster.statefulSet(zone)))
                 .findFirst();

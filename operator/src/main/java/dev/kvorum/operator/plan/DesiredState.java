@@ -172,7 +172,7 @@ record DesiredState(
             // nodes running, and follow the spec's size only once each has reported that it is empty.
             case Identity.Fresh _ ->
                 seen.document()
-                        .map(document -> Roster.topology(document.nodes()))
+                        .map(document -> roster.topology(document.nodes()))
                         .filter(founding -> emptyNodes(seen, founding).size() < founding.size())
                         .orElse(roster.wanted());
             case Identity.Mixture _ -> roster.found();

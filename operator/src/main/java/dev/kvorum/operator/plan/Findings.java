@@ -3,6 +3,8 @@ package dev.kvorum.operator.plan;
 import dev.kvorum.crds.spec.Zone;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Placement;
+import dev.kvorum.operator.desired.Topology;
+import dev.kvorum.operator.desired.Topology.Place;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
@@ -11,6 +13,7 @@ import dev.kvorum.operator.plan.health.Others;
 import dev.kvorum.operator.plan.health.Served;
 import dev.kvorum.operator.plan.spec.Buckets;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
+import dev.kvorum.operator.plan.spec.Pools;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Reason;
@@ -158,22 +161,27 @@ final class Findings {
     }
 
     /**
-     * Whether only one node does not serve, and the operator itself evicted it for an update a short time ago. Such a
-     * node is not reported as down.
+     * Whether the nodes that do not serve are those that the operator itself stopped for an update a short time ago.
+     * They are not reported as down.
      */
     private boolean isRestarting(Instant now) {
-        List<String> missing = desired.running().pods(seen.cluster()).stream()
-                .filter(pod -> seen.pod(pod).filter(PodSeen::ready).isEmpty())
+        List<Place> missing = desired.running().places().stream()
+                .filter(place -> podAt(place).filter(PodSeen::ready).isEmpty())
                 .toList();
-        return missing.size() == 1
+        return missing.size() <= seen.spec().rolling().maxUnavailable()
+                && Pools.zonesOf(seen, Topology.ofPlaces(missing.stream())) == 1
                 && !Served.saidDown(seen.status())
                 && Restarts.progress(seen, desired).isPresent()
-                && seen.pod(missing.getFirst())
-                        .filter(pod -> pod.isBroken()
+                && missing.stream()
+                        .flatMap(place -> podAt(place).stream())
+                        .noneMatch(pod -> pod.isBroken()
                                 || (pod.made() != null
                                         && pod.made().plus(RESTART_PATIENCE).isBefore(now)
-                                        && !pod.terminating()))
-                        .isEmpty();
+                                        && !pod.terminating()));
+    }
+
+    private Optional<PodSeen> podAt(Place place) {
+        return seen.pod(seen.cluster().pod(place.zone(), place.ordinal()));
     }
 
     private void sayRolling() {
@@ -268,7 +276,7 @@ final class Findings {
                 .filter(pod -> seen.spec().zones().stream()
                         .anyMatch(zone -> zone.name().equals(pod.place().zone())))
                 .forEach(pod -> zones.computeIfAbsent(String.valueOf(pod.host()), host -> new TreeSet<>())
-                        .add(pod.place().zone()));
+                        .add(zone(pod).domain()));
         String together = zones.entrySet().stream()
                 .filter(host -> host.getValue().size() > 1)
                 .map(host -> String.join(" and ", host.getValue()) + " are both on " + host.getKey())

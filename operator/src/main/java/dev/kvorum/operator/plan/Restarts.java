@@ -7,9 +7,11 @@ import dev.kvorum.operator.plan.health.Others;
 import dev.kvorum.operator.plan.health.Served;
 import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.spec.Identity;
+import dev.kvorum.operator.plan.spec.Together;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Comparator;
 import java.util.List;
@@ -58,8 +60,8 @@ final class Restarts {
     }
 
     /**
-     * Evicts one running pod of a former template, if all other nodes are healthy. Pods whose node does not serve go
-     * first.
+     * Evicts the next running pods of a former template, if all other nodes are healthy. Pods whose node does not serve
+     * go first.
      */
     static Step restartNodes(Observed seen, DesiredState desired) {
         List<PodSeen> due = obsolete(seen)
@@ -69,21 +71,31 @@ final class Restarts {
         if (due.isEmpty()) {
             return Step.done("restart nodes");
         }
-        PodSeen next = due.getFirst();
+        List<PodSeen> next = next(seen, desired, due);
+        int most = seen.spec().rolling().maxUnavailable();
         return held(seen, desired, next)
                 .map(why -> Step.waiting(
                         "restart nodes",
                         Reason.ROLLING,
-                        "restarts nodes one at a time, so that they take the changed template: " + names(due)
+                        "restarts nodes " + (most == 1 ? "one" : "up to " + most)
+                                + " at a time, so that they take the changed template: " + names(due)
                                 + "; the next goes when all others do well. Now: " + why))
                 .orElseGet(() -> Step.proceed("restart nodes", List.of(restart(seen, next))));
     }
 
-    private static Action restart(Observed seen, PodSeen next) {
+    /** Nodes that serve go one by one if a ring change may begin, since the table that was judged would not last. */
+    private static List<PodSeen> next(Observed seen, DesiredState desired, List<PodSeen> due) {
+        boolean goesAlone = isBudgetOutOfReach(seen)
+                || (due.getFirst().ready() && !desired.roster().areOwnersAsWanted());
+        return goesAlone ? List.of(due.getFirst()) : Together.of(seen, due);
+    }
+
+    private static Action restart(Observed seen, List<PodSeen> next) {
+        List<Pod> pods =
+                next.stream().map(pod -> PodRef.of(seen.cluster(), pod)).toList();
         return isBudgetOutOfReach(seen)
-                ? new Action.Remove(
-                        PodRef.of(seen.cluster(), next), Reason.NODE_RESTARTED, "the updated nodes wait for it")
-                : new Action.Evict(PodRef.of(seen.cluster(), next));
+                ? new Action.Remove(pods.getFirst(), Reason.NODE_RESTARTED, "the updated nodes wait for it")
+                : new Action.Evict(pods.getFirst(), pods.subList(1, pods.size()));
     }
 
     /**
@@ -94,14 +106,15 @@ final class Restarts {
         return seen.pods().stream().anyMatch(pod -> Links.isApartByRelease(seen, pod));
     }
 
-    private static Optional<String> held(Observed seen, DesiredState desired, PodSeen next) {
-        if (next.ready() && desired.roster().isMoving()) {
+    private static Optional<String> held(Observed seen, DesiredState desired, List<PodSeen> next) {
+        boolean serves = next.getFirst().ready();
+        if (serves && desired.roster().isMoving()) {
             return Optional.of(new Holdups(seen, desired.roster()).ofMoves().orElse("shards are moving"));
         }
         List<String> others = desired.running().pods(seen.cluster()).stream()
-                .filter(pod -> !pod.equals(next.name()))
+                .filter(pod -> next.stream().map(PodSeen::name).noneMatch(pod::equals))
                 .toList();
-        boolean needsBudget = next.ready() && !isBudgetOutOfReach(seen);
+        boolean needsBudget = serves && !isBudgetOutOfReach(seen);
         return Others.trouble(seen, others)
                 .map(why -> why + new Remedies(seen, desired.roster()).ifStuck(others))
                 .or(() -> needsBudget ? spentBudget(seen) : Optional.empty());

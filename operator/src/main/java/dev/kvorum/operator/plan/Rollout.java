@@ -10,6 +10,7 @@ import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.observe.PodSeen.Life;
 import dev.kvorum.operator.plan.health.Others;
 import dev.kvorum.operator.plan.spec.Identity;
+import dev.kvorum.operator.plan.spec.Pools;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,13 +55,29 @@ final class Rollout {
         List<String> zones = running.zones().stream().map(ZoneSize::zone).toList();
         List<String> turn = switch (identity) {
             case Identity.Fresh _ -> zones;
-            case Identity.Known _ -> rollout.next(zones).stream().toList();
+            case Identity.Known _ ->
+                rollout.next(zones)
+                        .map(next -> rollout.withNeighbours(next, zones))
+                        .orElse(List.of());
             case Identity.Mixture _ -> List.of();
         };
         var zoneSettings = new TreeMap<String, ZoneSettings>();
-        zones.forEach(
-                zone -> zoneSettings.put(zone, turn.contains(zone) ? rollout.asked(zone) : rollout.lasting(zone)));
+        for (String zone : zones) {
+            ZoneSettings pods = turn.contains(zone) ? rollout.asked(zone) : rollout.lasting(zone);
+            zoneSettings.put(zone, Pools.withOwnVolume(seen, zone, pods));
+        }
         return zoneSettings;
+    }
+
+    /** The pools of one zone take a changed template together. */
+    private List<String> withNeighbours(String next, List<String> pools) {
+        return pools.stream()
+                .filter(pool -> pool.equals(next) || (shareZone(pool, next) && isWaiting(pool)))
+                .toList();
+    }
+
+    private boolean shareZone(String pool, String other) {
+        return Pools.zoneOf(seen, pool).equals(Pools.zoneOf(seen, other));
     }
 
     /**
@@ -141,7 +158,7 @@ final class Rollout {
      */
     private boolean mayGo(String zone) {
         List<Place> elsewhere = running.places().stream()
-                .filter(place -> !place.zone().equals(zone))
+                .filter(place -> !shareZone(place.zone(), zone))
                 .toList();
         return elsewhere.stream().allMatch(this::isMade)
                 && Others.trouble(
@@ -178,7 +195,7 @@ final class Rollout {
      * settings at once.
      */
     private ZoneSettings lasting(String zone) {
-        return isWaiting(zone) && present(zone).names(zone) ? present(zone) : news(zone);
+        return isWaiting(zone) && !Pools.isNew(seen, zone) ? present(zone) : news(zone);
     }
 
     private ZoneSettings asked(String zone) {

@@ -1,8 +1,8 @@
 package dev.kvorum.operator.plan;
 
+import dev.kvorum.crds.spec.Zone;
 import dev.kvorum.operator.desired.Spread;
 import dev.kvorum.operator.desired.Topology;
-import dev.kvorum.operator.desired.Topology.Place;
 import dev.kvorum.operator.desired.Topology.ZoneSize;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
 import dev.kvorum.operator.node.NodeReport;
@@ -12,13 +12,15 @@ import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.NodeAnswer;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.spec.Pools;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Reason;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +36,7 @@ final class Roster {
     /** Ids of the nodes that hold a shard, or that a move waits for. */
     private final Set<String> holders;
 
+    private final Map<String, Integer> nodeWeights = new HashMap<>();
     private final Leavers leavers;
 
     Roster(Observed seen) {
@@ -41,6 +44,9 @@ final class Roster {
         this.wanted = Spread.of(
                 Math.max(Sizing.wanted(seen), seen.spec().zones().size()),
                 seen.spec().zones());
+        for (Zone pool : seen.spec().zones()) {
+            Pools.nodeWeight(seen, pool).ifPresent(weight -> nodeWeights.put(pool.name(), weight));
+        }
         Stream<String> replicas =
                 seen.ring().stream().flatMap(ring -> ring.table().stream()).flatMap(row -> row.replicas().stream());
         this.holders = Stream.concat(replicas, seen.moves().stream().flatMap(TransitionReport.Move::needs))
@@ -79,7 +85,22 @@ final class Roster {
     }
 
     boolean areOwnersAsWanted() {
-        return Set.copyOf(wantedPods()).equals(owners().stream().map(Node::name).collect(Collectors.toSet()));
+        return Set.copyOf(wantedPods()).equals(owners().stream().map(Node::name).collect(Collectors.toSet()))
+                && owners().stream().allMatch(node -> wantedWeight(node) == weight(node));
+    }
+
+    /** The share of the shards that this member is to have, relative to the others. */
+    int wantedWeight(Node member) {
+        return Pools.placeOf(seen, member)
+                .map(place -> nodeWeights.get(place.zone()))
+                .orElseGet(() -> weight(member));
+    }
+
+    private int weight(Node member) {
+        return seen.transitions()
+                .flatMap(report -> report.owner(member.name()))
+                .map(TransitionReport.Owner::weight)
+                .orElse(member.weight());
     }
 
     boolean isMoving() {
@@ -152,7 +173,7 @@ final class Roster {
         if (wanted.size() < factor) {
             return refused(Reason.TOO_FEW_NODES, "the ring keeps " + factor + " copies; raise spec.replicas to that");
         }
-        if (wanted.zones().size() < zones) {
+        if (Pools.zonesOf(seen, wanted) < zones) {
             return refused(Reason.TOO_FEW_ZONES, "more copies would share a zone; keep " + zones + " in spec.zones");
         }
         return hasOldNodes()
@@ -199,17 +220,9 @@ final class Roster {
         return pod.answer().heard().filter(report -> report.state() == state).isPresent();
     }
 
-    /**
-     * The number of pods that each zone needs for these members, read from the ordinals in their names. Members that
-     * are not named like pods are left out, because a person must have added them outside Kubernetes.
-     */
-    static Topology topology(List<Node> nodes) {
-        return Topology.ofPlaces(nodes.stream()
-                .filter(node -> node.name().matches(".*-" + Pattern.quote(node.zone()) + "-[0-9]{1,4}"))
-                .map(node -> {
-                    String ordinal = node.name().substring(node.name().lastIndexOf('-') + 1);
-                    return new Place(node.zone(), Integer.parseInt(ordinal));
-                }));
+    /** The number of pods that each pool needs for these members. */
+    Topology topology(List<Node> nodes) {
+        return Topology.ofPlaces(nodes.stream().flatMap(node -> Pools.placeOf(seen, node).stream()));
     }
 
     private Topology claimed() {

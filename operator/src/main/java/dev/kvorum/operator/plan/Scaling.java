@@ -86,7 +86,7 @@ record Scaling(Observed seen, Roster roster) {
         }
         List<RingOrder.Share> shares = roster.wantedPods().stream()
                 .map(pod -> roster.member(pod).orElseThrow())
-                .map(node -> new RingOrder.Share(node.id(), node.weight()))
+                .map(node -> new RingOrder.Share(node.id(), roster.wantedWeight(node)))
                 .toList();
         return seen.transitions().map(report -> new RingOrder.Change(shares, report.changeId()));
     }
@@ -176,7 +176,7 @@ record Scaling(Observed seen, Roster roster) {
                 .map(change -> Turn.of(
                         Reason.SHARDS_MOVING,
                         "ring change " + change.id() + " makes " + change.moves() + " moves to "
-                                + Roster.topology(roster.owners()) + "; "
+                                + roster.topology(roster.owners()) + "; "
                                 + new Holdups(seen, roster).ofMoves().orElse("status.ring shows what is left"),
                         List.of()));
     }

@@ -2,6 +2,7 @@ package dev.kvorum.operator.plan;
 
 import dev.kvorum.crds.spec.Autoscaling;
 import dev.kvorum.crds.spec.KVClusterSpec;
+import dev.kvorum.crds.spec.Resources;
 import dev.kvorum.crds.status.AutoscalerStatus;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.operator.autoscale.Activity;
@@ -123,17 +124,25 @@ final class Sizing {
     }
 
     static Policy policy(KVClusterSpec spec) {
-        int zones = spec.zones().size();
+        int zones = spec.domains().size();
         int factor = spec.replication().factor();
+        // Nodes of equal weight get equal load, so the smallest reach their target first.
+        double cores = spec.zones().stream()
+                .mapToDouble(pool -> cores(pool.resourcesOr(spec.resources())))
+                .min()
+                .orElseGet(() -> cores(spec.resources()));
+        int fewest = Math.max(spec.zones().size(), factor);
+        return new Policy(spec.autoscaling(), zones == factor ? zones : 1, fewest, spec.shards(), cores);
+    }
+
+    private static double cores(Resources resources) {
         // Kubernetes copies a limit into a missing request.
-        IntOrString request = spec.resources().requests().cpu();
-        IntOrString cpu = request != null ? request : spec.resources().limits().cpu();
-        double cores = cpu == null
-                ? 0
+        IntOrString request = resources.requests().cpu();
+        IntOrString cpu = request != null ? request : resources.limits().cpu();
+        return cpu == null
+                ? 1
                 : new Quantity(String.valueOf(cpu.getValue()))
                         .getNumericalAmount()
                         .doubleValue();
-        return new Policy(
-                spec.autoscaling(), zones == factor ? zones : 1, Math.max(zones, factor), spec.shards(), cores);
     }
 }

@@ -16,6 +16,7 @@ import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.RingHealth;
+import dev.kvorum.operator.plan.spec.Pools;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the status of a KVCluster after one pass. */
 public final class StatusReport {
 
-    private static final int MOST_ZONES = 9;
+    private static final int MOST_ZONES = 18;
 
     private final Observed seen;
     private final Plan plan;
@@ -65,7 +66,7 @@ public final class StatusReport {
                 plan.running().size(),
                 ready,
                 ready + "/" + plan.running().size(),
-                plan.running().zones().size(),
+                Pools.zonesOf(seen, plan.running()),
                 version(),
                 selector(),
                 ringStatus(),
@@ -281,7 +282,7 @@ public final class StatusReport {
     }
 
     /**
-     * The number of member nodes in each zone, cut to the nine zones that the CRD allows in the status. While old zones
+     * The number of member nodes in each zone, cut to the 18 zones that the CRD allows in the status. While old zones
      * are replaced by new ones, the cluster can have more.
      */
     private static List<ZoneNodes> zones(RingReport held) {

@@ -28,6 +28,20 @@ class SpreadTest {
         assertThat(Spread.of(nodes, zones)).hasToString(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "4, 1, 'a 1, a2 1, b 1, c 1'",
+        "6, 1, 'a 1, a2 1, b 2, c 2'",
+        "9, 1, 'a 2, a2 1, b 3, c 3'",
+        "12, 2, 'a 2, a2 4, b 3, c 3'",
+    })
+    void nodesGoToZonesFirstAndThenToTheirPools(int nodes, int weight, String expected) {
+        var second = new Zone("a2", weight, null, "a", null, null, null);
+        var pools = List.of(new Zone("a", 1, null), new Zone("b", 1, null), second, new Zone("c", 1, null));
+
+        assertThat(Spread.of(nodes, pools)).hasToString(expected);
+    }
+
     /**
      * For any zone weights, all nodes are placed and no zone is empty. No zone gets more than its share of the nodes,
      * rounded up.

@@ -215,6 +215,7 @@ final class Controllers {
         if (runs) {
             nodes.links.runs(address, image);
             nodes.start(api.uid(PersistentVolumeClaim.class, "data-" + name), name, address);
+            nodes.zones.put(name, zone(pod));
             deliverKeys(pod, address);
         }
         boolean ready = runs
@@ -227,6 +228,14 @@ final class Controllers {
         if (!status.equals(pod.getStatus())) {
             api.edit(Pod.class, name, live -> live.setStatus(status));
         }
+    }
+
+    private static String zone(Pod pod) {
+        return pod.getSpec().getContainers().getFirst().getEnv().stream()
+                .filter(variable -> variable.getName().equals("KVORUM_ZONE"))
+                .map(variable -> variable.getValue())
+                .findFirst()
+                .orElse("default");
     }
 
     /** Pods get their keys one after the other, so that a skipped step shows as two nodes that cannot talk. */

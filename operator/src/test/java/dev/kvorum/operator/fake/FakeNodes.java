@@ -40,6 +40,9 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
 
     public final FakeLinks links = new FakeLinks();
     public final FakeKeys keys = new FakeKeys();
+    /** The zone with which the node in each pod was started. */
+    final Map<String, String> zones = new TreeMap<>();
+
     private final Map<String, Volume> volumes = new TreeMap<>();
     private final Map<String, String> claimByAddress = new TreeMap<>();
     private final Set<String> down = new HashSet<>();
@@ -335,7 +338,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     public void join(Door member, Door empty) {
         reach(empty);
         Volume volume = volume(empty.host());
-        volume.id = authority(member).ring().join(volume.id, volume.pod);
+        volume.id = authority(member).ring().join(volume.id, volume.pod, Objects.requireNonNull(zones.get(volume.pod)));
         volume.document = volume(member.host()).document;
     }
 

@@ -34,6 +34,8 @@ public final class FakeRing {
     private List<String> owners;
     private RingOrder.Throttle throttle = new RingOrder.Throttle(2, 128 << 20);
     private @Nullable String running;
+    private List<String> seated = List.of();
+    private boolean isByZone;
     private boolean isHeld;
     private long epoch = 1;
     private int shards;
@@ -60,6 +62,22 @@ public final class FakeRing {
     public void lack(String pod, String... awaitedPods) {
         incomplete.add(id(pod));
         awaited = Stream.of(awaitedPods).map(this::id).toList();
+    }
+
+    public void weigh(String id, int weight) {
+        members.replaceAll(node -> node.id().equals(id)
+                ? new Node(id, node.name(), node.zone(), weight, node.host(), node.ports())
+                : node);
+    }
+
+    /** Gives each shard one replica in each zone from now on. Otherwise it lies on neighbours in the list of nodes. */
+    public void placeByZone() {
+        isByZone = true;
+    }
+
+    /** Makes the nodes in these pods the voters. The first leads. */
+    public void seat(String... pods) {
+        seated = Stream.of(pods).map(this::id).toList();
     }
 
     public void loseWrites() {
@@ -100,6 +118,9 @@ public final class FakeRing {
     }
 
     List<String> voters() {
+        if (!seated.isEmpty()) {
+            return seated;
+        }
         return holders.containsAll(founding.voters()) ? founding.voters() : holders.subList(0, 3);
     }
 
@@ -107,11 +128,10 @@ public final class FakeRing {
      * Adds the node in this pod as a member, and returns its id. If the pod is a member already, its node has lost its
      * volume, and gets its former id back.
      */
-    String join(String id, String pod) {
+    String join(String id, String pod, String zone) {
         Optional<Node> known =
                 members.stream().filter(node -> node.name().equals(pod)).findFirst();
         if (known.isEmpty()) {
-            String zone = pod.substring(pod.indexOf('-') + 1, pod.lastIndexOf('-'));
             members.add(new Node(id, pod, zone, 1, pod, members.getFirst().ports()));
             epoch++;
         }
@@ -151,6 +171,7 @@ public final class FakeRing {
         assertThat(change.supersedes()).isEqualTo(running);
         owners = change.nodes().stream().map(RingOrder.Share::id).toList();
         assertThat(owners).allMatch(this::has);
+        change.nodes().forEach(share -> weigh(share.id(), share.weight()));
         running = "change-" + epoch;
         if (!isHeld) {
             finish();
@@ -167,7 +188,8 @@ public final class FakeRing {
                 0,
                 List.of(),
                 members.stream()
-                        .filter(node -> change.nodes().contains(new RingOrder.Share(node.id(), 1)))
+                        .filter(node -> change.nodes().stream()
+                                .anyMatch(share -> share.id().equals(node.id())))
                         .map(node -> new PlanReport.Intake(node.name(), 1 << 30))
                         .toList());
     }
@@ -177,7 +199,7 @@ public final class FakeRing {
                 epoch,
                 members.stream()
                         .filter(node -> owners.contains(node.id()))
-                        .map(node -> new TransitionReport.Owner(node.id(), node.name(), node.zone(), 1))
+                        .map(node -> new TransitionReport.Owner(node.id(), node.name(), node.zone(), node.weight()))
                         .toList(),
                 throttle,
                 running == null ? null : new TransitionReport.Change(running, 24, 12, 1_000, 10L),
@@ -203,9 +225,19 @@ public final class FakeRing {
                 IntStream.range(0, shards).mapToObj(this::row).toList());
     }
 
+    private String holderIn(int zone, int shard) {
+        List<Node> nodes =
+                members.stream().filter(node -> holders.contains(node.id())).toList();
+        String name = nodes.stream().map(Node::zone).distinct().toList().get(zone);
+        List<Node> within =
+                nodes.stream().filter(node -> node.zone().equals(name)).toList();
+        return within.get(shard % within.size()).id();
+    }
+
     private RingReport.Row row(int shard) {
         List<String> replicas = IntStream.range(0, founding.factor())
-                .mapToObj(replica -> holders.get((shard + replica) % holders.size()))
+                .mapToObj(replica ->
+                        isByZone ? holderIn(replica, shard) : holders.get((shard + replica) % holders.size()))
                 .toList();
         return new RingReport.Row(
                 shard, replicas, replicas.stream().filter(incomplete::contains).toList(), awaited, loss);

@@ -4,10 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.crds.spec.KVClusterSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SizingTest {
+
+    @Test
+    void roundsCountZonesAndCoresAreThoseOfTheSmallestPool() {
+        var policy = Sizing.policy(new KubernetesSerialization().unmarshal("""
+                replicas: 6
+                resources: {requests: {cpu: 4}}
+                zones: [{name: a}, {name: b}, {name: c}, {name: small, inZone: a, resources: {requests: {cpu: 2}}}]
+                """, KVClusterSpec.class));
+
+        assertThat(policy.round()).isEqualTo(3);
+        assertThat(policy.min()).isEqualTo(6);
+        assertThat(policy.cpuCores()).isEqualTo(2);
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

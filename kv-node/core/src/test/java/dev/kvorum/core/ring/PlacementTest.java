@@ -74,6 +74,17 @@ class PlacementTest {
     }
 
     @Test
+    void changedWeightMovesShardsOnlyWithinItsZone() {
+        List<RingNode> nodes = new ArrayList<>(
+                List.of(Fleet.node(0, "a", 1), Fleet.node(1, "a", 1), Fleet.node(2, "b", 1), Fleet.node(3, "c", 1)));
+        PlacementPlan before = Placement.fresh(256, 3, nodes);
+        nodes.set(1, Fleet.node(1, "a", 2));
+        PlacementPlan after = Placement.plan(3, nodes, before.table());
+        assertThat(loads(after.table())).containsEntry(Fleet.id(0), 85).containsEntry(Fleet.id(1), 171);
+        assertThat(after.moves()).isEqualTo(171 - 128);
+    }
+
+    @Test
     void unequalZonesGiveUpSharesByWeightAndSaySo() {
         List<RingNode> nodes = List.of(
                 Fleet.node(0, "a", 1),

@@ -8,6 +8,7 @@ import dev.kvorum.operator.observe.Observed;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Chooses the spec that the operator follows. If the present spec breaks a rule and the cluster holds data, the
@@ -23,7 +24,8 @@ public record FollowedSpec(Observed seen, List<String> broken, boolean isHopeles
     private static final List<String> ZONE_SETTINGS = List.of("image", "resources", "config", "pod", "zones");
 
     public static FollowedSpec of(Observed seen) {
-        List<String> broken = SpecCheck.broken(seen.spec());
+        List<String> broken = Stream.concat(SpecCheck.broken(seen.spec()).stream(), Pools.broken(seen).stream())
+                .toList();
         if (broken.isEmpty()) {
             return new FollowedSpec(seen, broken, false);
         }

@@ -2,6 +2,7 @@ package dev.kvorum.operator.plan.spec;
 
 import dev.kvorum.crds.spec.Bucket;
 import dev.kvorum.crds.spec.KVClusterSpec;
+import dev.kvorum.crds.spec.Zone;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Doors;
 import dev.kvorum.operator.desired.Topology;
@@ -23,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class Founding {
 
     private static final int GENERATION = 1;
-    private static final int WEIGHT = 1;
     private static final int MAX_VOTERS = 5;
 
     private Founding() {}
@@ -37,16 +37,24 @@ public final class Founding {
         List<Node> nodes = topology.places().stream()
                 .map(place -> {
                     String pod = cluster.pod(place.zone(), place.ordinal());
+                    Zone pool = pool(spec, place.zone());
                     return new Node(
                             Objects.requireNonNull(reports.get(pod)).id(),
                             pod,
-                            place.zone(),
-                            WEIGHT,
+                            pool.domain(),
+                            pool.weightOfNode(),
                             cluster.host(pod),
                             ports(adminPort));
                 })
                 .toList();
         return document(cluster.uid(), spec, spec.shards(), spec.replication().factor(), nodes, buckets(spec));
+    }
+
+    private static Zone pool(KVClusterSpec spec, String name) {
+        return spec.zones().stream()
+                .filter(pool -> pool.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /**

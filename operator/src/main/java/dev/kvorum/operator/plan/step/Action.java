@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +62,11 @@ public sealed interface Action {
     /**
      * Evicts a pod, so that its StatefulSet creates it again from the changed template. The disruption budget may
      * forbid it.
+     *
+     * @param along pods of its zone that are deleted once the eviction is granted. A budget wide enough to evict them
+     *     would also let a drain take nodes of two zones
      */
-    record Evict(Pod pod) implements Action {}
+    record Evict(Pod pod, List<Pod> along) implements Action {}
 
     /**
      * Annotates a volume claim with the ids of the cluster and the node whose data it holds. Also adds or removes the
