@@ -53,6 +53,20 @@ final class AdminClient implements AutoCloseable {
         return send(HttpRequest.newBuilder(uri(node, path)).POST(BodyPublishers.ofString(json)));
     }
 
+    /** Gets this path from the node's admin API, and returns the JSON; an empty object if the node does not answer. */
+    JsonNode look(Node node, String path) {
+        try {
+            return node.address().isEmpty()
+                    ? Ground.json("{}")
+                    : get(node, path).body();
+        } catch (IOException silent) {
+            return Ground.json("{}");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Ground.json("{}");
+        }
+    }
+
     /** Whether the node says that it is ready. */
     boolean isReady(Node node) throws InterruptedException {
         try {

@@ -46,7 +46,7 @@ record Filling(int keys, int valueBytes) {
         return run(doors, new Talk(key -> new String[] {"GET", "filled-" + key}, this::value));
     }
 
-    private String value(int key) {
+    String value(int key) {
         byte[] bytes = new byte[valueBytes];
         new SplittableRandom(key).nextBytes(bytes);
         return Base64.getEncoder().encodeToString(bytes).substring(0, valueBytes);

@@ -56,7 +56,9 @@ final class OpenLoad implements AutoCloseable {
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
     private final LongAdder failedTwice = new LongAdder();
     private final Latencies latencies = new Latencies();
+    private final LongAdder refused = new LongAdder();
     private final Thread starter;
+    private volatile boolean areDisksFull;
 
     OpenLoad(RetryingClient client, String prefix, int keys, int perSecond, long seed) {
         this.client = client;
@@ -130,10 +132,32 @@ final class OpenLoad implements AutoCloseable {
     }
 
     private void failed(String operation, IOException why) {
+        if (areDisksFull && operation.startsWith("SET") && isRefusalOfFullDisk(why.getCause())) {
+            refused.increment();
+            return;
+        }
         failedTwice.increment();
         if (failures.size() < MOST_FAILURES_KEPT) {
             failures.add(operation + ": " + why.getMessage());
         }
+    }
+
+    static boolean isRefusalOfFullDisk(@Nullable Throwable why) {
+        return why instanceof RespClient.ErrorReply
+                && String.valueOf(why.getMessage()).startsWith("READONLY");
+    }
+
+    /** Until {@link #expectRoom}, a write that is refused for a full disk counts as {@link #refused}, not as failed. */
+    void expectFullDisks() {
+        areDisksFull = true;
+    }
+
+    void expectRoom() {
+        areDisksFull = false;
+    }
+
+    long refused() {
+        return refused.sum();
     }
 
     /** How many requests failed on both their first attempt and their retry. {@link #failures} lists only some. */

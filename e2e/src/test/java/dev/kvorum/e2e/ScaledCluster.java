@@ -127,7 +127,10 @@ final class ScaledCluster implements AutoCloseable {
     }
 
     Map<String, Integer> shardsByNode() {
-        JsonNode ring = ring();
+        return shardsByNode(ring());
+    }
+
+    static Map<String, Integer> shardsByNode(JsonNode ring) {
         List<JsonNode> replicas = ring.path("table")
                 .valueStream()
                 .flatMap(row -> row.path("replicas").valueStream())
@@ -216,18 +219,8 @@ final class ScaledCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** Gets this path from the node's admin API, and returns the JSON; an empty object if the node does not answer. */
     JsonNode ask(Node node, String path) {
-        try {
-            return node.address().isEmpty()
-                    ? Ground.json("{}")
-                    : admin.get(node, path).body();
-        } catch (IOException silent) {
-            return Ground.json("{}");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Ground.json("{}");
-        }
+        return admin.look(node, path);
     }
 
     /**

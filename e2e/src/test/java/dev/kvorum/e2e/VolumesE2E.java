@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Node;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -116,7 +115,7 @@ class VolumesE2E {
         return new Replacement(
                 deletedNs,
                 System.nanoTime(),
-                look(admin, successor, "/admin/v1/transitions").path("copying"));
+                admin.look(successor, "/admin/v1/transitions").path("copying"));
     }
 
     private Node awaitNewVolume(AdminClient admin, String name, String former) {
@@ -139,10 +138,10 @@ class VolumesE2E {
 
     /** Whether the node is ready, and every replica of every shard is complete. */
     private static boolean isWhole(AdminClient admin, Node node) {
-        if (!look(admin, node, "/admin/v1/node").path("state").asText().equals("ready")) {
+        if (!admin.look(node, "/admin/v1/node").path("state").asText().equals("ready")) {
             return false;
         }
-        JsonNode shards = look(admin, node, "/admin/v1/ring").path("table");
+        JsonNode shards = admin.look(node, "/admin/v1/ring").path("table");
         boolean isWhole = !shards.isEmpty();
         for (JsonNode shard : shards) {
             isWhole &=
@@ -152,20 +151,6 @@ class VolumesE2E {
     }
 
     private static String volume(AdminClient admin, Node node) {
-        return look(admin, node, "/admin/v1/node").path("volumeId").asText();
-    }
-
-    private static JsonNode look(AdminClient admin, Node node, String path) {
-        if (node.address().isEmpty()) {
-            return Ground.json("{}");
-        }
-        try {
-            return admin.get(node, path).body();
-        } catch (IOException notThere) {
-            return Ground.json("{}");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Ground.json("{}");
-        }
+        return admin.look(node, "/admin/v1/node").path("volumeId").asText();
     }
 }

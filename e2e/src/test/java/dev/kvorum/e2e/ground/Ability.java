@@ -19,6 +19,8 @@ public enum Ability {
     PARTITION("its network cannot be cut from here"),
     /** Tests can restart the kubelets of the Kubernetes nodes. */
     RESTART_KUBELET("it has no kubelets, or they cannot be reached from here"),
+    /** Tests can remove single hosts, and mount file systems on them. The class {@code local} has their disks. */
+    HOSTS("its hosts cannot be reached from here"),
     /** Tests can kill the operator, and another one takes over. */
     KILL_OPERATOR("its operator cannot be ended from here"),
     /** The operator runs with two replicas: an elected leader and a standby. */

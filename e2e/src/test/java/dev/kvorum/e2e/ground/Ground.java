@@ -121,6 +121,11 @@ public interface Ground extends AutoCloseable {
         throw lacks(Ability.RESTART_KUBELET);
     }
 
+    /** The Kubernetes nodes, for faults that last until the result is closed. Needs {@link Ability#HOSTS}. */
+    default Hosts hosts() {
+        throw lacks(Ability.HOSTS);
+    }
+
     /** Identifies the pod or process of the leading operator; empty while none leads. */
     String operator();
 

@@ -67,6 +67,7 @@ enum GroundKind {
                         Ability.PARTITION,
                         Ability.LOAD_IMAGES,
                         Ability.HOST_FILES,
+                        Ability.HOSTS,
                         Ability.RESTART_KUBELET));
             }
             plain.addAll(whereHelmIs());

@@ -73,13 +73,24 @@ record Machines(String command, Kubectl kubectl) {
     }
 
     void restartKubelet(String machine) {
+        Shell.signal("KILL", kubelets(machine));
+    }
+
+    /** Runs a command among the machine's own mounts. */
+    void run(String machine, String... words) {
+        Stream<String> enter = Stream.of(
+                "nsenter", "--mount", "--pid", "--target=" + kubelets(machine).getFirst(), "--");
+        Shell.run(Stream.concat(enter, Stream.of(words)).toArray(String[]::new)).mustSucceed();
+    }
+
+    private static List<Long> kubelets(String machine) {
         List<Long> pids = processes(pid -> file(pid, "cmdline").contains("kubelet\0")
                         && file(pid, "cmdline").contains("--hostname-override\0" + machine + "\0"))
                 .toList();
         if (pids.isEmpty()) {
             throw new AssertionError("no kubelet of " + machine + " is to be seen on this host");
         }
-        Shell.signal("KILL", pids);
+        return pids;
     }
 
     private static boolean isJava(long pid) {

@@ -113,6 +113,11 @@ final class RealGround implements InstalledGround {
     }
 
     @Override
+    public Hosts hosts() {
+        return new Hosts(machines);
+    }
+
+    @Override
     public void close() {
         installation.remove();
     }

@@ -1,0 +1,95 @@
+package dev.kvorum.e2e.ground;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
+
+/** Changes the hosts of a real cluster. Closing undoes the changes, the last one first; wiped disks stay empty. */
+public final class Hosts implements AutoCloseable {
+
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    private final Machines machines;
+    private final Deque<Runnable> undoing = new ArrayDeque<>();
+    private final List<String> away = new ArrayList<>();
+
+    Hosts(Machines machines) {
+        this.machines = machines;
+    }
+
+    public List<String> inZone(String zone) {
+        return machines.inZone(zone);
+    }
+
+    /** Skips the running test unless the zone has a second host. */
+    public void assumeSpareIn(String zone) {
+        Assumptions.assumeTrue(inZone(zone).size() > 1, zone + " has no second host");
+    }
+
+    public void cordon(String host) {
+        undoing.push(() -> kubectl("uncordon", host));
+        kubectl("cordon", host);
+    }
+
+    public void cutOff(String zone) {
+        away.addAll(inZone(zone));
+        undoing.push(() -> machines.tell("heal"));
+        machines.tell("partition", zone);
+    }
+
+    /** Cuts the host's power. */
+    public void switchOff(String host) {
+        machines.tell("kill-node", host);
+        away.add(host);
+        undoing.push(() -> machines.tell("start-node", host));
+    }
+
+    /** Deletes the Node of a host that is off, as a cloud does when a machine is gone. */
+    public void forget(String host) {
+        kubectl("delete", "node", host);
+    }
+
+    /** Deletes the files of a local PersistentVolume. */
+    public void wipe(String volume) {
+        String path = kubectl("get", "pv", volume, "-o", "jsonpath={.spec.local.path}");
+        if (!path.endsWith("/" + volume)) {
+            throw new AssertionError("'" + path + "' is not the directory of " + volume + ": nothing is deleted");
+        }
+        Shell.run("find", path, "-mindepth", "1", "-delete").mustSucceed();
+    }
+
+    /** Mounts a file system in memory on a new directory of the host. */
+    public void mount(String host, String path, long sizeBytes) {
+        machines.run(host, "mkdir", path);
+        undoing.push(() -> machines.run(host, "rmdir", path));
+        machines.run(host, "mount", "-t", "tmpfs", "-o", "mode=777,size=" + sizeBytes, "kvorum-e2e", path);
+        undoing.push(() -> machines.run(host, "umount", "--lazy", path));
+    }
+
+    public void resize(String host, String path, long sizeBytes) {
+        machines.run(host, "mount", "-o", "remount,size=" + sizeBytes, path);
+    }
+
+    private String kubectl(String... arguments) {
+        return machines.kubectl().run(arguments).mustSucceed().out();
+    }
+
+    @Override
+    public void close() {
+        Assertions.assertAll(undoing.stream().map(step -> step::run));
+        for (String host : away) {
+            Awaitility.await(host + " is back")
+                    .atMost(LIMIT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> machines.kubectl()
+                                    .run("wait", "--for=condition=Ready", "node/" + host)
+                                    .code()
+                            == 0);
+        }
+    }
+}
