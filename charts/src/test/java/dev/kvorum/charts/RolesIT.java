@@ -51,6 +51,7 @@ class RolesIT {
             shards: 16
             zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
             image: kvorum/kv-node:broken
+            monitoring: {serviceMonitor: true}
             storage: {size: 1Gi}
             """;
 
@@ -189,7 +190,11 @@ class RolesIT {
         until(cluster, () -> isExplained(cluster));
         cluster.user().delete("pods", other, DeleteOptions.now(Meta.uid(other)));
         until(cluster, () -> cluster.pods().size() == 3);
+        until(
+                cluster,
+                () -> cluster.objects("servicemonitors.monitoring.coreos.com").size() == 1);
         cluster.ask(MENDED);
+        until(cluster, () -> cluster.objects("services").size() == 2);
         until(cluster, () -> cluster.holds("Ready"));
         until(cluster, () -> countClaims(cluster) == 1);
         List<String> pods = cluster.pods().stream().map(Meta::uid).toList();

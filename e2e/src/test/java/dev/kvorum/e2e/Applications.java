@@ -33,9 +33,15 @@ final class Applications {
         this.programs = ground.home().resolve("e2e/target/clients");
     }
 
-    void start() throws IOException {
+    /** Builds the programs that are not Java, and returns their directory. */
+    Path build() {
         Shell.run(BUILD_LIMIT, Map.of(), List.of(ground.home() + "/e2e/clients/build"))
                 .mustSucceed();
+        return programs;
+    }
+
+    void start() throws IOException {
+        build();
         copyClassPath();
         ground.apply(Files.readString(ground.home().resolve("e2e/src/test/resources/application.yaml"))
                 .replace("@CLIENTS@", programs.toString())

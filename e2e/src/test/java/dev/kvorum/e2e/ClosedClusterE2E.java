@@ -7,9 +7,12 @@ import dev.kvorum.e2e.ground.Ability;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
+import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.e2e.ground.Shell;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -90,6 +93,41 @@ class ClosedClusterE2E {
         assertThat(doubting.out()).as(program + " with another CA").isBlank();
         assertThat(doubting.err()).containsIgnoringCase("certificat");
         System.out.println(program + " worked in " + ways.size() + " ways, and not with another CA");
+    }
+
+    @Test
+    @Needs({Ability.CONTAINERS, Ability.HOST_FILES})
+    void clusterClientsOutsideWorkThroughOneTcpProxy(@TempDir Path directory) throws Exception {
+        Path programs = new Applications(ground).build();
+        try (var outside = new FromOutside(cluster)) {
+            Binding binding = outside.open();
+            Path ca = Files.writeString(directory.resolve("ca.crt"), binding.ca());
+            outside.loseNothing(
+                    List.of(
+                            OutsideClient.jedis(binding, ca), OutsideClient.lettuce(binding, ca),
+                            OutsideClient.redisPy(binding, ca, programs), OutsideClient.kvorum(binding)),
+                    this::restartEachNodeIfThereIsTime);
+
+            String url = "https://" + binding.host() + ":8080/v1/buckets/shop/keys/outside:jedis:0";
+            assertThat(cluster.curl(binding.host(), binding.ca(), url)).contains("unauthenticated");
+            assertThat(cluster.curl(binding.host(), binding.ca(), "--oauth2-bearer", binding.password(), url))
+                    .isEqualTo("of-outside:jedis:0");
+            try (RespClient byInnerName = logIn(binding.host())) {
+                assertThat(byInnerName.call("CLUSTER", "NODES"))
+                        .asString()
+                        .contains(cluster.binding().host() + ":6380");
+            }
+        }
+    }
+
+    private void restartEachNodeIfThereIsTime() {
+        if ("all".equals(System.getenv("GROUNDS"))) {
+            for (Node node : ground.nodes(cluster.name())) {
+                ground.kubectl("delete", "pod", node.name()).mustSucceed();
+                ground.awaitAnother(cluster.name(), node, Duration.ofMinutes(3));
+                cluster.awaitClosed();
+            }
+        }
     }
 
     @Test

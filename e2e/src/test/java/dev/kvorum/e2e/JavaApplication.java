@@ -53,7 +53,7 @@ record JavaApplication(String library, Path ca, String mode, String port, String
                 : DefaultJedisClientConfig.builder()
                         .user(user.isEmpty() ? null : user)
                         .password(binding("password"));
-        var config = login.sslOptions(jedisTrust())
+        var config = login.sslOptions(jedisTrust(ca))
                 .timeoutMillis((int) TIMEOUT.toMillis())
                 .build();
         var address = mode.equals("uri")
@@ -73,7 +73,7 @@ record JavaApplication(String library, Path ca, String mode, String port, String
     }
 
     /** Jedis reads no PEM. */
-    private SslOptions jedisTrust() throws IOException, GeneralSecurityException {
+    static SslOptions jedisTrust(Path ca) throws IOException, GeneralSecurityException {
         Path store = Files.createTempFile("trust", ".jks");
         try (var out = Files.newOutputStream(store)) {
             Binding.trustStore(Files.readString(ca)).store(out, new char[0]);

@@ -6,14 +6,22 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code policy.yaml}: which peer keys count, and who may use the doors.
  *
  * @param accept the numbers of the peer keys that a node accepts, in ascending order; may begin with {@link #PLAIN}
  * @param use the one of them with which it speaks to others
+ * @param external the load balancer in front of the single endpoint, if any. It comes with the certificate that must
+ *     name it, so that no client is sent to a name that it cannot verify
  */
-public record Policy(List<Integer> accept, int use, Tls tls, boolean anonymous) {
+public record Policy(
+        List<Integer> accept,
+        int use,
+        Tls tls,
+        boolean anonymous,
+        @Nullable External external) {
 
     /** Stands for no key. */
     public static final int PLAIN = 0;
@@ -22,13 +30,18 @@ public record Policy(List<Integer> accept, int use, Tls tls, boolean anonymous) 
     public static final Policy OPEN = new Policy(List.of(PLAIN), PLAIN, Tls.OPTIONAL, true);
 
     private static final int MOST_BYTES = 4096;
-    private static final Pattern FIELD = Pattern.compile("(\\w++)\\s*+:\\s*+(?:\\[([^\\]]*+)]|(\\w++))");
+    private static final Pattern FIELD = Pattern.compile("(\\w++)\\s*+:\\s*+(?:\\[([^\\]]*+)]|([\\w.:-]++))");
 
     public Policy {
         accept = accept.stream().distinct().sorted().toList();
         if (!accept.contains(use)) {
             throw invalid("use is " + word(use) + ", which accept does not list");
         }
+    }
+
+    /** A policy without a load balancer. */
+    public Policy(List<Integer> accept, int use, Tls tls, boolean anonymous) {
+        this(accept, use, tls, anonymous, null);
     }
 
     /** Reads a YAML mapping whose list is in brackets. Unknown fields are ignored, for newer writers. */
@@ -44,12 +57,15 @@ public record Policy(List<Integer> accept, int use, Tls tls, boolean anonymous) 
                         .toList(),
                 number(field(fields, "use")),
                 isFirst(fields, "tls", "Optional", "Required") ? Tls.OPTIONAL : Tls.REQUIRED,
-                isFirst(fields, "anonymous", "true", "false"));
+                isFirst(fields, "anonymous", "true", "false"),
+                external(fields));
     }
 
     public String text() {
+        String outside =
+                external == null ? "" : ", externalHost: \"" + external.host + "\", externalPort: " + external.port;
         return "{accept: " + accept.stream().map(Policy::word).toList() + ", use: " + word(use) + ", tls: " + tls.word()
-                + ", anonymous: " + anonymous + "}\n";
+                + ", anonymous: " + anonymous + outside + "}\n";
     }
 
     /** Whether the doors refuse plain clients, anonymous ones, or both. */
@@ -60,6 +76,14 @@ public record Policy(List<Integer> accept, int use, Tls tls, boolean anonymous) 
     /** The number of a peer key as the file and the admin API spell it. */
     public static String word(int key) {
         return key == PLAIN ? "plain" : Integer.toString(key);
+    }
+
+    private static @Nullable External external(List<MatchResult> fields) {
+        if (fields.stream().noneMatch(field -> field.group(1).equals("externalHost"))) {
+            return null;
+        }
+        String port = field(fields, "externalPort");
+        return new External(field(fields, "externalHost"), port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : 0);
     }
 
     private static String field(List<MatchResult> fields, String name) {
@@ -90,6 +114,21 @@ public record Policy(List<Integer> accept, int use, Tls tls, boolean anonymous) 
 
     private static InvalidKeys invalid(String why) {
         return new InvalidKeys("policy.yaml: " + why);
+    }
+
+    /** An address that clients dial. An IPv6 host has no brackets. */
+    public record External(String host, int port) {
+
+        public External {
+            if (!host.matches("[\\w.:-]{1,253}") || port < 1 || port > 65_535) {
+                throw invalid("externalHost must be a name or an address, and externalPort a port");
+            }
+        }
+
+        @Override
+        public String toString() {
+            return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        }
     }
 
     /** Whether clients must use TLS. */

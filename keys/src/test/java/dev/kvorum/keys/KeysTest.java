@@ -36,6 +36,17 @@ class KeysTest {
             CA.chain());
 
     @Test
+    void externalAddressIsReadAsItWasWrittenAndChecked() {
+        for (String host : List.of("kv-1.example.com", "tls", "192.0.2.7", "::1", "2001:db8::")) {
+            var policy = new Policy(List.of(1), 1, Policy.Tls.REQUIRED, false, new Policy.External(host, 6379));
+            assertThat(Policy.parse(policy.text().getBytes(StandardCharsets.UTF_8)))
+                    .isEqualTo(policy);
+            byte[] bad = policy.text().replace("6379", "65536").getBytes(StandardCharsets.UTF_8);
+            assertThatThrownBy(() -> Policy.parse(bad)).isInstanceOf(InvalidKeys.class);
+        }
+    }
+
+    @Test
     void directoryGivesBackWhatWasWrittenLast(@TempDir Path directory) {
         KeyFiles.write(directory, Map.of("peer-7.key", bytes("former"), "ca.crt", bytes("other")));
         KeyFiles.write(directory, KEYS.files());

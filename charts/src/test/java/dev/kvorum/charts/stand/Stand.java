@@ -32,6 +32,19 @@ public final class Stand implements AutoCloseable {
 
     private static final Duration RESYNC = Duration.ofMinutes(2);
 
+    private static final String SERVICE_MONITORS = """
+            metadata: {name: servicemonitors.monitoring.coreos.com}
+            spec:
+              group: monitoring.coreos.com
+              scope: Namespaced
+              names: {kind: ServiceMonitor, plural: servicemonitors, singular: servicemonitor}
+              versions:
+              - name: v1
+                served: true
+                storage: true
+                schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+            """;
+
     private final StandNodes nodes = new StandNodes();
     private final ApiServer server;
     private final Agent user;
@@ -44,6 +57,7 @@ public final class Stand implements AutoCloseable {
                 new Objects(new ObjectStore(state.resolve("objects")), new ResourceTypes(), InstantSource.system());
         Groundwork.lay(objects);
         user = new Agent(objects, "user");
+        user.create("customresourcedefinitions.apiextensions.k8s.io", Json.parseObject(SERVICE_MONITORS));
         controllers = ControlLoop.start(objects, state.resolve("volumes"));
         kubelet = StandKubelet.start(new Agent(objects, "kubelet"), nodes);
         server.start(objects, (pod, run) -> Optional.empty(), guard);

@@ -87,7 +87,9 @@ public class Actor {
                 }
                 String why = name(action) + ": " + ServerWords.of(e);
                 failure = Optional.of(new Finding(ConditionType.DEGRADED, Reason.API_REFUSED, why));
-                break;
+                if (!action.isDispensable()) {
+                    break;
+                }
             } catch (NodeAdminException e) {
                 failure = e.isUntimely() ? failure : Optional.of(refused(action, seen, e));
                 if (!stopsNothingElse(action, e)) {

@@ -96,6 +96,15 @@ public record ClusterRef(String namespace, String name, String uid) {
         return name + "-kv";
     }
 
+    public String externalService() {
+        return name + "-external";
+    }
+
+    /** The name of the ServiceMonitor too. */
+    public String metricsService() {
+        return name + "-metrics";
+    }
+
     public String configMap() {
         return name + "-config";
     }
@@ -184,7 +193,7 @@ public record ClusterRef(String namespace, String name, String uid) {
     }
 
     /** The metadata that all objects of this KVCluster have in common. */
-    ObjectMetaBuilder metadata(String objectName) {
+    public ObjectMetaBuilder metadata(String objectName) {
         return new ObjectMetaBuilder()
                 .withNamespace(namespace)
                 .withName(objectName)

@@ -40,7 +40,7 @@ public enum Doors {
         return port;
     }
 
-    String portName() {
+    public String portName() {
         return portName;
     }
 
@@ -60,7 +60,7 @@ public enum Doors {
                 .build();
     }
 
-    ServicePort servicePort(Blueprint.Site site) {
+    public ServicePort servicePort(Blueprint.Site site) {
         return new ServicePortBuilder()
                 .withName(portName)
                 .withPort(port(site))

@@ -1,6 +1,8 @@
 package dev.kvorum.operator.desired;
 
+import dev.kvorum.crds.spec.External;
 import dev.kvorum.crds.spec.PolicyPeer;
+import dev.kvorum.crds.spec.ServiceSettings;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -21,13 +23,33 @@ import org.jspecify.annotations.Nullable;
  * Who may connect to a node: other nodes to the peer ports, the operator and monitoring to the admin port, clients to
  * the client ports. All other connections are refused.
  */
-final class NodeNetworkPolicy {
+public final class NodeNetworkPolicy {
 
     private static final String NAMESPACE_NAME = "kubernetes.io/metadata.name";
 
     private NodeNetworkPolicy() {}
 
     static NetworkPolicy of(Blueprint blueprint) {
+        return withRules(blueprint, List.of());
+    }
+
+    /**
+     * The policy while the external Service exists. Unless that Service keeps the clients' addresses, they come from
+     * those of Kubernetes nodes, which no policy can select. A proxy inside Kubernetes is a client like any other.
+     */
+    public static NetworkPolicy admitting(Blueprint blueprint, External external) {
+        if (clients(blueprint).isEmpty() || external.type() == ServiceSettings.Type.CLUSTER_IP) {
+            return of(blueprint);
+        }
+        List<String> blocks =
+                external.externalTrafficPolicy() == ServiceSettings.TrafficPolicy.LOCAL ? external.from() : List.of();
+        List<NetworkPolicyPeer> sources = blocks.stream()
+                .map(block -> peer(new PolicyPeer(null, null, new PolicyPeer.IpBlock(block, List.of()))))
+                .toList();
+        return withRules(blueprint, List.of(rule(sources, ports(blueprint, Doors.HTTP, Doors.ENDPOINT))));
+    }
+
+    private static NetworkPolicy withRules(Blueprint blueprint, List<NetworkPolicyIngressRule> more) {
         ClusterRef cluster = blueprint.cluster();
         return Stamp.on(new NetworkPolicyBuilder()
                 .withMetadata(cluster.metadata(cluster.nodesService()).build())
@@ -40,6 +62,7 @@ final class NodeNetworkPolicy {
                         rule(peers(cluster), ports(blueprint, Doors.PEER, Doors.MEMBERSHIP, Doors.MEMBERSHIP_UDP)),
                         rule(watchers(blueprint), ports(blueprint, Doors.ADMIN)),
                         rule(clients(blueprint), ports(blueprint, Doors.HTTP, Doors.RESP, Doors.ENDPOINT)))
+                .addAllToIngress(more)
                 .endSpec()
                 .build());
     }

@@ -21,6 +21,7 @@ final class NodesService {
                 .withNewSpec()
                 .withType("ClusterIP")
                 .withClusterIP("None")
+                .withIpFamilyPolicy(ClientService.familyPolicy(blueprint))
                 .withPublishNotReadyAddresses(true)
                 .withSelector(cluster.selector())
                 .withPorts(Arrays.stream(Doors.values())

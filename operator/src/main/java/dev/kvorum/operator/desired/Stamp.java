@@ -32,7 +32,7 @@ public final class Stamp {
      * Puts a hash of this desired object into its annotation {@code kvorum.dev/desired-hash}. A live object with
      * another hash is later recognized as outdated.
      */
-    static <T extends HasMetadata> T on(T object) {
+    public static <T extends HasMetadata> T on(T object) {
         Map<String, String> annotations = new LinkedHashMap<>(
                 Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of()));
         annotations.put(ANNOTATION, hash(object));

@@ -16,6 +16,12 @@ public interface ClusterView {
     <T extends HasMetadata> Stream<T> labelled(Class<T> type, ClusterRef cluster);
 
     /**
+     * As {@link #live}, for a kind that may not be installed. Then it throws Fabric8's {@code
+     * KubernetesClientException} with the code 404.
+     */
+    List<HasMetadata> listed(HasMetadata like);
+
+    /**
      * Recent Kubernetes Events about this object. May block.
      *
      * @return empty also if the operator may not read events, which is logged

@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param claims the volume claims that are not being deleted, sorted by name
  * @param ring the newest ring that a node has reported
  * @param session this operator's session with the authority
- * @param refusals why a StatefulSet cannot create its missing pods, by the name of the StatefulSet
+ * @param refusals why a StatefulSet cannot create its missing pods, by its name; see also {@link MonitorLookup}
  */
 public record Observed(
         ClusterRef cluster,
@@ -84,6 +85,14 @@ public record Observed(
                 .filter(object -> object instanceof Secret
                         && object.getMetadata().getName().equals(name))
                 .map(Secret.class::cast)
+                .findFirst();
+    }
+
+    /** The Service of this name, if it names the KVCluster as its owner. A person's copy of the labels is not enough. */
+    public Optional<Service> ownService(String name) {
+        return owned(Service.class)
+                .filter(service -> service.getMetadata().getName().equals(name)
+                        && !service.getMetadata().getOwnerReferences().isEmpty())
                 .findFirst();
     }
 

@@ -5,6 +5,7 @@ import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Topology.Place;
+import dev.kvorum.operator.desired.monitor.ServiceMonitor;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingOrder;
@@ -127,12 +128,12 @@ public class Observer {
      */
     public Observed complete(Observed seen, List<HasMetadata> wanted, ClusterView view) {
         List<HasMetadata> found = wanted.stream()
-                .filter(object ->
-                        !(object instanceof Secret) && seen.object(object).isEmpty())
+                .filter(object -> !(object instanceof Secret || object instanceof ServiceMonitor)
+                        && seen.object(object).isEmpty())
                 .flatMap(object -> view.live(object).stream())
                 .toList();
         Observed whole = found.isEmpty() ? seen : seen.withObjects(found);
-        return whole.explained(Refusals.of(whole, view));
+        return MonitorLookup.complete(whole.explained(Refusals.of(whole, view)), view);
     }
 
     private List<PodSeen> pods(KVCluster resource, ClusterView view, String token, Trust trust) {

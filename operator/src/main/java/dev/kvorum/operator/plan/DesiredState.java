@@ -2,7 +2,6 @@ package dev.kvorum.operator.plan;
 
 import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.operator.desired.Blueprint;
-import dev.kvorum.operator.desired.ClusterObjects;
 import dev.kvorum.operator.desired.Topology;
 import dev.kvorum.operator.desired.ZoneSettings;
 import dev.kvorum.operator.node.BootstrapDocument;
@@ -10,6 +9,7 @@ import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.keys.KeysPlan;
+import dev.kvorum.operator.plan.reach.Reach;
 import dev.kvorum.operator.plan.spec.Founding;
 import dev.kvorum.operator.plan.spec.Identity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -76,7 +76,7 @@ record DesiredState(
     private static List<HasMetadata> objects(Observed seen, Blueprint blueprint) {
         boolean needsKeys = !KeysPlan.goesWithoutKeys(seen)
                 || blueprint.zoneSettings().values().stream().anyMatch(ZoneSettings::mountsKeys);
-        return ClusterObjects.of(blueprint).stream()
+        return Reach.objects(seen, blueprint).stream()
                 .filter(object -> needsKeys
                         || !(object instanceof Secret)
                         || object.getMetadata().getName().equals(seen.cluster().adminSecret()))

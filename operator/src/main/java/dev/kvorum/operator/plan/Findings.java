@@ -11,6 +11,7 @@ import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.health.Links;
 import dev.kvorum.operator.plan.health.Others;
 import dev.kvorum.operator.plan.health.Served;
+import dev.kvorum.operator.plan.reach.Reach;
 import dev.kvorum.operator.plan.spec.Buckets;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
 import dev.kvorum.operator.plan.spec.Pools;
@@ -69,6 +70,7 @@ final class Findings {
         remarks.sayRingChange();
         remarks.sayZonesTogether();
         remarks.findings.addAll(Sizing.findings(followed.seen()));
+        remarks.findings.addAll(Reach.findings(followed.seen()));
         remarks.sayBuckets();
         remarks.sayTemplate();
         remarks.sayRolling();

@@ -8,6 +8,7 @@ import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.observe.Situation;
 import dev.kvorum.operator.plan.keys.KeysPlan;
+import dev.kvorum.operator.plan.reach.Reach;
 import dev.kvorum.operator.plan.spec.Adoption;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
 import dev.kvorum.operator.plan.spec.Identity;
@@ -61,6 +62,7 @@ public final class Planner {
         return List.of(
                 AuthoritySteps::check,
                 Planner::compareVolumes,
+                (seen, _) -> Reach.withdraw(seen),
                 (_, _) -> keys.step(),
                 Planner::makeObjects,
                 Planner::removeObjects,

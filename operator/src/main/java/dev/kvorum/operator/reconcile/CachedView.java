@@ -32,6 +32,16 @@ final class CachedView implements ClusterView {
         return context.getSecondaryResourcesAsStream(type);
     }
 
+    @Override
+    public List<HasMetadata> listed(HasMetadata like) {
+        return List.copyOf(context.getClient()
+                .resources(like.getClass())
+                .inNamespace(like.getMetadata().getNamespace())
+                .withField("metadata.name", like.getMetadata().getName())
+                .list()
+                .getItems());
+    }
+
     /**
      * Events only explain in the status why pods are missing. If they cannot be read, the pass goes on without them.
      */

@@ -16,6 +16,7 @@ import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.RingHealth;
+import dev.kvorum.operator.plan.keys.ExternalAccess;
 import dev.kvorum.operator.plan.spec.Pools;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.ConditionType;
@@ -347,9 +348,14 @@ public final class StatusReport {
         boolean hasSingle = seen.pods().stream()
                 .flatMap(pod -> seen.zoneSettings(pod.place().zone()).stream())
                 .anyMatch(ZoneSettings::hasSingleEndpoint);
+        var external = new ExternalAccess(seen);
         return new Endpoints(
                 scheme + service + ":" + Doors.HTTP.port(),
                 service + ":" + Doors.RESP.port(),
-                hasSingle ? service + ":" + Doors.ENDPOINT.port() : null);
+                hasSingle ? service + ":" + Doors.ENDPOINT.port() : null,
+                external.published(Doors.HTTP)
+                        .map(address -> "https://" + address)
+                        .orElse(null),
+                external.published(Doors.RESP).orElse(null));
     }
 }

@@ -35,6 +35,7 @@ public final class FakeCluster implements Api, ClusterView {
 
     private final SortedMap<String, Stored> objects = new TreeMap<>();
     private final Map<String, JsonNode> applied = new TreeMap<>();
+    private final List<Class<?>> installed = new ArrayList<>();
     private final List<String> writes = new ArrayList<>();
     private final Map<String, Integer> lives = new TreeMap<>();
     private int reads;
@@ -171,6 +172,22 @@ public final class FakeCluster implements Api, ClusterView {
                         && cluster.name()
                                 .equals(object.getMetadata().getLabels().get(ClusterRef.CLUSTER))
                         && object.getMetadata().getLabels().containsKey(ClusterRef.MANAGED_BY));
+    }
+
+    @Override
+    public List<HasMetadata> listed(HasMetadata like) {
+        ROLE.check("list", like.getClass(), "");
+        if (!installed.contains(like.getClass())) {
+            throw refused(404, "the server could not find the requested resource");
+        }
+        return Stream.ofNullable(objects.get(key(like)))
+                .<HasMetadata>map(stored -> stored.copy(like.getClass()))
+                .toList();
+    }
+
+    /** Installs a kind that not every Kubernetes has. */
+    public void install(Class<? extends HasMetadata> kind) {
+        installed.add(kind);
     }
 
     @Override

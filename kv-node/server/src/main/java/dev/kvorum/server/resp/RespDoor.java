@@ -7,6 +7,7 @@ import dev.kvorum.server.door.GatedRequests;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Endpoints;
+import dev.kvorum.server.net.Tls;
 import dev.kvorum.server.resp.command.Commands;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.RespLoop;
@@ -38,6 +39,7 @@ public final class RespDoor {
     private static final int REDIRECT_LOOK_MS = 250;
 
     private final Vertx vertx;
+    private final DoorSettings config;
     private final Commands commands;
     private final RespLoop loop;
     private final Visitors visitors;
@@ -51,6 +53,7 @@ public final class RespDoor {
      */
     public RespDoor(Vertx vertx, DoorSettings config, GatedRequests requests, NodeView node, RequestMeter meter) {
         this.vertx = vertx;
+        this.config = config;
         this.visitors = node.access().visitors("resp");
         this.commands = new Commands(node, vertx);
         this.loop = new RespLoop(vertx, config, requests, commands, meter);
@@ -72,7 +75,13 @@ public final class RespDoor {
         return open(host, port, (connection, socket) -> {
             var local =
                     (InetSocketAddress) socket.channelHandlerContext().channel().localAddress();
-            connection.client().cameThrough(Endpoint.of(node, local));
+            connection
+                    .client()
+                    .cameThrough(() -> Endpoint.of(
+                            node,
+                            local,
+                            config.policy().external(),
+                            Tls.serverName(connection.channel()).orElse("")));
             socket.shutdownHandler(stopping ->
                     vertx.setTimer(ThreadLocalRandom.current().nextLong(1, SPREAD_MS), due -> connection.leave()));
         });

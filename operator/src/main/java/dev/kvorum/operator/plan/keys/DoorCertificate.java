@@ -30,6 +30,9 @@ final class DoorCertificate {
     /** Since when a new CA is published. Absent once it signs. */
     private static final String PUBLISHED = "ca-published";
 
+    /** The host outside Kubernetes that the operator's certificate names, if any. */
+    private static final String EXTERNAL = "certificate-external";
+
     private final Observed seen;
     private final Lifetimes lifetimes;
     private final Instant now;
@@ -69,8 +72,9 @@ final class DoorCertificate {
             return showing(set, present, cas);
         }
         Credential signed = Issuer.signed(signer, names(seen.cluster()), now, lifetimes.certificate());
+        KeySet noted = externalHost().map(host -> set.noting(EXTERNAL, host)).orElseGet(() -> set.forgetting(EXTERNAL));
         return Request.RENEW_CERTIFICATE.answered(
-                seen, showing(set, signed, cas).noting(SIGNED, now));
+                seen, showing(noted, signed, cas).noting(SIGNED, now));
     }
 
     /** While the user's Secret is bad, its last good certificate stays. If it never had one, the operator's serves. */
@@ -90,6 +94,7 @@ final class DoorCertificate {
         return !present.getIssuerX500Principal().equals(signer.getSubjectX500Principal())
                 || now.isBefore(present.getNotBefore().toInstant())
                 || renewAt(set).filter(now::isBefore).isEmpty()
+                || !externalHost().equals(Optional.ofNullable(set.notes().get(EXTERNAL)))
                 || Request.RENEW_CERTIFICATE.isOpen(seen, set);
     }
 
@@ -137,13 +142,18 @@ final class DoorCertificate {
         return set.time(PUBLISHED).isPresent() ? set.formerCa() : set.ca();
     }
 
-    private static List<String> names(ClusterRef cluster) {
+    private Optional<String> externalHost() {
+        return new ExternalAccess(seen).host();
+    }
+
+    private List<String> names(ClusterRef cluster) {
         var names = new ArrayList<String>();
         for (String service : List.of(cluster.clientService(), cluster.nodesService())) {
             String qualified = service + "." + cluster.namespace();
             names.addAll(List.of(service, qualified, qualified + ".svc", qualified + ".svc.cluster.local"));
         }
         names.addAll(List.of(cluster.host("*"), cluster.host("*") + ".cluster.local", "localhost"));
+        externalHost().ifPresent(names::add);
         return names;
     }
 

@@ -4,6 +4,7 @@ import dev.kvorum.crds.spec.Security;
 import dev.kvorum.keys.Keys;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.operator.desired.ClusterSecrets;
+import dev.kvorum.operator.desired.Doors;
 import dev.kvorum.operator.desired.KeySet;
 import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.Observed;
@@ -47,7 +48,7 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
         next = security.certificateSecret() == null
                 ? doors.withOwn(next)
                 : doors.withSupplied(next, supplied.certificate(security.certificateSecret(), pods));
-        next = withRules(next, security, supplied);
+        next = withRules(next, security, supplied, new ExternalAccess(seen));
         return new KeysPlan(
                 Step.proceed(NAME, new SecretWrites(seen, next).actions()),
                 Exposure.of(seen, next, supplied.problems()),
@@ -90,7 +91,7 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
                 .findFirst();
     }
 
-    private static KeySet withRules(KeySet set, Security security, UserSecrets supplied) {
+    private static KeySet withRules(KeySet set, Security security, UserSecrets supplied, ExternalAccess external) {
         Policy.Tls tls = switch (security.tls()) {
             case OPTIONAL -> Policy.Tls.OPTIONAL;
             case REQUIRED -> Policy.Tls.REQUIRED;
@@ -99,7 +100,14 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
                 ? List.of()
                 : supplied.clientCas(security.clientCaSecret())
                         .orElse(set.keys().clientCas());
-        var policy = new Policy(set.policy().accept(), set.policy().use(), tls, security.anonymous());
+        // One edit may remove spec.external and open the doors. They stay closed until the load balancer is gone.
+        boolean isExposed = external.service().isPresent();
+        var policy = new Policy(
+                set.policy().accept(),
+                set.policy().use(),
+                isExposed ? Policy.Tls.REQUIRED : tls,
+                !isExposed && security.anonymous(),
+                external.address(Doors.RESP).orElse(null));
         return set.with(new Keys(policy, set.keys().peers(), set.keys().doors(), clientCas));
     }
 }

@@ -111,7 +111,7 @@ final class UserSecrets {
             List<String> names = dnsNames(leaf);
             Optional<String> unnamed = Stream.concat(
                             Stream.of(cluster.clientHost()), pods.stream().map(cluster::host))
-                    .filter(host -> !names.contains(host) && !names.contains("*" + host.substring(host.indexOf('.'))))
+                    .filter(host -> !covers(names, host))
                     .findFirst();
             if (unnamed.isPresent()) {
                 throw new InvalidKeys("tls.crt does not name " + unnamed.get() + "; give it the DNS names "
@@ -122,7 +122,11 @@ final class UserSecrets {
         }
     }
 
-    private static List<String> dnsNames(X509Certificate leaf) throws CertificateParsingException {
+    static boolean covers(List<String> names, String host) {
+        return names.contains(host) || names.contains(host.replaceFirst("^[^.]+[.]", "*."));
+    }
+
+    static List<String> dnsNames(X509Certificate leaf) throws CertificateParsingException {
         return Stream.ofNullable(leaf.getSubjectAlternativeNames())
                 .flatMap(Collection::stream)
                 .filter(name -> DNS_NAME.equals(name.getFirst()))

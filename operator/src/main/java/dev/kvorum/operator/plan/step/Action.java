@@ -1,11 +1,13 @@
 package dev.kvorum.operator.plan.step;
 
+import dev.kvorum.operator.desired.monitor.ServiceMonitor;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.RingOrder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +18,22 @@ import org.jspecify.annotations.Nullable;
  * object may have taken the name since the observation. Every action is safe to repeat.
  */
 public sealed interface Action {
+
+    /**
+     * Whether the later actions run although the API server refuses this one. A node port that is taken, or a quota on
+     * load balancers, must not hold up the repair of nodes.
+     */
+    default boolean isDispensable() {
+        HasMetadata written = switch (this) {
+            case Create create -> create.object();
+            case Repair repair -> repair.object();
+            case Remove remove -> remove.object();
+            default -> null;
+        };
+        return written instanceof ServiceMonitor
+                || (written instanceof Service
+                        && !written.getMetadata().getName().endsWith("-nodes"));
+    }
 
     /**
      * Creates an object whose name was free when it was observed. If somebody has created an object of this name since,

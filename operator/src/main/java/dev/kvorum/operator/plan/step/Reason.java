@@ -63,6 +63,8 @@ public enum Reason {
     ZONES_SHARE_A_HOST("Nodes of two zones run on one host, so its loss is that of both."),
     AUTOSCALER_LIMITED("The autoscaler cannot meet its targets, as at maxReplicas."),
     REPLICAS_IGNORED("spec.replicas was changed in mode Auto, where it has no effect."),
+    EXTERNAL_WAITS("Clients outside Kubernetes cannot use spec.external yet."),
+    NO_SERVICE_MONITOR("The kind ServiceMonitor is not installed, or the operator may not read it."),
     UP_TO_DATE("The nodes were made from this spec."),
     TEMPLATE_CHANGED(
             "The size of volumes changed, or the durability under nodes of an older version; they stay as they are."),
@@ -110,6 +112,7 @@ public enum Reason {
     public boolean isOfTheSpec() {
         return switch (this) {
             case ROLLING, SETTINGS_WAIT, INVALID_SPEC, TEMPLATE_CHANGED, BUCKETS_FIXED -> true;
+            case EXTERNAL_WAITS -> true;
             default -> isOfTheRing();
         };
     }

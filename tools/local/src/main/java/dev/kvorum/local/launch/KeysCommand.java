@@ -90,7 +90,11 @@ record KeysCommand(Path directory) {
             accept = List.of(newest);
             peers.headMap(newest).clear();
         }
-        return new Keys(new Policy(accept, newest, now.tls(), now.anonymous()), peers, keys.doors(), keys.clientCas());
+        return new Keys(
+                new Policy(accept, newest, now.tls(), now.anonymous(), now.external()),
+                peers,
+                keys.doors(),
+                keys.clientCas());
     }
 
     private static List<String> hostsOf(@Nullable Credential doors) {

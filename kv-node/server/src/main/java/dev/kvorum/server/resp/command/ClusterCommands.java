@@ -179,8 +179,8 @@ final class ClusterCommands {
         int assigned = founded == null ? 0 : Slots.COUNT;
         int served = founded == null ? 0 : servedSlots(founded, connection);
         Ring ring = founded == null ? null : founded.ring();
-        int nodes = ring == null ? 0 : client.endpoint() == null ? ring.nodes().size() : 1;
-        long epoch = ring == null ? 0 : client.endpoint() == null ? ring.epoch() : 1;
+        int nodes = ring == null ? 0 : client.isAtEndpoint() ? 1 : ring.nodes().size();
+        long epoch = ring == null ? 0 : client.isAtEndpoint() ? 1 : ring.epoch();
         return "cluster_enabled:1\r\n"
                 + "cluster_state:" + (served == Slots.COUNT ? "ok" : "fail") + "\r\n"
                 + "cluster_slots_assigned:" + assigned + "\r\n"
@@ -238,7 +238,7 @@ final class ClusterCommands {
 
     private NodeId id(RespClient client) {
         CurrentRing founded = node.founded();
-        if (founded != null && client.endpoint() != null) {
+        if (founded != null && client.isAtEndpoint()) {
             return Endpoint.id(founded.clusterId());
         }
         Identity identity = node.identity();

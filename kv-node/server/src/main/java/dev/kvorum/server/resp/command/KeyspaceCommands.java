@@ -115,7 +115,7 @@ final class KeyspaceCommands {
         }
         answer(
                 connection,
-                connection.client().endpoint() == null
+                !connection.client().isAtEndpoint()
                         ? node.homeKeys()
                                 .count(visible.bucket().number(), first, last, visible::contains)
                                 .map(KeyspaceCommands::reply)
@@ -127,7 +127,7 @@ final class KeyspaceCommands {
         long cursor = cursor(arguments.text(1), client);
         ScanOptions options = ScanOptions.of(arguments);
         boolean isOnTrial = cursor == 0
-                ? client.endpoint() == null && HomeWalkers.mayBeOne(client, options)
+                ? !client.isAtEndpoint() && HomeWalkers.mayBeOne(client, options)
                 : HomeWalkers.isTrial(cursor) && HomeWalkers.hasChecked(client, cursor);
         if (isOnTrial && HomeWalkers.isLast(cursor)) {
             scanHome(connection, HomeKeys.START, options);
@@ -149,7 +149,7 @@ final class KeyspaceCommands {
         try {
             long cursor = Long.parseUnsignedLong(text);
             boolean isOfHome = cursor > 0 && (cursor <= HomeKeys.CURSOR_MOST || HomeWalkers.isTrial(cursor));
-            if (cursor == 0 || ScanCursor.isOne(cursor) || (isOfHome && client.endpoint() == null)) {
+            if (cursor == 0 || ScanCursor.isOne(cursor) || (isOfHome && !client.isAtEndpoint())) {
                 return cursor;
             }
         } catch (NumberFormatException noNumber) {

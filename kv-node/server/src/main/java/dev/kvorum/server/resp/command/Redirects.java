@@ -41,7 +41,7 @@ public final class Redirects {
         // Kvorum's Java client routes by the map too, but knows no MOVED. Unlike the others, it does not introduce
         // itself.
         boolean isWatched = routing.isUndecided() && client.isIntroduced();
-        if (client.endpoint() != null || !(isWatched || (routing.isByMap() && holdsNoShard()))) {
+        if (client.isAtEndpoint() || !(isWatched || (routing.isByMap() && holdsNoShard()))) {
             return false;
         }
         CurrentRing founded = node.founded();

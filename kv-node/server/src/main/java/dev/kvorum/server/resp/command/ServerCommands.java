@@ -161,7 +161,7 @@ final class ServerCommands {
         if (bucket == null) {
             return Future.succeededFuture("");
         }
-        ByVisibleKeys<KeyspaceSize> sizes = connection.client().endpoint() == null ? ofNode : ofCluster;
+        ByVisibleKeys<KeyspaceSize> sizes = connection.client().isAtEndpoint() ? ofCluster : ofNode;
         return sizes.of(VisibleKeys.of(bucket, connection.visitor().user())).line();
     }
 
@@ -198,7 +198,7 @@ final class ServerCommands {
         line(text, "arch_bits", 64);
         line(text, "process_id", ProcessHandle.current().pid());
         Object own = identity == null ? "" : identity.id();
-        line(text, "run_id", founded == null || client.endpoint() == null ? own : Endpoint.id(founded.clusterId()));
+        line(text, "run_id", founded == null || !client.isAtEndpoint() ? own : Endpoint.id(founded.clusterId()));
         line(text, "uptime_in_seconds", (System.nanoTime() - startedNs) / 1_000_000_000);
         line(text, "uptime_in_days", (System.nanoTime() - startedNs) / 86_400_000_000_000L);
         line(text, "kvorum_state", node.standing().state().word());

@@ -1,13 +1,16 @@
 package dev.kvorum.server.resp.wire;
 
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.keys.Policy;
 import dev.kvorum.server.config.ServerConfig;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The address of the one virtual node that a client of the single endpoint is shown. It must outlive any pod. An empty
@@ -21,8 +24,28 @@ public record Endpoint(String host, int port) {
      */
     private static final Pattern POD = Pattern.compile("[^.]+\\.([^.]+)-nodes\\.([^.]+\\.svc)");
 
-    /** The address for a connection that has arrived at {@code local}. */
-    public static Endpoint of(ServerConfig config, InetSocketAddress local) {
+    /**
+     * The address for a connection that has arrived at {@code local}. Clients inside and outside Kubernetes use the
+     * same port, so only the name that they ask for tells them apart. One that names none is sent to the load
+     * balancer, which it can usually reach from either side.
+     *
+     * @param asked the name that the client has sent in the TLS handshake; empty if none
+     */
+    public static Endpoint of(
+            ServerConfig config, InetSocketAddress local, Policy.@Nullable External external, String asked) {
+        Endpoint inner = of(config, local);
+        if (external == null || config.endpoint().address() != null) {
+            return inner;
+        }
+        String name = asked.toLowerCase(Locale.ROOT) + ".";
+        boolean isInside =
+                local.getAddress().isLoopbackAddress() || inner.host.startsWith(name) || name.contains(".svc.");
+        return isInside && !asked.equalsIgnoreCase(external.host())
+                ? inner
+                : new Endpoint(external.host(), external.port());
+    }
+
+    static Endpoint of(ServerConfig config, InetSocketAddress local) {
         URI given = config.endpoint().address();
         if (given != null) {
             String host = given.getHost().replace("[", "").replace("]", "");

@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp.wire;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a client has told about itself, as {@code CLIENT LIST} shows it, and the state of its connection. */
@@ -25,7 +26,7 @@ public final class RespClient {
     private String libraryVersion = "";
     private boolean introduced;
     private boolean onlyScanned = true;
-    private @Nullable Endpoint endpoint;
+    private @Nullable Supplier<Endpoint> endpoint;
 
     public RespClient(String address, String localAddress, long nowMs) {
         this.address = address;
@@ -39,10 +40,15 @@ public final class RespClient {
 
     /** The virtual node that this client is shown; null unless it came through the single endpoint. */
     public @Nullable Endpoint endpoint() {
-        return endpoint;
+        return endpoint == null ? null : endpoint.get();
     }
 
-    public void cameThrough(Endpoint shown) {
+    public boolean isAtEndpoint() {
+        return endpoint != null;
+    }
+
+    /** The address is found anew for each answer, because the load balancer may change while a client stays. */
+    public void cameThrough(Supplier<Endpoint> shown) {
         endpoint = shown;
     }
 

@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.keys.Policy;
 import dev.kvorum.server.config.InvalidConfiguration;
 import dev.kvorum.server.door.DoorFixture;
 import java.net.InetAddress;
@@ -26,6 +27,25 @@ class EndpointTest {
     void clientsAreShownAnAddressThatOutlivesAPod(String setting, String value, String local, String host, int port) {
         var config = DoorFixture.config(Map.of("KVORUM_" + setting, value));
         assertThat(Endpoint.of(config, new InetSocketAddress(InetAddress.ofLiteral(local), 6380)))
+                .isEqualTo(new Endpoint(host, port));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kv.example.com, 10.1.2.3, kv.example.com, 6379",
+        "KV.example.com, 127.0.0.6, kv.example.com, 6379",
+        "alias.example.com, 10.1.2.3, kv.example.com, 6379",
+        "'', 10.1.2.3, kv.example.com, 6379",
+        "demo-kv, 10.1.2.3, demo-kv.shop.svc, 6380",
+        "demo-kv.shop, 10.1.2.3, demo-kv.shop.svc, 6380",
+        "demo-kv.shop.svc, 10.1.2.3, demo-kv.shop.svc, 6380",
+        "demo-kv.shop.svc.cluster.local, 10.1.2.3, demo-kv.shop.svc, 6380",
+        "localhost, 127.0.0.1, 127.0.0.1, 6380"
+    })
+    void onlyClientsFromOutsideAreShownTheLoadBalancer(String asked, String local, String host, int port) {
+        var config = DoorFixture.config(Map.of("KVORUM_ADVERTISE_HOST", "demo-a-0.demo-nodes.shop.svc"));
+        var arrival = new InetSocketAddress(InetAddress.ofLiteral(local), 6380);
+        assertThat(Endpoint.of(config, arrival, new Policy.External("kv.example.com", 6379), asked))
                 .isEqualTo(new Endpoint(host, port));
     }
 

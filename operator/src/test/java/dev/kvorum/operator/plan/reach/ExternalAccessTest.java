@@ -1,0 +1,180 @@
+package dev.kvorum.operator.plan.reach;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.crds.status.Endpoints;
+import dev.kvorum.keys.Credential;
+import dev.kvorum.keys.Issuer;
+import dev.kvorum.operator.desired.ClusterSecrets;
+import dev.kvorum.operator.fake.FakeKeys;
+import dev.kvorum.operator.fake.Ground;
+import dev.kvorum.operator.plan.step.ConditionType;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceSpec;
+import io.fabric8.kubernetes.api.model.ServiceStatus;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateParsingException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Runs whole passes over a cluster that gets, and loses, its Service for clients outside Kubernetes. */
+class ExternalAccessTest {
+
+    private static final String CLOSED = "security: {tls: Required, anonymous: false}\n";
+    private static final String NAMED = "external: {host: kv.example.com}";
+    private static final String SERVICE = "demo-external";
+
+    private final Ground ground = Ground.ofThree().runUntilIdle();
+
+    @Test
+    void serviceAndItsRuleWaitUntilTheLastNodeIsClosed() {
+        ground.nodes.keys.delay(ground.address("demo-zone-b-0"));
+        change(CLOSED + """
+                clients: {from: [{podSelector: {}}]}
+                external: {host: kv.example.com, from: [192.0.2.0/24], externalTrafficPolicy: Local}
+                """);
+        assertThat(ground.api.has(Service.class, SERVICE)).isFalse();
+        assertThat(rules()).hasSize(3);
+        assertThat(ground.condition(ConditionType.READY).message()).contains("closed: demo-zone-b-0");
+
+        ground.nodes.keys.catchUp();
+        ServiceSpec service =
+                ground.runUntilIdle().api.get(Service.class, SERVICE).getSpec();
+        assertThat(service.getType()).isEqualTo("LoadBalancer");
+        assertThat(service.getLoadBalancerSourceRanges()).containsExactly("192.0.2.0/24");
+        assertThat(service.getPorts())
+                .map(port -> port.getPort() + " " + port.getTargetPort().getStrVal())
+                .containsExactly("8080 http", "6379 resp-single");
+        assertThat(rules().getLast().getFrom())
+                .map(peer -> peer.getIpBlock().getCidr())
+                .containsExactly("192.0.2.0/24");
+        assertThat(rules().getLast().getPorts())
+                .map(port -> port.getPort().getIntVal())
+                .containsExactly(8080, 6380);
+        assertThat(endpoints().externalHttp()).isEqualTo("https://kv.example.com:8080");
+        assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+    }
+
+    @Test
+    void addressOfTheBalancerIsFollowedWithoutARestart() throws CertificateParsingException {
+        List<String> pods = podUids();
+        change(CLOSED + "external: {}");
+        assertThat(ground.condition(ConditionType.READY).message()).contains("has no address yet");
+
+        assign("{ip: '2001:db8::7'}");
+        assertThat(endpoints().externalResp()).isEqualTo("[2001:db8::7]:6379");
+        assertThat(certified()).contains("2001:db8:0:0:0:0:0:7");
+
+        assign("{hostname: lb.example.com}");
+        assertThat(ground.keys().policy().external()).hasToString("lb.example.com:6379");
+        assertThat(certified()).contains("lb.example.com").doesNotContain("2001:db8");
+        assertThat(podUids()).isEqualTo(pods);
+    }
+
+    @Test
+    void nodePortIsAnnounced() {
+        change(CLOSED + "external: {type: NodePort, host: 192.0.2.7}");
+        ground.api.edit(
+                Service.class,
+                SERVICE,
+                service -> service.getSpec().getPorts().getLast().setNodePort(30_379));
+        assertThat(ground.runUntilIdle().keys().policy().external()).hasToString("192.0.2.7:30379");
+    }
+
+    @Test
+    void silentNodeKeepsTheServiceAndAnOpenOneEndsIt() {
+        change(CLOSED + NAMED);
+        ground.end("demo-zone-a-0");
+        ground.runUntilIdle();
+        assertThat(endpoints().externalResp()).isEqualTo("kv.example.com:6379");
+
+        ground.start("demo-zone-a-0");
+        ground.nodes.keys.allowSplit();
+        change("image: " + FakeKeys.WITHOUT_TLS);
+        assertThat(ground.api.has(Service.class, SERVICE)).isFalse();
+        assertThat(endpoints().externalResp()).isNull();
+    }
+
+    @Test
+    void doorsOpenOnlyOnceTheBalancerIsGone() throws CertificateParsingException {
+        change(CLOSED + NAMED);
+        ground.api.edit(
+                Service.class,
+                SERVICE,
+                service ->
+                        service.getMetadata().setDeletionTimestamp(ground.now().toString()));
+        change("security: null\nexternal: null");
+        assertThat(ground.keys().policy().text()).endsWith("tls: Required, anonymous: false}\n");
+
+        ground.api.delete(Service.class, SERVICE);
+        assertThat(ground.runUntilIdle().keys().policy().isClosed()).isFalse();
+        assertThat(certified()).doesNotContain("example.com");
+    }
+
+    @Test
+    void usersCertificateMustNameTheHost() {
+        List<String> names = List.of("demo-kv.default.svc", "*.demo-nodes.default.svc", "*.example.org");
+        Credential own = Issuer.signed(Issuer.ca("company", ground.now()), names, ground.now(), Duration.ofDays(9));
+        ground.api.put(new SecretBuilder()
+                .withNewMetadata()
+                .withName("kv")
+                .endMetadata()
+                .withData(ClusterSecrets.encoded(Map.of(
+                        "tls.crt",
+                        own.chainPem().getBytes(StandardCharsets.UTF_8),
+                        "tls.key",
+                        own.keyPem().getBytes(StandardCharsets.UTF_8))))
+                .build());
+        change("security: {tls: Required, anonymous: false, certificateSecret: kv}\n" + NAMED);
+        assertThat(ground.condition(ConditionType.READY).message()).contains("does not name kv.example.com");
+
+        change("external: {host: kv.example.org}");
+        assertThat(endpoints().externalResp()).isEqualTo("kv.example.org:6379");
+    }
+
+    @Test
+    void serviceThatAPersonHasCopiedStaysAndClosesNothing() {
+        Service copy = ground.api.get(Service.class, "demo-kv");
+        copy.getMetadata().setName(SERVICE);
+        copy.getMetadata().setOwnerReferences(List.of());
+        ground.api.put(copy);
+        assertThat(ground.runUntilIdle().api.has(Service.class, SERVICE)).isTrue();
+        assertThat(ground.keys().policy().isClosed()).isFalse();
+    }
+
+    private void change(String fragment) {
+        ground.change(fragment);
+        ground.runUntilIdle();
+    }
+
+    private void assign(String ingress) {
+        var status = Serialization.unmarshal("loadBalancer: {ingress: [" + ingress + "]}", ServiceStatus.class);
+        ground.api.edit(Service.class, SERVICE, service -> service.setStatus(status));
+        ground.runUntilIdle();
+    }
+
+    private String certified() throws CertificateParsingException {
+        return String.valueOf(List.copyOf(
+                Objects.requireNonNull(ground.keys().keys().doors()).leaf().getSubjectAlternativeNames()));
+    }
+
+    private Endpoints endpoints() {
+        return Objects.requireNonNull(ground.cluster().getStatus().endpoints());
+    }
+
+    private List<NetworkPolicyIngressRule> rules() {
+        return ground.api.get(NetworkPolicy.class, "demo-nodes").getSpec().getIngress();
+    }
+
+    private List<String> podUids() {
+        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
+    }
+}
