@@ -36,6 +36,9 @@ rbac:
   # The only Secrets that the operator may read and change. Empty: any whose name it knows; it can never list them.
   # It needs CLUSTER-admin, CLUSTER-ca, CLUSTER-keys, USER-kvuser, and those that KVClusters and KVUsers name.
   secretNames: []
+  # Whether the operator may read Nodes and PersistentVolumes. Without that, it replaces a node only on request.
+  # It takes a ClusterRole, so null means true, but false with watchNamespaces.
+  readNodes: null
 
 leaderElection:
   # Only with one replica may it be switched off; an update then stops the old operator before it starts the new one.

@@ -50,6 +50,16 @@ An apply that makes an object needs create beside patch.
   verbs: [list, create]
 {{- end -}}
 
+{{- /* Optional: the proof that a node's machine is gone. No Role can grant it. */}}
+{{- define "kvorum.nodeRules" -}}
+- apiGroups: [""]
+  resources: [nodes]
+  verbs: [list]
+- apiGroups: [""]
+  resources: [persistentvolumes]
+  verbs: [get]
+{{- end -}}
+
 {{- if .Values.rbac.create }}
 {{- $name := include "kvorum.fullname" . }}
 {{- if .Values.watchNamespaces }}
@@ -81,6 +91,33 @@ subjects:
   name: {{ include "kvorum.serviceAccount" $ }}
   namespace: {{ $.Release.Namespace }}
 {{- end }}
+{{- if .Values.rbac.readNodes }}
+{{- $reader := printf "%s-%s-nodes" $name .Release.Namespace }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $reader }}
+  labels:
+    {{- include "kvorum.labels" . | nindent 4 }}
+rules:
+{{ include "kvorum.nodeRules" . }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: {{ $reader }}
+  labels:
+    {{- include "kvorum.labels" . | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: {{ $reader }}
+subjects:
+- kind: ServiceAccount
+  name: {{ include "kvorum.serviceAccount" . }}
+  namespace: {{ .Release.Namespace }}
+{{- end }}
 {{- else }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -91,6 +128,9 @@ metadata:
     {{- include "kvorum.labels" . | nindent 4 }}
 rules:
 {{ include "kvorum.rules" . }}
+{{- if ne (toString .Values.rbac.readNodes) "false" }}
+{{ include "kvorum.nodeRules" . }}
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -148,6 +148,12 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [list, create]
+- apiGroups: [""]
+  resources: [nodes]
+  verbs: [list]
+- apiGroups: [""]
+  resources: [persistentvolumes]
+  verbs: [get]
 ---
 # Source: kvorum-operator/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -86,6 +87,20 @@ class ChartTest {
                 .filteredOn(grant -> grant.resource().equals("secrets"))
                 .extracting(Grant::verb)
                 .containsExactly("create", "get", "patch");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            rbac.readNodes=false                       | 0
+            rbac.readNodes=true,watchNamespaces={shop} | 2
+            """)
+    void readingNodesIsOptional(String values, int grants) {
+        Manifests rendered = Manifests.of(
+                Tool.HELM.run(Manifests.templateArguments("--set", values)).orFail());
+
+        assertThat(Grant.of(rendered.only(Kind.CLUSTER_ROLE)))
+                .filteredOn(grant -> grant.toString().matches("list nodes|get persistentvolumes"))
+                .hasSize(grants);
     }
 
     /** The answer to a patch holds the whole Secret, so that verb must be narrowed too. */

@@ -204,6 +204,15 @@ class RolesIT {
         until(cluster, () -> isRepaired(cluster));
         StandUser app = new StandUser(cluster, "app").create("");
         until(cluster, () -> app.reason().equals("Active"));
+        askForReplacement(cluster);
+    }
+
+    /** The operator reads the hosts and the volume, and keeps the only copy. */
+    private static void askForReplacement(StandCluster cluster) {
+        cluster.edit(
+                "persistentvolumeclaims",
+                claim -> claim.withObject("/metadata/annotations").put("kvorum.dev/replace", "true"));
+        until(cluster, () -> cluster.messages().stream().anyMatch(said -> said.contains("writes could be lost")));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.kvorum.operator.desired.AdminSecret;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdminException;
+import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.node.Sessions;
@@ -16,6 +17,7 @@ import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Preconditions;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -106,6 +108,7 @@ public class Actor {
      */
     private static boolean stopsNothingElse(Action action, NodeAdminException e) {
         return action instanceof Action.ChangeSettings
+                || (action instanceof Action.Replace && !e.isSuperseded() && !e.isSessionUnknown())
                 || action instanceof Action.Join
                 || action instanceof Action.Drain
                 || ((action instanceof Action.DeclareBucket
@@ -141,6 +144,14 @@ public class Actor {
             sessions.forgotten(clusterId(seen));
             return new Finding(ConditionType.PROGRESSING, Reason.AUTHORITY_SILENT, why);
         }
+        return unmet(action, why, e);
+    }
+
+    private static Finding unmet(Action action, String why, NodeAdminException e) {
+        if (action instanceof Action.Replace replace) {
+            return new Finding(
+                    ConditionType.DEGRADED, Reason.NODE_GONE, replace.pod() + " is not replaced: " + e.getMessage());
+        }
         if (action instanceof Action.ChangeSettings) {
             return e.isRefusal()
                     ? new Finding(ConditionType.DEGRADED, Reason.SETTING_REFUSED, why)
@@ -175,6 +186,8 @@ public class Actor {
             case Action.Drain drain -> fence.during(() -> nodes.resizing().drain(door(drain.address(), seen)));
             case Action.Order order -> fence.during(() -> order(order.order(), seen));
             case Action.GiveUp giveUp -> fence.during(() -> giveUp(giveUp, seen));
+            case Action.NoteClaim(PersistentVolumeClaim patch) -> annotate(patch);
+            case Action.Replace replace -> replace(replace, seen);
         }
     }
 
@@ -184,6 +197,37 @@ public class Actor {
             throw new NodeAdminException("another replica has just lost its data", CONFLICT, "stale");
         }
         order(giveUp.order(), seen);
+    }
+
+    private void replace(Action.Replace replace, Observed seen) {
+        List<NodeAdmin.Door> witnesses =
+                replace.witnesses().stream().map(address -> door(address, seen)).toList();
+        witnesses.forEach(witness -> confirm(replace, witness));
+        api.overwrite(replace.mark());
+        fence.during(() -> nodes.resizing().order(witnesses.getFirst(), number(clusterId(seen)), replace.order()));
+        replace.then().forEach(next -> perform(next, seen));
+    }
+
+    /** The nodes' answers may be some seconds old, and the authority does not check who is alive. */
+    private void confirm(Action.Replace replace, NodeAdmin.Door witness) {
+        NodeReport node = nodes.node(witness);
+        if (node.state() != NodeReport.State.READY) {
+            throw new NodeAdminException(node.name() + " has just stopped serving", CONFLICT);
+        }
+        if (!replace.isAsked()
+                && nodes.members(witness).stream()
+                        .anyMatch(member -> member.id().equals(replace.order().id()) && member.isHeard())) {
+            throw new NodeAdminException(node.name() + " hears it", CONFLICT);
+        }
+    }
+
+    /** A note that is missing only delays a replacement, so it must not hold up the rest of the pass. */
+    private void annotate(PersistentVolumeClaim patch) {
+        try {
+            api.overwrite(patch);
+        } catch (KubernetesClientException e) {
+            LOG.warnf("%s was not annotated: %s", name(patch), ServerWords.of(e));
+        }
     }
 
     private NodeAdmin.Door leader(Observed seen) {
@@ -309,6 +353,8 @@ public class Actor {
             case Action.Found _ -> Optional.of(Reason.FOUNDED);
             case Action.ChangeSettings _ -> Optional.of(Reason.SETTINGS_CHANGED);
             case Action.OpenSession _, Action.ChangeSecret _, Action.Touch _ -> Optional.empty();
+            case Action.NoteClaim _ -> Optional.empty();
+            case Action.Replace replace -> Optional.of(reason(replace.order()));
             case Action.Join _ -> Optional.of(Reason.NODE_INVITED);
             case Action.Drain _ -> Optional.of(Reason.NODE_DRAINED);
             case Action.Order order -> Optional.of(reason(order.order()));
@@ -323,6 +369,7 @@ public class Actor {
             case RingOrder.Change _ -> Reason.RING_CHANGE_BEGUN;
             case RingOrder.Retire _ -> Reason.NODE_RETIRED;
             case RingOrder.Lose _ -> Reason.NODE_GIVEN_UP;
+            case RingOrder.LoseIfSafe _ -> Reason.NODE_REPLACED;
             case RingOrder.Split _ -> Reason.SHARDS_SPLIT;
             case RingOrder.MoveHome _ -> Reason.HOME_MOVED;
             case RingOrder.Throttle _ -> Reason.SETTINGS_CHANGED;
@@ -354,6 +401,8 @@ public class Actor {
             case Action.Drain drain -> drain.pod();
             case Action.Order order -> order.description();
             case Action.GiveUp giveUp -> giveUp.pod();
+            case Action.NoteClaim(PersistentVolumeClaim patch) -> name(patch);
+            case Action.Replace replace -> replace.pod();
             case Action.ChangeSettings change -> change.pod();
             case Action.OpenSession open -> "by " + open.pod();
             case Action.DeclareBucket declare -> declare.bucket().name();

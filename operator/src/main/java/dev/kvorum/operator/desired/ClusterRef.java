@@ -45,10 +45,16 @@ public record ClusterRef(String namespace, String name, String uid) {
     public static final String RETIRED = "kvorum.dev/retired";
 
     /**
-     * Annotation of a volume claim, with the value {@code true}, that gives its volume up. If the node is leaving and
-     * down, its shards are copied from the other replicas. The claim is deleted once the node has left.
+     * Annotation of a volume claim, with the value {@code true}, that gives its volume up. A node that stays is
+     * rebuilt on a new one. The shards of one that is leaving and down are copied from the other replicas.
      */
     public static final String REPLACE = "kvorum.dev/replace";
+
+    /** Annotation of a volume claim: from when until when the operator has seen its node dead. */
+    public static final String DEAD = "kvorum.dev/dead";
+
+    /** Annotation of a volume claim that the operator has begun to replace. A later pass finishes the work by it. */
+    public static final String REPLACING = "kvorum.dev/replacing";
 
     /**
      * Annotation with which a person approves a planned ring change, if {@code rebalance.approval} is Manual. Its value

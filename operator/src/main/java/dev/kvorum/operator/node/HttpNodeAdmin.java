@@ -156,6 +156,7 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin {
             case RingOrder.Retire(String id) -> post(door, "/admin/v1/nodes/" + id + "/retire", Map.of());
             case RingOrder.Lose(String id, String volumeId) ->
                 lost(door, id, volumeId == null ? registeredVolume(door, id) : volumeId);
+            case RingOrder.LoseIfSafe lose -> lostIfSafe(door, lose);
             case RingOrder.Throttle _ ->
                 request(door, "/admin/v1/ring/settings")
                         .header("Content-Type", "application/json")
@@ -195,6 +196,12 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin {
 
     private static HttpRequest.Builder user(Door door, long session, String name) {
         return request(door, "/admin/v1/users/" + name).header("Kvorum-Operator-Session", Long.toString(session));
+    }
+
+    /** A node that does not know {@code onlyIfSafe} refuses the request, as it does for any unknown field. */
+    private HttpRequest.Builder lostIfSafe(Door door, RingOrder.LoseIfSafe lose) {
+        String volume = lose.volumeId() == null ? registeredVolume(door, lose.id()) : lose.volumeId();
+        return post(door, "/admin/v1/members/" + lose.id() + "/lost", Map.of("volumeId", volume, "onlyIfSafe", true));
     }
 
     private HttpRequest.Builder lost(Door door, String id, String volumeId) {

@@ -30,6 +30,11 @@ public record MemberReport(
         return state.equals("alive");
     }
 
+    /** Whether the member is alive, or only suspected. */
+    public boolean isHeard() {
+        return isAlive() || state.equals("suspect");
+    }
+
     public boolean isDead() {
         return state.equals("dead");
     }

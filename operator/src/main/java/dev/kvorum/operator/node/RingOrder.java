@@ -28,6 +28,9 @@ public sealed interface RingOrder {
      */
     record Lose(String id, @Nullable String volumeId) implements RingOrder {}
 
+    /** As {@link Lose}, but the authority refuses unless the other replicas are complete and hold every write. */
+    record LoseIfSafe(String id, @Nullable String volumeId) implements RingOrder {}
+
     /** Splits every shard in two. {@code shards} is the number of shards after the split. */
     record Split(int shards) implements RingOrder {}
 

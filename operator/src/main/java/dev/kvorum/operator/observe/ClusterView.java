@@ -3,6 +3,7 @@ package dev.kvorum.operator.observe;
 import dev.kvorum.operator.desired.ClusterRef;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,4 +34,10 @@ public interface ClusterView {
      * and not from a cache, so this may block.
      */
     Optional<HasMetadata> live(HasMetadata like);
+
+    /** The volume claims of the KVCluster, read from the API server. May block. */
+    List<PersistentVolumeClaim> liveClaims(ClusterRef cluster);
+
+    /** All Kubernetes Nodes, read from the API server. May block, and throws if the operator may not list them. */
+    List<HostSeen> hosts();
 }

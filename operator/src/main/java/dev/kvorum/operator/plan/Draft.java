@@ -37,6 +37,11 @@ public final class Draft {
         return later.equals(observed) ? this : new Draft(later, site);
     }
 
+    /** The observed state with the valid spec that the operator follows; empty if there is none. */
+    public Optional<Observed> valid() {
+        return desired.map(_ -> followed.seen());
+    }
+
     FollowedSpec followed() {
         return followed;
     }

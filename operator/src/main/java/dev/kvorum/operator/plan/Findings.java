@@ -12,6 +12,7 @@ import dev.kvorum.operator.plan.health.Links;
 import dev.kvorum.operator.plan.health.Others;
 import dev.kvorum.operator.plan.health.Served;
 import dev.kvorum.operator.plan.reach.Reach;
+import dev.kvorum.operator.plan.replace.Replacement;
 import dev.kvorum.operator.plan.spec.Buckets;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
 import dev.kvorum.operator.plan.spec.Pools;
@@ -51,13 +52,14 @@ final class Findings {
         this.rebuilds = new Rebuilds(seen, desired, now);
     }
 
-    static List<Finding> of(FollowedSpec followed, DesiredState desired, Instant now) {
+    static List<Finding> of(FollowedSpec followed, DesiredState desired, Replacement replacement, Instant now) {
         var remarks = new Findings(followed.seen(), desired, now);
         remarks.findings.addAll(paused(followed.seen()));
         remarks.sayNamesTaken();
         remarks.sayFenced();
         Links.finding(followed.seen()).ifPresent(remarks.findings::add);
         remarks.sayNoLeader();
+        remarks.findings.addAll(replacement.findings());
         remarks.sayNodesDown(now);
         remarks.rebuilds.finding().ifPresent(remarks.findings::add);
         remarks.sayFailing();

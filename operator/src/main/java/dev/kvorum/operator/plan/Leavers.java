@@ -1,6 +1,5 @@
 package dev.kvorum.operator.plan;
 
-import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
@@ -13,6 +12,7 @@ import dev.kvorum.operator.plan.health.Copies;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
+import dev.kvorum.operator.plan.step.PodRef;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
 import java.util.ArrayList;
@@ -29,13 +29,11 @@ import java.util.stream.Stream;
 final class Leavers {
 
     private final Observed seen;
-    private final List<String> wanted;
     private final List<Node> leaving;
     private final List<Node> givenUp;
 
     Leavers(Observed seen, List<String> wanted) {
         this.seen = seen;
-        this.wanted = wanted;
         this.leaving = seen.ring().stream()
                 .flatMap(ring -> ring.nodes().stream())
                 .filter(node -> !wanted.contains(node.name())
@@ -101,7 +99,7 @@ final class Leavers {
                         .toList());
     }
 
-    /** Reports shards that lack a copy because a node was given up, and annotations that have no effect. */
+    /** Reports shards that lack a copy because a node was given up. */
     List<Finding> findings() {
         var findings = new ArrayList<Finding>();
         String copied = givenUp.stream()
@@ -112,15 +110,6 @@ final class Leavers {
             String message = "given up: " + copied
                     + "; the shards have a copy less until they are copied from the other replicas";
             findings.add(new Finding(ConditionType.DEGRADED, Reason.NODE_GIVEN_UP, message));
-        }
-        String ignored = wanted.stream()
-                .flatMap(pod -> seen.claim(pod).filter(ClaimSeen::isGivenUp).stream())
-                .map(ClaimSeen::name)
-                .collect(Collectors.joining(", "));
-        if (!ignored.isEmpty()) {
-            String message = ClusterRef.REPLACE + " gives up only nodes that leave, so it has no effect on " + ignored
-                    + "; to rebuild a node that stays, delete its claim and its pod";
-            findings.add(new Finding(ConditionType.UPDATE_AVAILABLE, Reason.REPLACE_IGNORED, message));
         }
         return findings;
     }

@@ -4,11 +4,13 @@ import dev.kvorum.operator.desired.Topology;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingOrder;
+import dev.kvorum.operator.observe.Machines;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.observe.Situation;
 import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.reach.Reach;
+import dev.kvorum.operator.plan.replace.Replacement;
 import dev.kvorum.operator.plan.spec.Adoption;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
 import dev.kvorum.operator.plan.spec.Identity;
@@ -58,7 +60,7 @@ public final class Planner {
     }
 
     /** The steps of a plan, in order. If a step waits or is blocked, the later ones do not run. */
-    private static List<BiFunction<Observed, DesiredState, Step>> steps(KeysPlan keys) {
+    private static List<BiFunction<Observed, DesiredState, Step>> steps(KeysPlan keys, Replacement replacement) {
         return List.of(
                 AuthoritySteps::check,
                 Planner::compareVolumes,
@@ -71,11 +73,13 @@ public final class Planner {
                 Planner::invite,
                 VolumeClaims::mark,
                 AuthoritySteps::open,
+                (_, _) -> replacement.step(),
                 AuthoritySteps::declareBuckets,
                 LiveSettings::change,
                 Scaling::step,
                 Leavers::removePods,
                 VolumeClaims::release,
+                (_, _) -> replacement.beforeRestarts(),
                 Restarts::restartNodes,
                 Planner::awaitNodes,
                 AuthoritySteps::moveHome);
@@ -105,17 +109,18 @@ public final class Planner {
         return followed.isHopeless() ? Optional.empty() : Sizing.situation(followed.seen(), plan.findings());
     }
 
-    public Plan plan(Draft draft, Instant now) {
+    public Plan plan(Draft draft, Machines machines, Instant now) {
         return draft.desired()
-                .map(desired -> plan(draft.followed(), desired, now))
+                .map(desired -> plan(draft.followed(), desired, machines, now))
                 .orElseGet(() -> refusal(draft.followed()));
     }
 
-    private Plan plan(FollowedSpec followed, DesiredState desired, Instant now) {
+    private Plan plan(FollowedSpec followed, DesiredState desired, Machines machines, Instant now) {
         Observed seen = followed.seen();
         KeysPlan keys = KeysPlan.of(seen, desired.running().pods(seen.cluster()), site.lifetimes(), now);
+        var replacement = Replacement.of(seen, machines, desired.roster().leavers()::isLeaving, now);
         var steps = new ArrayList<Step>();
-        for (var step : seen.spec().paused() ? WHILE_PAUSED : steps(keys)) {
+        for (var step : seen.spec().paused() ? WHILE_PAUSED : steps(keys, replacement)) {
             Step next = step.apply(seen, desired);
             steps.add(next);
             if (stops(next)) {
@@ -124,11 +129,12 @@ public final class Planner {
         }
         return new Plan(
                 steps,
-                Stream.concat(Findings.of(followed, desired, now).stream(), Stream.of(keys.finding()))
+                Stream.concat(Findings.of(followed, desired, replacement, now).stream(), Stream.of(keys.finding()))
                         .toList(),
                 desired.running(),
                 accepted(seen),
-                Stream.concat(lookAgain(seen, desired).stream(), keys.lookAgain().stream())
+                Stream.of(lookAgain(seen, desired), keys.lookAgain(), replacement.lookAgain())
+                        .flatMap(Optional::stream)
                         .min(Comparator.naturalOrder()));
     }
 

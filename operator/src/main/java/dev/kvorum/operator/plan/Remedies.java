@@ -7,6 +7,7 @@ import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.health.Copies;
 import dev.kvorum.operator.plan.health.Served;
+import dev.kvorum.operator.plan.replace.Replacement;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,11 +55,15 @@ record Remedies(Observed seen, Roster roster) {
     }
 
     private String giveUp(String pod) {
-        return "give it up, since it is leaving and the other replicas hold all data: `" + kubectl() + " annotate pvc "
-                + ClusterRef.claimOf(pod) + " " + ClusterRef.REPLACE + "=true`";
+        return "give it up, since it is leaving and the other replicas hold all data: "
+                + Replacement.command(seen.cluster(), pod);
     }
 
     private String rebuild(String pod) {
+        if (Replacement.isSupported(seen)) {
+            return "if its volume is gone for good, replace it, since the other replicas hold all data: "
+                    + Replacement.command(seen.cluster(), pod);
+        }
         return "if its volume is gone for good, delete the claim " + ClusterRef.claimOf(pod)
                 + " and the pod to rebuild it: the other replicas hold all data";
     }

@@ -9,6 +9,7 @@ import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.spec.Identity;
 import dev.kvorum.operator.plan.spec.Together;
 import dev.kvorum.operator.plan.step.Action;
+import dev.kvorum.operator.plan.step.PodRef;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
 import io.fabric8.kubernetes.api.model.Pod;

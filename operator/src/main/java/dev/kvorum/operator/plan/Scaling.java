@@ -12,6 +12,7 @@ import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
+import dev.kvorum.operator.plan.step.PodRef;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
 import io.fabric8.kubernetes.api.model.Quantity;

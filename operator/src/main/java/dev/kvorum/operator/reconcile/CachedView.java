@@ -4,10 +4,15 @@ import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.ServerWords;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.observe.ClusterView;
+import dev.kvorum.operator.observe.HostSeen;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.NodeList;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,6 +25,7 @@ import org.jboss.logging.Logger;
 final class CachedView implements ClusterView {
 
     private static final Logger LOG = Logger.getLogger(CachedView.class);
+    private static final long HOSTS_PER_PAGE = 200;
 
     private final Context<KVCluster> context;
 
@@ -58,6 +64,33 @@ final class CachedView implements ClusterView {
         } catch (KubernetesClientException e) {
             LOG.warnf("what keeps pods from being made stays unknown: %s", ServerWords.of(e));
             return List.of();
+        }
+    }
+
+    @Override
+    public List<PersistentVolumeClaim> liveClaims(ClusterRef cluster) {
+        return context.getClient()
+                .persistentVolumeClaims()
+                .inNamespace(cluster.namespace())
+                .withLabel(ClusterRef.CLUSTER, cluster.name())
+                .withLabel(ClusterRef.MANAGED_BY, ClusterRef.OPERATOR)
+                .list()
+                .getItems();
+    }
+
+    /** Reads in pages, because thousands of Nodes at once would not fit the operator's memory. */
+    @Override
+    public List<HostSeen> hosts() {
+        var hosts = new ArrayList<HostSeen>();
+        var options = new ListOptionsBuilder().withLimit(HOSTS_PER_PAGE);
+        while (true) {
+            NodeList page = context.getClient().nodes().list(options.build());
+            page.getItems().forEach(node -> hosts.add(HostSeen.of(node)));
+            String next = page.getMetadata().getContinue();
+            if (next == null || next.isEmpty()) {
+                return hosts;
+            }
+            options.withContinue(next);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.kvorum.operator.act.Announcer;
 import dev.kvorum.operator.act.Outcome;
 import dev.kvorum.operator.act.ServerWords;
 import dev.kvorum.operator.observe.ClusterView;
+import dev.kvorum.operator.observe.Machines;
 import dev.kvorum.operator.observe.NodeAnswer;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.Observer;
@@ -21,6 +22,7 @@ import dev.kvorum.operator.status.Journal;
 import dev.kvorum.operator.status.StatusReport;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +76,7 @@ public final class ClusterLoop {
         } catch (KubernetesClientException e) {
             throw unread(resource, seen, draft, e);
         }
-        Plan plan = planner.plan(draft.after(estimated(seen)), clock.instant());
+        Plan plan = plan(draft.after(estimated(seen)), view);
         Outcome outcome = perform(plan, seen);
         tell(resource, seen, plan, outcome);
         observer.sample(seen, planner.situation(seen, plan));
@@ -93,6 +95,12 @@ public final class ClusterLoop {
         }
     }
 
+    private Plan plan(Draft draft, ClusterView view) {
+        Instant now = clock.instant();
+        return planner.plan(
+                draft, draft.valid().map(seen -> Machines.read(seen, view, now)).orElse(Machines.NONE), now);
+    }
+
     private Outcome perform(Plan plan, Observed seen) {
         if (plan.writesSecrets()) {
             observer.forgetSecrets(seen.cluster());
@@ -108,7 +116,11 @@ public final class ClusterLoop {
     private PassFailedException unread(KVCluster resource, Observed seen, Draft draft, KubernetesClientException e) {
         String why = "looking for what the caches lack: " + ServerWords.of(e);
         var failure = new Finding(ConditionType.DEGRADED, Reason.API_REFUSED, why);
-        tell(resource, seen, planner.plan(draft, clock.instant()), new Outcome(List.of(), Optional.of(failure)));
+        tell(
+                resource,
+                seen,
+                planner.plan(draft, Machines.NONE, clock.instant()),
+                new Outcome(List.of(), Optional.of(failure)));
         return new PassFailedException(why);
     }
 

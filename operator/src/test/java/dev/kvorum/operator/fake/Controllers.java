@@ -114,7 +114,18 @@ final class Controllers {
         return addresses.computeIfAbsent(pod, name -> "10.0.0." + (addresses.size() + 1));
     }
 
+    /** Lets a deleted claim go once no pod uses it. With a new volume, the next pod runs on another host. */
+    private void release(PersistentVolumeClaim claim) {
+        String pod = claim.getMetadata().getName().substring("data-".length());
+        if (claim.isMarkedForDeletion() && claim.hasFinalizer(FakeHosts.IN_USE) && !api.has(Pod.class, pod)) {
+            api.delete(PersistentVolumeClaim.class, claim.getMetadata().getName());
+            hostless.remove(pod);
+            start(pod);
+        }
+    }
+
     void step() {
+        api.shared(PersistentVolumeClaim.class).forEach(this::release);
         api.shared(StatefulSet.class).forEach(this::runStatefulSet);
         api.shared(Pod.class).forEach(this::runPod);
         api.shared(Pod.class)

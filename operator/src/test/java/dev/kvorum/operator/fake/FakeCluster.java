@@ -6,8 +6,11 @@ import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.Api;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.observe.ClusterView;
+import dev.kvorum.operator.observe.HostSeen;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Preconditions;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
@@ -39,6 +42,7 @@ public final class FakeCluster implements Api, ClusterView {
     private final List<String> writes = new ArrayList<>();
     private final Map<String, Integer> lives = new TreeMap<>();
     private int reads;
+    private boolean hidesHosts;
     private Optional<SortedMap<String, Stored>> cached = Optional.empty();
 
     // --- the API server's side of the operator's requests
@@ -89,7 +93,13 @@ public final class FakeCluster implements Api, ClusterView {
         }
         ObjectNode live = Objects.requireNonNull(liveWithUid(key(object), preconditions.getUid()));
         boolean isForced = Long.valueOf(0).equals(object.getMetadata().getDeletionGracePeriodSeconds());
-        if (isForced || !live.path("metadata").has("deletionTimestamp")) {
+        if (object instanceof PersistentVolumeClaim
+                && !live.at("/metadata/finalizers").isEmpty()) {
+            edit(
+                    PersistentVolumeClaim.class,
+                    object.getMetadata().getName(),
+                    claim -> claim.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z"));
+        } else if (isForced || !live.path("metadata").has("deletionTimestamp")) {
             drop(key(object));
         }
     }
@@ -205,6 +215,31 @@ public final class FakeCluster implements Api, ClusterView {
         ROLE.check("get", like.getClass(), "");
         reads++;
         return Optional.ofNullable(objects.get(key(like))).map(stored -> stored.copy(like.getClass()));
+    }
+
+    @Override
+    public List<PersistentVolumeClaim> liveClaims(ClusterRef cluster) {
+        ROLE.check("list", PersistentVolumeClaim.class, "");
+        reads++;
+        return all(PersistentVolumeClaim.class)
+                .filter(claim ->
+                        cluster.name().equals(claim.getMetadata().getLabels().get(ClusterRef.CLUSTER)))
+                .toList();
+    }
+
+    @Override
+    public List<HostSeen> hosts() {
+        ROLE.check("list", Node.class, "");
+        if (hidesHosts) {
+            throw refused(403, "nodes is forbidden");
+        }
+        reads++;
+        return shared(Node.class).map(HostSeen::of).toList();
+    }
+
+    /** Refuses to list Nodes from now on, as with {@code rbac.readNodes: false}. */
+    public void hideHosts() {
+        hidesHosts = true;
     }
 
     // --- direct access to the objects, for tests and the fake controllers

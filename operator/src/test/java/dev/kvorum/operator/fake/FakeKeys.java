@@ -109,6 +109,10 @@ public final class FakeKeys {
         featureLevel = 8;
     }
 
+    public void raiseFeatureLevel(int level) {
+        featureLevel = level;
+    }
+
     int featureLevel() {
         return featureLevel;
     }

@@ -48,6 +48,8 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     private final Set<String> down = new HashSet<>();
     private final Map<String, FakeAuthority> authorities = new TreeMap<>();
     private boolean isLed = true;
+    private final Map<String, NodeAnswer> answers = new TreeMap<>();
+    private boolean polls = true;
     private int sent;
     private boolean areOld;
 
@@ -266,9 +268,16 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     @Override
     public Map<String, NodeAnswer> watch(ClusterRef cluster, Map<String, Door> doors, Pace pace) {
         this.pace = pace;
-        var answers = new TreeMap<String, NodeAnswer>();
-        doors.forEach((pod, door) -> answers.put(pod, ask(door)));
-        return answers;
+        if (polls) {
+            answers.clear();
+            doors.forEach((pod, door) -> answers.put(pod, ask(door)));
+        }
+        return new TreeMap<>(answers);
+    }
+
+    /** From now on, passes get the answers of the last one. */
+    public void stopPolls() {
+        polls = false;
     }
 
     private NodeAnswer ask(Door door) {

@@ -135,10 +135,14 @@ public final class FakeRing {
             members.add(new Node(id, pod, zone, 1, pod, members.getFirst().ports()));
             epoch++;
         }
+        known.map(Node::id).ifPresent(lost::remove);
         return known.map(Node::id).orElse(id);
     }
 
     void order(RingOrder order) {
+        if (order instanceof RingOrder.LoseIfSafe again && lost.contains(again.id())) {
+            return;
+        }
         switch (order) {
             case RingOrder.Change change -> change(change);
             case RingOrder.Retire(String id) -> {
@@ -153,10 +157,16 @@ public final class FakeRing {
             }
             case RingOrder.MoveHome move -> assertThat(move.epoch()).isEqualTo(epoch);
             case RingOrder.Lose lose -> lose(lose.id());
+            case RingOrder.LoseIfSafe lose -> lose(lose.id());
             case RingOrder.Throttle asked -> throttle = asked;
         }
         orders.add(order);
         epoch++;
+    }
+
+    /** Ends the rebuild of the node in this pod. */
+    public void complete(String pod) {
+        incomplete.remove(id(pod));
     }
 
     private void lose(String id) {

@@ -173,6 +173,17 @@ class HttpNodeAdminIT {
         assertThat(heardSession).isEqualTo("7");
     }
 
+    @Test
+    void nodeThatDoesNotKnowOnlyIfSafeIsNotAskedWithoutIt() {
+        status = 400;
+        answer = "{\"code\":\"bad_request\"}";
+
+        assertThatThrownBy(() -> admin.resizing().order(door(), 7, new RingOrder.LoseIfSafe("ab", "0f")))
+                .isInstanceOf(NodeAdminException.class);
+
+        assertThat(heard).contains("/members/ab/lost", "\"onlyIfSafe\":true", "\"volumeId\":\"0f\"");
+    }
+
     private NodeAdminException failure() {
         return catchThrowableOfType(NodeAdminException.class, () -> admin.node(door()));
     }

@@ -10,6 +10,7 @@ import dev.kvorum.operator.fake.Calls.Kind;
 import dev.kvorum.operator.fake.Calls.Moment;
 import dev.kvorum.operator.fake.Calls.Trouble;
 import dev.kvorum.operator.fake.FakeCluster;
+import dev.kvorum.operator.fake.FakeHosts;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.NodeAdminException;
@@ -123,6 +124,31 @@ class CrashPointsTest {
     void crashAfterAnyCallOfGivingUpLeadsToTheSameEnd() {
         assertThat(Ending.of(crashesEndTheSame(CrashPointsTest::givenUp)).claims())
                 .hasSize(3);
+    }
+
+    /** The operator notes the death, marks the claim, declares the volume lost, deletes claim and pod, and invites. */
+    @ParameterizedTest
+    @EnumSource(Moment.class)
+    void crashAtAnyCallOfAReplacementLeadsToTheSameEnd(Moment moment) {
+        Ground calm = withoutMachine();
+        int first = calm.calls().count();
+        Ending replaced = Ending.of(calm.runUntilIdle().runAfter(Duration.ofMinutes(2)));
+        assertThat(replaced.documents()).as("one for each volume").hasSize(4);
+        assertThat(replaced.nodes()).isEqualTo("3/3");
+
+        IntStream.range(first, calm.calls().count()).parallel().forEach(call -> {
+            Ground ground = withoutMachine();
+            ground.plan(new Trouble(call, moment, Crash::new));
+            ground.runUntilIdle().runAfter(Duration.ofMinutes(2));
+            assertThat(Ending.of(ground)).as("call %d", call).isEqualTo(replaced);
+        });
+    }
+
+    private static Ground withoutMachine() {
+        FakeHosts hosts = FakeHosts.ofThree();
+        hosts.tie("demo-zone-c-0", "kubernetes.io/hostname", "gone");
+        hosts.ground().loseHost("demo-zone-c-0");
+        return hosts.ground();
     }
 
     /** The operator takes an inherited cluster from plain to step 3. The fake nodes fail if a step is skipped. */

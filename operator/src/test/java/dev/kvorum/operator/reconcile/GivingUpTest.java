@@ -146,13 +146,14 @@ class GivingUpTest {
     }
 
     @Test
-    void nodeThatStaysIsNotGivenUp() {
-        ground.loseHost(OLD);
-        ground.giveUp(OLD);
-        ground.runUntilIdle();
+    void zoneThatHasLeftTheSpecIsGivenUpAfterReplaceAfter() {
+        change("replaceAfter: 1m");
+        loseLeavingZone(ground);
+        assertThat(ring.isLost(ring.id(OLD))).isFalse();
 
-        assertThat(ring.orders()).isEmpty();
-        assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("ReplaceIgnored");
+        ground.letTimePass(now -> now.plusSeconds(60));
+
+        assertIsGone(OLD);
     }
 
     private void cancelScaleUp() {

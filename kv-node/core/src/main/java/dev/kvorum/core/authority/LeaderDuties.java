@@ -122,7 +122,7 @@ public final class LeaderDuties {
         if (needed != null && level < needed.level()) {
             return needed == Feature.LEADERS
                     ? "mode leader, database and moving a home need feature level 9"
-                    : "oneSlot, splitTransactions, maxPairBytes and scripts need feature level 10";
+                    : "onlyIfSafe, oneSlot, splitTransactions, maxPairBytes and scripts need feature level 10";
         }
         boolean changesRing = command instanceof Command.ChangeRing || command instanceof Command.SplitShards;
         return changesRing && level < Feature.RING_CHANGES.level() ? "ring changes need feature level 5" : null;

@@ -80,8 +80,12 @@ record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
                 .map(RingOrder::done);
     }
 
-    /** A raise ends the way back to an older release. A valid bucket is worth that, and another home is not. */
+    /** A raise ends the way back to an older release. Only a valid bucket is worth that. */
     private static Future<Void> raiseFor(Command command, Feature needed, AuthorityView now, Decisions decisions) {
+        if (command instanceof Command.DeclareLost) {
+            throw new Refused(Problem.of(
+                    409, "nodes_too_old", "onlyIfSafe needs feature level 10, an hour after all nodes were updated"));
+        }
         if (command instanceof Command.MoveHome) {
             throw new Refused(Problem.of(
                     409, "nodes_too_old", "homes move from feature level 9, an hour after all nodes were updated"));

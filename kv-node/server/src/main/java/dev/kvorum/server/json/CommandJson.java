@@ -76,9 +76,16 @@ public final class CommandJson {
         });
     }
 
-    /** Reads {@code {"volumeId":"…"}}, which declares that the node's volume with this id is lost for good. */
+    /**
+     * Reads {@code {"volumeId":"…"}}, which declares that the node's volume with this id is lost for good. The field
+     * {@code onlyIfSafe} is optional.
+     */
     public static DeclareLost declareLost(NodeId node, Cause cause, byte[] json) {
-        return read(json, fields -> new DeclareLost(node, fields.parsed("volumeId", VolumeId::parse), cause));
+        return read(json, fields -> {
+            boolean onlyIfSafe = fields.has("onlyIfSafe") && fields.bool("onlyIfSafe");
+            return new DeclareLost(
+                    node, fields.parsed("volumeId", VolumeId::parse), onlyIfSafe ? Cause.IF_SAFE : cause);
+        });
     }
 
     /** The body of {@code POST /admin/v1/recover}, which asks for a recovery by force. */

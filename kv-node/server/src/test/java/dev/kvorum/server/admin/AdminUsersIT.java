@@ -181,6 +181,24 @@ class AdminUsersIT {
         assertThat(state().buckets()).contains(BucketSettings.led("locks").withDatabase(3));
     }
 
+    @Test
+    void onlyIfSafeWaitsForItsLevelAndSparesTheSecondVolume() {
+        updateNodes();
+        assertThat(lose(2, true)).contains("nodes_too_old");
+        assertThat(state().featureLevel()).isZero();
+        authority.decideNow(0, new Command.RaiseFeatureLevel(Feature.REDIS.level()));
+        assertThat(lose(2, "yes")).contains("bad_request");
+        assertThat(lose(2, true)).startsWith("{\"epoch\"");
+        assertThat(lose(1, true)).contains("not_safe");
+        assertThat(lose(1, false)).startsWith("{\"epoch\"");
+    }
+
+    private String lose(int node, Object onlyIfSafe) {
+        return post(
+                "members/" + FakeNode.id(node) + "/lost",
+                JsonObject.of("volumeId", FakeAuthority.volume(node).toString(), "onlyIfSafe", onlyIfSafe));
+    }
+
     private String post(String path, JsonObject body) {
         return send("POST", "/admin/v1/" + path, body.encode()).body();
     }

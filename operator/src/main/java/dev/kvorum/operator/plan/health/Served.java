@@ -33,7 +33,8 @@ public final class Served {
      * and go with a node that keeps failing, because such a node runs for a moment after each restart.
      */
     public static boolean saidDown(@Nullable KVClusterStatus status) {
-        return is(status, ConditionType.DEGRADED, Reason.NODE_DOWN);
+        return is(status, ConditionType.DEGRADED, Reason.NODE_DOWN)
+                || is(status, ConditionType.DEGRADED, Reason.NODE_GONE);
     }
 
     public static boolean saidRebuilding(@Nullable KVClusterStatus status) {

@@ -92,6 +92,25 @@ public sealed interface Action {
      */
     record MarkClaim(PersistentVolumeClaim mark) implements Action {}
 
+    /** Sets or removes annotations of a volume claim by a merge patch. If this fails, a later pass repeats it. */
+    record NoteClaim(PersistentVolumeClaim patch) implements Action {}
+
+    /**
+     * Marks a node's claim, and declares its volume lost if the authority finds that safe.
+     *
+     * @param witnesses addresses of the nodes that must still serve. The first takes the order
+     * @param isAsked whether a person has asked for it; otherwise the node must still be dead
+     * @param then what follows if the authority agrees, and only then
+     */
+    record Replace(
+            String pod,
+            PersistentVolumeClaim mark,
+            RingOrder.LoseIfSafe order,
+            List<String> witnesses,
+            boolean isAsked,
+            List<Action> then)
+            implements Action {}
+
     /** Sends an empty node the bootstrap document. */
     record Found(String pod, String address, BootstrapDocument document) implements Action {}
 

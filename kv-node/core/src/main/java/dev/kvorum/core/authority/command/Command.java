@@ -50,13 +50,16 @@ public sealed interface Command {
         };
     }
 
-    /** The feature that a build must know to read this command, if it is about a bucket or a home; otherwise null. */
+    /** The feature that a build must know to read this command about a bucket, home or volume, or null. */
     default @Nullable Feature neededFeature() {
         if (this instanceof DeclareBucket(BucketSettings fresh)) {
             return fresh.neededFeature();
         }
         if (this instanceof AlterBucket(BucketSettings altered)) {
             return altered.neededFeature();
+        }
+        if (this instanceof DeclareLost lost && lost.cause() == Cause.IF_SAFE) {
+            return Feature.REDIS;
         }
         return this instanceof MoveHome ? Feature.LEADERS : null;
     }

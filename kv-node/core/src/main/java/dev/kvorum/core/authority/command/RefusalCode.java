@@ -74,7 +74,9 @@ public enum RefusalCode {
     /** Another user has this certificate name. */
     CERTIFICATE_NAME_TAKEN,
     /** The users would exceed their greatest number or size. */
-    TOO_MANY_USERS;
+    TOO_MANY_USERS,
+    /** A volume was to be declared lost only if that is safe, and it is not. */
+    NOT_SAFE;
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);

@@ -159,7 +159,7 @@ public final class Rules {
             case NewVolume(Start start, Proof proof) -> registrations.newVolume(draft, start, proof);
             case BarrierPassed passed -> shards.passed(draft, passed);
             case Rebuilt rebuilt -> shards.rebuilt(draft, rebuilt);
-            case DeclareLost(NodeId node, VolumeId volume, Cause ignored) -> shards.lose(draft, node, volume);
+            case DeclareLost lost -> lose(draft, lost);
             case AcceptLoss(int shard, long epoch) -> shards.accept(draft, shard, epoch);
             case Retire(NodeId node, VolumeId volume) -> shards.retire(draft, node, volume);
             case ChangeRing change -> RingChanges.change(draft, change);
@@ -175,6 +175,11 @@ public final class Rules {
             case ChooseVoters(List<NodeId> from, List<NodeId> voters) -> choose(draft, from, voters);
             case Recover(long generation, List<NodeId> voters) -> recover(draft, generation, voters);
         };
+    }
+
+    private Answer lose(Draft draft, DeclareLost lost) {
+        Answer unsafe = lost.cause() == Cause.IF_SAFE ? SafeLoss.refusal(draft, lost) : null;
+        return unsafe != null ? unsafe : shards.lose(draft, lost.node(), lost.volume());
     }
 
     // ---- the cluster as a whole

@@ -107,6 +107,15 @@ class RingChangesTest {
     }
 
     @Test
+    void targetsOfMovesDoNotMakeALossUnsafe() {
+        change(0, 6);
+
+        assertThat(cluster.state.rows()).anyMatch(row -> !row.incomplete().isEmpty());
+        assertThat(cluster.apply(new Command.DeclareLost(id(0), volume(100), Cause.IF_SAFE)))
+                .isInstanceOf(Answer.Done.class);
+    }
+
+    @Test
     void aLostNodeIsReplacedByAnother() {
         cluster.apply(new Command.DeclareLost(id(0), volume(100), Cause.PERSON));
         assertThatThrownBy(() -> plan(0, 4)).hasMessage("node n-0 is lost; leave it out");

@@ -1,4 +1,4 @@
-package dev.kvorum.operator.plan;
+package dev.kvorum.operator.plan.step;
 
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.observe.PodSeen;
@@ -6,11 +6,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 
 /** Builds a reference to a pod by name and uid, for actions that evict or delete the pod. */
-final class PodRef {
+public final class PodRef {
 
     private PodRef() {}
 
-    static Pod of(ClusterRef cluster, PodSeen pod) {
+    public static Pod of(ClusterRef cluster, PodSeen pod) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withNamespace(cluster.namespace())
@@ -21,7 +21,7 @@ final class PodRef {
     }
 
     /** A reference whose deletion does not wait for the kubelet, which never answers if its host is gone. */
-    static Pod withoutGrace(ClusterRef cluster, PodSeen pod) {
+    public static Pod withoutGrace(ClusterRef cluster, PodSeen pod) {
         Pod reference = of(cluster, pod);
         reference.getMetadata().setDeletionGracePeriodSeconds(0L);
         return reference;

@@ -1,0 +1,109 @@
+package dev.kvorum.operator.observe;
+
+import dev.kvorum.operator.desired.ClusterRef;
+import io.fabric8.kubernetes.api.model.NodeSelector;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jboss.logging.Logger;
+
+/**
+ * What a replacement must know of Kubernetes. Whatever can lead to a deletion is read from the API server in the same
+ * pass, and not from a cache. A healthy cluster causes no such read.
+ *
+ * @param claims all claims of the cluster by name, also those that are being deleted; empty if they cannot be read
+ * @param hosts read only when a replacement is due
+ * @param reach which hosts reach the volume of a claim that is due, by its name; absent if nothing ties it to a host
+ * @param unread why hosts or volumes are unknown
+ */
+public record Machines(
+        Map<String, PersistentVolumeClaim> claims,
+        List<HostSeen> hosts,
+        Map<String, NodeSelector> reach,
+        Optional<String> unread) {
+
+    public static final Machines NONE = new Machines(Map.of(), List.of(), Map.of(), Optional.empty());
+
+    private static final Logger LOG = Logger.getLogger(Machines.class);
+
+    /** May block. The spec of {@code seen} must be valid. */
+    public static Machines read(Observed seen, ClusterView view, Instant now) {
+        var claims = new TreeMap<String, PersistentVolumeClaim>();
+        var hosts = new ArrayList<HostSeen>();
+        var reach = new TreeMap<String, NodeSelector>();
+        try {
+            claims(seen, view).forEach(claim -> claims.put(claim.getMetadata().getName(), claim));
+            List<PersistentVolumeClaim> due = claims.values().stream()
+                    .filter(claim -> isDue(claim, seen, now))
+                    .toList();
+            if (!due.isEmpty()) {
+                hosts.addAll(view.hosts());
+            }
+            due.forEach(claim -> reach(claim, view)
+                    .ifPresent(to -> reach.put(claim.getMetadata().getName(), to)));
+            return new Machines(claims, hosts, reach, Optional.empty());
+        } catch (KubernetesClientException e) {
+            String why = e.getStatus() == null
+                    ? "the API server does not answer"
+                    : e.getStatus().getMessage();
+            LOG.warnf(
+                    "whether a machine of %s is gone stays unknown: %s",
+                    seen.cluster().name(), why);
+            return new Machines(claims, hosts, Map.of(), Optional.of(String.valueOf(why)));
+        }
+    }
+
+    private static List<PersistentVolumeClaim> claims(Observed seen, ClusterView view) {
+        if (seen.ring().isEmpty()) {
+            return List.of();
+        }
+        List<PersistentVolumeClaim> cached =
+                view.labelled(PersistentVolumeClaim.class, seen.cluster()).toList();
+        List<String> names =
+                cached.stream().map(claim -> claim.getMetadata().getName()).toList();
+        boolean isCalm = cached.stream().noneMatch(claim -> isAsked(claim) || isNoted(claim))
+                && seen.pods().stream().allMatch(pod -> names.contains(ClusterRef.claimOf(pod.name())));
+        return isCalm ? cached : view.liveClaims(seen.cluster());
+    }
+
+    private static boolean isDue(PersistentVolumeClaim claim, Observed seen, Instant now) {
+        return isAsked(claim)
+                || DeadNote.patience(seen.spec())
+                        .filter(time -> DeadNote.of(claim, now).hasLasted(time, now))
+                        .isPresent();
+    }
+
+    private static Optional<NodeSelector> reach(PersistentVolumeClaim claim, ClusterView view) {
+        return Optional.ofNullable(claim.getSpec().getVolumeName())
+                .filter(name -> !name.isEmpty())
+                .flatMap(name -> view.live(new PersistentVolumeBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .endMetadata()
+                        .build()))
+                .map(volume -> ((PersistentVolume) volume).getSpec().getNodeAffinity())
+                .map(VolumeNodeAffinity::getRequired);
+    }
+
+    /** Whether the claim has the annotation by which a person gives its volume up. */
+    public static boolean isAsked(PersistentVolumeClaim claim) {
+        return "true".equals(claim.getMetadata().getAnnotations().get(ClusterRef.REPLACE));
+    }
+
+    /** Whether the operator has begun to replace the volume of this claim. */
+    public static boolean isBegun(PersistentVolumeClaim claim) {
+        return claim.getMetadata().getAnnotations().containsKey(ClusterRef.REPLACING);
+    }
+
+    public static boolean isNoted(PersistentVolumeClaim claim) {
+        return isBegun(claim) || claim.getMetadata().getAnnotations().containsKey(ClusterRef.DEAD);
+    }
+}
