@@ -1,6 +1,7 @@
 package dev.kvorum.server.door;
 
 import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.ring.Capacity;
 import dev.kvorum.core.version.Sibling;
 import io.vertx.core.Future;
 import java.util.List;
@@ -43,6 +44,9 @@ public interface HomeKeys {
     /** Estimates the keys of the whole cluster from a bounded sample of the slots that this node holds. */
     Future<Answer> estimateCluster(int bucket, Predicate<byte[]> counted);
 
+    /** Likewise for all buckets together, and with the sizes of keys and values. */
+    Future<Answer> measure();
+
     /**
      * A filter that selects the keys which a scan returns, such as those that match a pattern. Called on the thread
      * that reads the store, with the key's newest live value.
@@ -64,6 +68,8 @@ public interface HomeKeys {
          * @param expiring how many of them have an expiry
          */
         record Counted(long keys, long expiring) implements Answer {}
+
+        record Measured(Capacity.Data data) implements Answer {}
 
         /** The node could not list or count its keys, because too many scans wait or its store cannot be read. */
         record Refused(Failed failed) implements Answer {}

@@ -40,11 +40,13 @@ final class HttpRequests {
     private final PlainApi plain;
     private final Batches batches;
     private final Requests requests;
+    private final RequestMeter meter;
 
     HttpRequests(Requests requests, NodeView node, RequestMeter meter, DoorSettings config) {
         this.node = node;
         this.watches = new Watches(node, config);
         this.requests = requests;
+        this.meter = meter;
         this.data = new KeyRequests(requests, meter, config);
         this.plain = new PlainApi(requests, meter, config);
         this.batches = new Batches(requests, meter, config);
@@ -83,6 +85,8 @@ final class HttpRequests {
             case PUT_VALUE -> plain.put(request, inDefaultBucket(principal, route), query);
             case BATCH -> batches.handle(request, inNamedBucket(principal, route, path), query);
             case BUCKETS -> document(request, query, founded -> buckets(founded, principal.user()));
+            case CAPACITY ->
+                new CapacityRequest(request, query, founded().ring()).answer(principal, node, meter.loadOfNode());
             case RING -> document(request, query, founded -> RingJson.ring(founded.ring()));
         }
     }
@@ -105,9 +109,6 @@ final class HttpRequests {
     }
 
     private static Refused unknown(String path) {
-        if (path.equals("/v1/capacity")) {
-            return new Refused(Problem.of(404, "path_unknown", shortened(path) + " is not in this release"));
-        }
         return new Refused(Problem.of(
                 404,
                 "path_unknown",

@@ -19,6 +19,7 @@ enum HttpRoute {
     /** Each operation needs the right of the route that it stands for. */
     BATCH("POST", "/v1/buckets/{bucket}/batch", null),
     BUCKETS("GET", "/v1/buckets", null),
+    CAPACITY("GET", "/v1/capacity", null),
     RING("GET", "/v1/ring", null);
 
     static final String BEFORE_BUCKET = "/v1/buckets/";

@@ -1,5 +1,6 @@
 package dev.kvorum.server.metrics;
 
+import dev.kvorum.core.ring.Capacity;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.server.door.Reading;
@@ -31,6 +32,9 @@ public final class Metrics implements AutoCloseable {
     private final List<SlotMeter> slotMeters = new CopyOnWriteArrayList<>();
     private final OverloadReadings overload = new OverloadReadings();
 
+    /** Of the last minute; {@link Recent} renews it. */
+    volatile Capacity.Load load = new Capacity.Load(0, 0);
+
     public Metrics() {
         gc.bindTo(registry);
         new JvmMemoryMetrics().bindTo(registry);
@@ -51,7 +55,7 @@ public final class Metrics implements AutoCloseable {
 
     /** A new meter for the requests of one protocol on one event loop. */
     public RequestMeter meter(String protocol) {
-        RequestMeter meter = new RequestMeter(protocol, meters);
+        RequestMeter meter = new RequestMeter(protocol, meters, () -> load);
         meters.add(meter);
         return meter;
     }

@@ -76,6 +76,7 @@ public final class Recent {
         if (looks.size() > LOOKS) {
             looks.remove();
         }
+        metrics.load = looks.getLast().loadSince(looks.getFirst());
         if (shards != null && looked++ % SHARD_LOOK_EVERY == 0) {
             shardLooks.add(new ShardTotals(nowNs, shards, metrics.byShard(shards)));
             if (shardLooks.size() > SHARD_LOOKS) {

@@ -4,8 +4,10 @@ import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.Capacity;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -121,6 +123,7 @@ public final class RequestMeter {
     private final AtomicLongArray bytes = new AtomicLongArray(2);
     private final AtomicLongArray counts = new AtomicLongArray(4);
     private final List<RequestMeter> all;
+    private final Supplier<Capacity.Load> loadOfNode;
 
     /**
      * Creates a meter with all counts at zero.
@@ -128,9 +131,15 @@ public final class RequestMeter {
      * @param all the shared list of all meters of the process, for sums over all event loops. The caller adds this
      *     meter to it
      */
-    RequestMeter(String protocol, List<RequestMeter> all) {
+    RequestMeter(String protocol, List<RequestMeter> all, Supplier<Capacity.Load> loadOfNode) {
         this.protocol = protocol;
         this.all = all;
+        this.loadOfNode = loadOfNode;
+    }
+
+    /** The requests at all doors of this node in the last minute. */
+    public Capacity.Load loadOfNode() {
+        return loadOfNode.get();
     }
 
     /**
@@ -138,7 +147,7 @@ public final class RequestMeter {
      * traffic.
      */
     public static RequestMeter unseen() {
-        return new RequestMeter("", List.of());
+        return new RequestMeter("", List.of(), () -> new Capacity.Load(0, 0));
     }
 
     /** Counts a finished request. The times come from {@link System#nanoTime}. */

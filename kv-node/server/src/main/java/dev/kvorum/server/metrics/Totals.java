@@ -1,7 +1,9 @@
 package dev.kvorum.server.metrics;
 
+import dev.kvorum.core.ring.Capacity;
 import dev.kvorum.server.metrics.RequestMeter.End;
 import dev.kvorum.server.metrics.RequestMeter.Verb;
+import java.util.Arrays;
 import java.util.List;
 
 /** The counts of all meters at one moment. The difference between two such snapshots shows what happened in between. */
@@ -52,6 +54,14 @@ final class Totals {
     /** Bytes of values that clients wrote. */
     long bytesWritten() {
         return written;
+    }
+
+    Capacity.Load loadSince(Totals before) {
+        long all =
+                Arrays.stream(requests).sum() - Arrays.stream(before.requests).sum();
+        long writes = all - requestsSince(before, Verb.GET);
+        return new Capacity.Load(
+                Math.round(all * 1e9 / Math.max(1, atNs - before.atNs)), Math.ceilDiv(100 * writes, Math.max(1, all)));
     }
 
     long requestsSince(Totals before, Verb verb) {

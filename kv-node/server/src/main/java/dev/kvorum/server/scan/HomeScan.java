@@ -108,6 +108,14 @@ public final class HomeScan implements HomeKeys {
         return onWorker(() -> estimate(bucket, counted, isHeld, Slots.COUNT));
     }
 
+    @Override
+    public Future<Answer> measure() {
+        return onWorker(() -> slots(isHeld, Slots.COUNT) == 0
+                ? refused(ErrorCode.STARTING, "this node holds no shard that it could measure")
+                : new Answer.Measured(new DataSample(HomeEntries.Source.of(storage), node.clusterMs())
+                        .take(isHeld, Objects.requireNonNull(node.founded()).buckets())));
+    }
+
     private HomeEntries.Source source(int bucket) {
         return Objects.requireNonNull(node.founded()).buckets().get(bucket).isLed()
                 ? new LedEntries(node, bucket)

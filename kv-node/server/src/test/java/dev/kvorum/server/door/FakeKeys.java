@@ -5,6 +5,7 @@ import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.node.scan.Listing;
 import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.ring.Capacity;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.core.version.Dot;
@@ -78,6 +79,11 @@ public final class FakeKeys implements HomeKeys {
     public Future<Answer> count(int bucket, int first, int last, Predicate<byte[]> counted) {
         fullCounts.incrementAndGet();
         return estimate(bucket, counted);
+    }
+
+    @Override
+    public Future<Answer> measure() {
+        return Future.succeededFuture(new Answer.Measured(new Capacity.Data(0, 0, 0)));
     }
 
     @Override

@@ -40,7 +40,7 @@ class HttpRightsIT extends HttpTalk {
         return switch (route) {
             case GET_KEY, LIST_KEYS, WATCH, GET_VALUE, GET_VALYE -> List.of(READ);
             case PUT_KEY, DELETE_KEY, PUT_VALUE, BATCH -> List.of(WRITE);
-            case BUCKETS, RING -> List.of();
+            case BUCKETS, CAPACITY, RING -> List.of();
         };
     }
 
@@ -89,9 +89,12 @@ class HttpRightsIT extends HttpTalk {
     }
 
     private List<Integer> call(HttpRoute route, String... headers) {
-        String query = route == HttpRoute.LIST_KEYS
-                ? "?prefix=eu:"
-                : route.path().matches(".*/(get.*|watch)") ? "?key=eu:1" : "";
+        String query = switch (route) {
+            case LIST_KEYS -> "?prefix=eu:";
+            case GET_VALUE, GET_VALYE, WATCH -> "?key=eu:1";
+            case CAPACITY -> "?keys=1&key_bytes=1&value_bytes=1&ops=1&write_percent=1&volume=1Gi&cores=1";
+            default -> "";
+        };
         String path = route.path().replace("{bucket}", "orders").replace("{key}", "%65u:1") + query;
         String body = route == HttpRoute.BATCH
                 ? "{\"operations\":[{\"op\":\"delete\",\"key\":\"eu:1\"}]}"
@@ -100,6 +103,16 @@ class HttpRightsIT extends HttpTalk {
                 .map(method ->
                         send(client, request(method, path, body, headers)).statusCode())
                 .toList();
+    }
+
+    @Test
+    void onlyAnAdministratorMeasuresTheCluster() {
+        var capacity = request("GET", "/v1/capacity?volume=1Gi", "", bearer("shop"));
+        grant(new Right("orders", "", List.of(READ, WRITE)));
+        assertProblem(send(client, capacity), 403, "forbidden", "user shop needs the admin role View");
+
+        fixture.node.users(WebUsers.one("shop", new Rights("orders", List.of(), AdminRole.VIEW, 0)));
+        assertThat(send(client, capacity).statusCode()).isEqualTo(200);
     }
 
     @Test

@@ -247,6 +247,7 @@ final class KeyspaceCommands {
             case Answer.Counted counted -> Reply.number(counted.keys());
             case Answer.Refused(var failed) -> Reply.error(ErrorLines.of(failed));
             case Answer.Page(List<byte[]> keys, long cursor) -> page(cursor, keys);
+            case Answer.Measured _ -> throw new IllegalStateException("no command measures the data");
         };
     }
 

@@ -1,0 +1,132 @@
+package dev.kvorum.server.http;
+
+import static dev.kvorum.server.http.Figure.CORES;
+import static dev.kvorum.server.http.Figure.FACTOR;
+import static dev.kvorum.server.http.Figure.KEYS;
+import static dev.kvorum.server.http.Figure.KEY_BYTES;
+import static dev.kvorum.server.http.Figure.OPS;
+import static dev.kvorum.server.http.Figure.VALUE_BYTES;
+import static dev.kvorum.server.http.Figure.VOLUME;
+import static dev.kvorum.server.http.Figure.WRITE_PERCENT;
+import static dev.kvorum.server.http.Figure.ZONES;
+
+import dev.kvorum.core.access.AdminRole;
+import dev.kvorum.core.access.User;
+import dev.kvorum.core.ring.Capacity;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.server.door.HomeKeys.Answer;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.json.JsonText;
+import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.web.Answers;
+import dev.kvorum.server.web.Guard;
+import dev.kvorum.server.web.Principal;
+import dev.kvorum.server.web.Query;
+import dev.kvorum.server.web.Refused;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Answers one {@code GET /v1/capacity}. Figures that it does not give are measured on this node. */
+final class CapacityRequest {
+
+    private final Map<Figure, Long> figures = new EnumMap<>(Figure.class);
+    private final HttpServerRequest request;
+    private final Ring ring;
+
+    CapacityRequest(HttpServerRequest request, Query query, Ring ring) {
+        this.request = request;
+        this.ring = ring;
+        figures.put(ZONES, ring.nodes().stream().map(RingNode::zone).distinct().count());
+        figures.put(FACTOR, (long) ring.factor());
+        for (Figure figure : Figure.values()) {
+            String text = query.text(figure.word());
+            if (text != null) {
+                figures.put(figure, figure.parse(text));
+            }
+        }
+        query.end("use keys, key_bytes, value_bytes, ops, write_percent, volume, cores, zones or factor");
+    }
+
+    void answer(Principal principal, NodeView node, Capacity.Load loadOfNode) {
+        List<String> missing = EnumSet.complementOf(EnumSet.copyOf(figures.keySet())).stream()
+                .map(Figure::word)
+                .toList();
+        User user = principal.user();
+        if (!missing.isEmpty() && user != null && !user.rights().admin().includes(AdminRole.VIEW)) {
+            throw principal.forbidden(
+                    null, "needs the admin role View to measure the cluster; or give " + String.join(", ", missing));
+        }
+        figures.putIfAbsent(OPS, loadOfNode.ops() * ring.nodes().size());
+        figures.putIfAbsent(WRITE_PERCENT, loadOfNode.writePercent());
+        figures.putIfAbsent(CORES, 1_000L * Runtime.getRuntime().availableProcessors());
+        figures.computeIfAbsent(VOLUME, _ -> volumeBytes(node));
+        if (figures.size() == Figure.values().length) {
+            send(missing.isEmpty() ? "defaults" : "measured");
+        } else {
+            Guard guard = new Guard(request);
+            node.homeKeys().measure().onSuccess(guard.handler(this::onMeasured)).onFailure(guard::fail);
+        }
+    }
+
+    private static long volumeBytes(NodeView node) {
+        return node.readings().stream()
+                .filter(reading -> reading.name().equals("storage_volume_bytes") && reading.value() > 0)
+                .mapToLong(Reading::value)
+                .findFirst()
+                .orElseThrow(() -> Refused.badRequest("this node cannot tell the size of its volume; give volume"));
+    }
+
+    private void onMeasured(Answer answer) {
+        try {
+            if (answer instanceof Answer.Refused(var failed)) {
+                throw new Refused(Problem.of(failed));
+            }
+            sendWith(((Answer.Measured) answer).data());
+        } catch (Refused refused) {
+            Answers.problem(request, refused.problem());
+        }
+    }
+
+    private void sendWith(Capacity.Data data) {
+        figures.putIfAbsent(KEYS, data.keys());
+        if (data.keys() == 0 && get(KEYS) > 0) {
+            throw Refused.badRequest("there are no keys to measure; give key_bytes and value_bytes");
+        }
+        figures.putIfAbsent(KEY_BYTES, data.keyBytes());
+        figures.putIfAbsent(VALUE_BYTES, data.valueBytes());
+        send("measured");
+    }
+
+    private void send(String basis) {
+        Capacity capacity = estimate();
+        JsonText json = new JsonText().beginObject();
+        json.field("nodes", capacity.nodes()).field("limitedBy", capacity.limitedBy());
+        json.field("bytesPerKey", capacity.bytesPerKey()).field("dataBytes", capacity.dataBytes());
+        json.name("cores").raw(CORES.text(Math.ceilDiv(capacity.milliCores(), 100) * 100));
+        json.field("shards", capacity.shards()).field("basis", basis);
+        json.name("figures").beginObject();
+        figures.forEach((figure, amount) -> json.name(figure.word()).raw(figure.text(amount)));
+        Answers.json(request, json.endObject().endObject().toBytes());
+    }
+
+    private Capacity estimate() {
+        try {
+            return Capacity.of(
+                    new Capacity.Data(get(KEYS), get(KEY_BYTES), get(VALUE_BYTES)),
+                    new Capacity.Load(get(OPS), get(WRITE_PERCENT)),
+                    new Capacity.Nodes(get(VOLUME), get(CORES), get(ZONES), get(FACTOR)));
+        } catch (ArithmeticException _) {
+            throw Refused.badRequest("these data would take more than 8 EiB; lower keys or value_bytes");
+        }
+    }
+
+    private long get(Figure figure) {
+        return Objects.requireNonNull(figures.get(figure));
+    }
+}

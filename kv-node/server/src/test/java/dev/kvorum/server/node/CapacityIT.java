@@ -1,0 +1,93 @@
+package dev.kvorum.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares estimates with what real nodes hold. {@code -Dkvorum.keys=1000000} also compares them with the disks. */
+class CapacityIT {
+
+    private static final int KEYS = Integer.getInteger("kvorum.keys", 2_000);
+    private static final int BATCH = 250;
+
+    private final Random random = new Random(1);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void figuresAreGivenOrMeasured() throws Exception {
+        try (var nodes = new LoopbackNodes(directory);
+                var admin = new Administrator(nodes)) {
+            nodes.buckets.add(BucketSettings.led("one").with(new BucketTraits(true, false, 10_240, false)));
+            nodes.foundAll();
+            String given =
+                    "keys=1E9&key_bytes=20&value_bytes=0.2kB&ops=100k&write_percent=20&volume=200+gib&cores=2000m";
+            assertThat(capacity(admin, given + "&zones=3").encode())
+                    .startsWith("{\"nodes\":6,\"limitedBy\":\"disk\",\"bytesPerKey\":269,\"dataBytes\":807000000000,"
+                            + "\"cores\":5.3,\"shards\":256,\"basis\":\"defaults\",");
+
+            for (int first = 0; first < KEYS; first += BATCH) {
+                write(admin, first == 0 ? "one" : "default", first);
+            }
+            JsonObject measured = awaitMeasured(admin);
+            assertThat(measured.getMap()).containsEntry("basis", "measured").containsEntry("bytesPerKey", 269);
+            if (KEYS >= 1_000_000) {
+                compareWithDisks(measured.getLong("dataBytes"));
+            }
+        }
+    }
+
+    /** Rates are renewed once a second, and a replica may lag. */
+    private static JsonObject awaitMeasured(Administrator admin) {
+        LoopbackNodes.awaitTrue("keys and writes are counted", () -> {
+            JsonObject figures = capacity(admin, "").getJsonObject("figures");
+            return Math.abs(figures.getLong("keys") - KEYS) < KEYS / 50
+                    && figures.getLong("ops") > 0
+                    && figures.getLong("write_percent") > 0;
+        });
+        return capacity(admin, "");
+    }
+
+    private void compareWithDisks(long estimate) throws Exception {
+        try (Stream<Path> files = Files.walk(directory)) {
+            long bytes = files.mapToLong(file -> file.toFile().length()).sum();
+            System.out.printf("estimated %,d bytes; the volumes hold %,d%n", estimate, bytes);
+            assertThat(estimate).isCloseTo(bytes, withinPercentage(25));
+        }
+    }
+
+    private static JsonObject capacity(Administrator admin, String query) {
+        return new JsonObject(
+                admin.send(0, "GET", ":8080/v1/capacity?" + query, "").body());
+    }
+
+    private void write(Administrator admin, String bucket, int first) {
+        List<Map<String, String>> puts = new ArrayList<>();
+        for (int number = first; number < first + BATCH; number++) {
+            byte[] value = new byte[200];
+            random.nextBytes(value);
+            String text = Base64.getEncoder().encodeToString(value);
+            puts.add(Map.of("op", "put", "key", "key:%016d".formatted(number), "valueBase64", text));
+        }
+        String body = JsonObject.of("operations", puts).encode();
+        LoopbackNodes.awaitTrue(
+                "a batch is written",
+                () -> !admin.send(0, "POST", ":8080/v1/buckets/" + bucket + "/batch", body)
+                        .body()
+                        .contains("\"code\""));
+    }
+}
