@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
@@ -34,6 +35,19 @@ final class ThreeNodes {
     private final List<NodeServer> servers = new ArrayList<>();
     private final List<NodeId> ids = new ArrayList<>();
 
+    private final IntFunction<String> hosts;
+    private final IntFunction<Ports> ports;
+
+    ThreeNodes() {
+        this(ThreeNodes::host, _ -> new Ports(8080, 6379, 7600, 7601, 9600));
+    }
+
+    /** Nodes at other addresses. The single endpoint of each is one above its RESP port. */
+    ThreeNodes(IntFunction<String> hosts, IntFunction<Ports> ports) {
+        this.hosts = hosts;
+        this.ports = ports;
+    }
+
     static String host(int node) {
         return "127.68.1." + (node + 1);
     }
@@ -49,8 +63,8 @@ final class ThreeNodes {
             servers.add(server);
             server.start().await();
             ids.add(Objects.requireNonNull(server.process().identity()).id());
-            Ports ports = new Ports(8080, 6379, 7600, 7601, 9600);
-            nodes.add(new RingNode(ids.getLast(), "node-" + node, "zone-" + node, 1, host(node), ports));
+            nodes.add(new RingNode(
+                    ids.getLast(), "node-" + node, "zone-" + node, 1, hosts.apply(node), ports.apply(node)));
         }
         var quorum = dev.kvorum.core.ring.Level.QUORUM;
         var buckets = List.of(
@@ -95,13 +109,20 @@ final class ThreeNodes {
         IntStream.range(0, servers.size()).mapToObj(this::stop).toList().forEach(CompletableFuture::join);
     }
 
-    private static ServerConfig config(Path directory, int node, Map<String, String> settings) {
+    private ServerConfig config(Path directory, int node, Map<String, String> settings) {
         TreeMap<String, String> variables = new TreeMap<>(settings);
         variables.put("KVORUM_NAME", "node-" + node);
         variables.put("KVORUM_ZONE", "zone-" + node);
         variables.put("KVORUM_DATA_DIR", directory.resolve("node-" + node).toString());
-        variables.put("KVORUM_BIND_HOST", host(node));
-        variables.put("KVORUM_ADVERTISE_HOST", host(node));
+        variables.put("KVORUM_BIND_HOST", hosts.apply(node));
+        variables.put("KVORUM_ADVERTISE_HOST", hosts.apply(node));
+        Ports own = ports.apply(node);
+        variables.put("KVORUM_HTTP_PORT", Integer.toString(own.http()));
+        variables.put("KVORUM_RESP_PORT", Integer.toString(own.resp()));
+        variables.put("KVORUM_PEER_PORT", Integer.toString(own.peer()));
+        variables.put("KVORUM_MEMBERSHIP_PORT", Integer.toString(own.membership()));
+        variables.put("KVORUM_ADMIN_PORT", Integer.toString(own.admin()));
+        variables.put("KVORUM_ENDPOINT_PORT", Integer.toString(own.resp() + 1));
         variables.put("KVORUM_LOOPS", "1");
         variables.put("KVORUM_BLOCK_CACHE_BYTES", "16777216");
         variables.put("KVORUM_OBJECT_CACHE_BYTES", "33554432");

@@ -16,8 +16,13 @@ public record Address(String host, int port) {
         return ClusterUri.parse(uri).seeds();
     }
 
+    /** The host as a URI has it: an IPv6 address stands in brackets. */
+    String uriHost() {
+        return host.contains(":") && !host.startsWith("[") ? '[' + host + ']' : host;
+    }
+
     @Override
     public String toString() {
-        return host + ':' + port;
+        return uriHost() + ':' + port;
     }
 }

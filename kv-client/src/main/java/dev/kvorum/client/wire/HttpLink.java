@@ -11,6 +11,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpConnectOptions;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.HostAndPort;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP/2 connection. Each request is a stream of its own, so answers come in any order. */
@@ -76,6 +77,8 @@ final class HttpLink extends Link {
         }
         return connection
                 .request(options)
+                // Vert.x would send an IPv6 address without brackets, which is a malformed request.
+                .map(stream -> stream.authority(HostAndPort.create(address.uriHost(), address.port())))
                 .compose(stream ->
                         request.body().length == 0 ? stream.send() : stream.send(Buffer.buffer(request.body())))
                 .compose(response -> read(request, response));

@@ -245,14 +245,9 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin {
     }
 
     private static HttpRequest.Builder request(Door door, String path) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(
-                        URI.create("http://" + bracketed(door.host()) + ":" + door.port() + path))
-                .timeout(ANSWER);
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create("http://" + door + path)).timeout(ANSWER);
         return door.token().isEmpty() ? request : request.header("Authorization", "Bearer " + door.token());
-    }
-
-    private static String bracketed(String host) {
-        return host.indexOf(':') < 0 ? host : "[" + host + "]";
     }
 
     private String send(Door door, HttpRequest request) {

@@ -69,9 +69,10 @@ public interface NodeAdmin {
             this(host, port, token, Trust.PLAIN);
         }
 
+        /** Host and port as a URL has them. */
         @Override
         public String toString() {
-            return host + ":" + port;
+            return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
         }
     }
 }

@@ -24,21 +24,26 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls a door that, like that of a node, serves TLS and plain on one port, or knows no TLS. */
+@ParameterizedClass
+@ValueSource(strings = {"127.0.0.1", "::1"})
 class ConnectionsIT {
 
     private static final Credential OURS = Issuer.peer(List.of("other.example"));
     private static final String KEYS = "{\"keys\":{\"hash\":\"h\",\"accept\":[\"plain\",\"1\"],\"tls\":\"Optional\"}}";
 
     private final HttpNodeAdmin admin = new HttpNodeAdmin();
-    private final ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+    private final ServerSocket server;
     private final List<String> tokens = new CopyOnWriteArrayList<>();
     private volatile @Nullable SSLContext tls;
 
-    ConnectionsIT() throws IOException {}
+    ConnectionsIT(String address) throws IOException {
+        server = new ServerSocket(0, 8, InetAddress.ofLiteral(address));
+    }
 
     @BeforeEach
     void listen() {

@@ -7,6 +7,7 @@ import dev.kvorum.core.access.Users;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.server.net.Tls;
 import io.netty.channel.Channel;
+import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -64,7 +65,9 @@ public final class Visitor {
         this.visitors = visitors;
         this.channel = channel;
         this.close = close;
-        this.address = channel.remoteAddress() instanceof InetSocketAddress remote ? remote.getHostString() : "";
+        this.address = channel.remoteAddress() instanceof InetSocketAddress remote
+                ? NetUtil.toAddressString(remote.getAddress())
+                : "";
         this.enteredMs = keeper.nowMs();
     }
 

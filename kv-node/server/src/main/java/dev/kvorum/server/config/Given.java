@@ -99,7 +99,7 @@ final class Given {
      */
     void addHostName(Map<String, String> environment) {
         String bindHost = text("bindHost");
-        boolean everywhere = bindHost.equals("0.0.0.0") || bindHost.equals("::");
+        boolean everywhere = bindHost.equals("0.0.0.0") || bindHost.matches("\\[?0*:[0:]+]?");
         String hostName = environment.getOrDefault("HOSTNAME", "");
         if (hostName.isBlank()) {
             hostName = kernelHostName();

@@ -85,7 +85,8 @@ public final class Sockets implements Transport, io.vertx.core.transport.Transpo
     @Override
     @SuppressWarnings("deprecation") // Vert.x's interface dictates this signature
     public DatagramChannel datagramChannel(InternetProtocolFamily family) {
-        return plain.datagramChannel(family);
+        // Vert.x asks for IPv4, to which NIO would keep. Without a family, the socket serves all that the host has.
+        return plain.datagramChannel();
     }
 
     @Override

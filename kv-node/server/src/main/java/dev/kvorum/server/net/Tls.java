@@ -9,6 +9,7 @@ import io.netty.handler.ssl.OpenSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
+import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +38,7 @@ public final class Tls {
     /** The kinds of alternative names in RFC 5280. */
     private static final List<Object> DNS_AND_URI = List.of(2, 6);
 
+    private static final List<InetAddress> LOCALHOST = List.of(NetUtil.LOCALHOST4, NetUtil.LOCALHOST6);
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]{1,253}");
     private static final AttributeKey<List<String>> CLIENT_NAMES = AttributeKey.valueOf(Tls.class, "clientNames");
 
@@ -85,7 +87,7 @@ public final class Tls {
 
     /**
      * The name under which a TLS client has reached this node, if it says so. Java does not say {@code localhost},
-     * which is therefore assumed at that address, provided that the certificate names it.
+     * which is therefore assumed at its addresses, provided that the certificate names it.
      */
     public static Optional<String> serverName(Channel channel) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
@@ -93,9 +95,8 @@ public final class Tls {
             return Optional.empty();
         }
         Certificate[] shown = session.getLocalCertificates();
-        boolean isLocalhost =
-                ((InetSocketAddress) channel.localAddress()).getAddress().equals(InetAddress.getLoopbackAddress())
-                        && (shown == null || names(shown[0]).contains("localhost"));
+        boolean isLocalhost = LOCALHOST.contains(((InetSocketAddress) channel.localAddress()).getAddress())
+                && (shown == null || names(shown[0]).contains("localhost"));
         return requestedName(session).or(() -> isLocalhost ? Optional.of("localhost") : Optional.empty());
     }
 

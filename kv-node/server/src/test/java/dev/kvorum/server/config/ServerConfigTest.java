@@ -13,6 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServerConfigTest {
 
@@ -44,6 +46,13 @@ class ServerConfigTest {
     void aNodeThatListensOnOneAddressAdvertisesIt() {
         Map<String, String> bound = Map.of("HOSTNAME", "box", "KVORUM_BIND_HOST", "127.1.2.3");
         assertThat(ServerConfig.load(null, bound).node().advertiseHost()).isEqualTo("127.1.2.3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"::, box", "[::], box", "::0, box", "0:0:0:0:0:0:0:0, box", "::1, ::1"})
+    void noSpellingOfAllIpv6AddressesIsAdvertised(String bindHost, String advertised) {
+        Map<String, String> bound = Map.of("HOSTNAME", "box", "KVORUM_BIND_HOST", bindHost);
+        assertThat(ServerConfig.load(null, bound).node().advertiseHost()).isEqualTo(advertised);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.server.access.Visitor;
 import dev.kvorum.server.door.DoorBugs;
+import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.resp.wire.EarlyArguments;
 import dev.kvorum.server.resp.wire.InputBuffer;
 import dev.kvorum.server.resp.wire.Refusal;
@@ -61,7 +62,9 @@ public final class RespConnection {
         this.socket = socket;
         this.lastReadMs = loop.nowMs();
         this.client = new RespClient(
-                String.valueOf(socket.remoteAddress()), String.valueOf(socket.localAddress()), lastReadMs);
+                Endpoints.text(channel().remoteAddress()),
+                Endpoints.text(channel().localAddress()),
+                lastReadMs);
         this.parser = new RespParser(
                 loop.config().respArrayElements(),
                 new EarlyArguments(loop.budget(), loop.shared(), loop.config().halfRequestBytes()),

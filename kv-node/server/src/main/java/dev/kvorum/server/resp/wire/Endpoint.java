@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.wire;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.server.config.ServerConfig;
+import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +56,7 @@ public record Endpoint(String host, int port) {
         // A connection to the loopback interface has not come through the Service, but through a port forward.
         return pod.matches() && !local.getAddress().isLoopbackAddress()
                 ? new Endpoint(pod.group(1) + "-kv." + pod.group(2), local.getPort())
-                : new Endpoint(local.getAddress().getHostAddress(), local.getPort());
+                : new Endpoint(NetUtil.toAddressString(local.getAddress()), local.getPort());
     }
 
     /** The virtual node's id, the same on all nodes of a cluster. */

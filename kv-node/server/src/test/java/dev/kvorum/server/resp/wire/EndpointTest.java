@@ -22,6 +22,7 @@ class EndpointTest {
         "ADVERTISE_HOST, demo-a-0.demo-nodes.shop.svc, 127.0.0.1, 127.0.0.1, 6380",
         "ADVERTISE_HOST, host-7.example.com, 10.1.2.3, 10.1.2.3, 6380",
         "ENDPOINT_ADDRESS, kv.example.com, 127.0.0.1, kv.example.com, 6380",
+        "ADVERTISE_HOST, kv.example.com, 2001:db8::7, 2001:db8::7, 6380",
         "ENDPOINT_ADDRESS, [2001:db8::1]:7000, 10.1.2.3, 2001:db8::1, 7000"
     })
     void clientsAreShownAnAddressThatOutlivesAPod(String setting, String value, String local, String host, int port) {
