@@ -34,6 +34,8 @@ class ExamplesTest {
             JsonNode spec = object.get("spec");
             if (object.path("kind").asText().equals("KVUser")) {
                 assertThat(unknownFields(spec, KVUser.CRD_RESOURCE)).isEmpty();
+            } else if (object.path("kind").asText().equals("HorizontalPodAutoscaler")) {
+                assertThat(spec.at("/scaleTargetRef/apiVersion").asText()).isEqualTo(new KVCluster().getApiVersion());
             } else {
                 assertThat(unknownFields(spec, KVCluster.CRD_RESOURCE)).isEmpty();
                 assertThat(SpecRules.broken(Serialization.unmarshal(spec.toString(), KVClusterSpec.class)))

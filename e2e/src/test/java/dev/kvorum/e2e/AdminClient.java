@@ -77,7 +77,8 @@ final class AdminClient implements AutoCloseable {
     }
 
     private static URI uri(Node node, String path) {
-        return URI.create("http://" + node.address() + ":" + PORT + path);
+        String host = node.address().contains(":") ? "[" + node.address() + "]" : node.address();
+        return URI.create("http://" + host + ":" + PORT + path);
     }
 
     private Answer send(HttpRequest.Builder request) throws IOException, InterruptedException {

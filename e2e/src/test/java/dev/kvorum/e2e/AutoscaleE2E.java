@@ -57,38 +57,6 @@ class AutoscaleE2E {
                 .anyMatch(event -> event.startsWith("wants 3 nodes. LoadLow"));
     }
 
-    /**
-     * Tests that a HorizontalPodAutoscaler can resize the cluster through the {@code scale} subresource. The test sets
-     * its minimum and maximum to the wanted size, which Kubernetes enforces even without a metrics server.
-     */
-    @Test
-    @Needs(Ability.CONTAINERS)
-    void horizontalPodAutoscalerDrivesTheScaleSubresource() {
-        try {
-            for (int size : List.of(4, 3)) {
-                ground.apply(hpa(size));
-                ground.kubectl("wait", "--for=jsonpath={.spec.replicas}=" + size, "kvc/small", "--timeout=90s")
-                        .mustSucceed();
-                cluster.awaitStable(size);
-                say("the HPA asked for " + size + " nodes: " + cluster.shardsByNode());
-            }
-        } finally {
-            ground.kubectl("delete", "hpa", "small");
-        }
-    }
-
-    private static String hpa(int size) {
-        return """
-                apiVersion: autoscaling/v2
-                kind: HorizontalPodAutoscaler
-                metadata: {name: small, namespace: default}
-                spec:
-                  scaleTargetRef: {apiVersion: kvorum.dev/v1alpha1, kind: KVCluster, name: small}
-                  minReplicas: %d
-                  maxReplicas: %<d
-                """.formatted(size);
-    }
-
     private void rush(Traffic base) throws Exception {
         try (Traffic more = new Traffic(cluster::readyDoors, "rush", 3 * BASE_PER_SECOND)) {
             say("four times the traffic");

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Policy(Autoscaling spec, int round, int fewest, int shards, double cpuCores) {
 
-    private static final int MOST_NODES = 512;
+    /** The most nodes that a spec may ask for. */
+    public static final int MOST_NODES = 512;
 
     public Policy {
         if (round < 1 || fewest < 1 || shards < 1) {

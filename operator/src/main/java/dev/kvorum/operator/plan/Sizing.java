@@ -41,7 +41,7 @@ final class Sizing {
      */
     static int wanted(Observed seen) {
         if (seen.spec().autoscaling().mode() != Autoscaling.Mode.AUTO) {
-            return seen.spec().replicas();
+            return asked(seen.spec());
         }
         Policy policy = policy(seen.spec());
         return seen.advice()
@@ -53,6 +53,14 @@ final class Sizing {
                 .or(() -> seen.transitions().map(report -> report.owners().size()))
                 .or(() -> seen.ring().map(ring -> ring.nodes().size()))
                 .orElseGet(() -> Math.clamp(seen.spec().replicas(), policy.min(), policy.max()));
+    }
+
+    /** An HPA asks for any number, but the smallest zone limits the cluster. So the spec may ask for whole rounds. */
+    static int asked(KVClusterSpec spec) {
+        int zones = spec.domains().size();
+        return spec.autoscaling().wholeRounds() && zones == spec.replication().factor()
+                ? Math.min(Math.ceilDiv(spec.replicas(), zones), Policy.MOST_NODES / zones) * zones
+                : spec.replicas();
     }
 
     /**

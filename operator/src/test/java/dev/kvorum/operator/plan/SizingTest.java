@@ -24,6 +24,26 @@ class SizingTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "false, 3, 4, 4",
+        "true, 3, 3, 3",
+        "true, 3, 4, 6",
+        "true, 3, 6, 6",
+        "true, 2, 4, 4",
+        "true, 3, 512, 510"
+    })
+    void wholeRoundsCountWhereEachZoneHasOneCopy(boolean whole, int factor, int replicas, int nodes) {
+        String spec = """
+                replicas: %d
+                zones: [{name: a}, {name: b}, {name: c}]
+                replication: {factor: %d}
+                autoscaling: {wholeRounds: %b}
+                """.formatted(replicas, factor, whole);
+        assertThat(Sizing.asked(new KubernetesSerialization().unmarshal(spec, KVClusterSpec.class)))
+                .isEqualTo(nodes);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {}                                        | 1
             {limits: {cpu: 500m}}                     | 0.5

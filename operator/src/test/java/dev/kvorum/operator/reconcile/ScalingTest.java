@@ -70,6 +70,16 @@ class ScalingTest {
     }
 
     @Test
+    void nothingMovesWhileAnHpaStaysWithinARound() {
+        change("autoscaling: {wholeRounds: true}");
+        for (int asked : List.of(4, 6, 5)) {
+            change("replicas: " + asked);
+            assertRestsWith(6);
+        }
+        assertThat(ring.orders()).hasSize(1);
+    }
+
+    @Test
     void changedMindSupersedesTheRunningChange() {
         ring.hold();
         change("replicas: 6");
