@@ -22,6 +22,22 @@ tests:
   - alertname: KvorumUnavailable
     eval_time: 3m
     exp_alerts: []
+- name: a sleeping cluster is silent until it fails to wake
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="orders", condition="Available"}', values: '0x60'}
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="orders", condition="Ready"}', values: '0x60'}
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="orders", condition="Asleep"}', values: '1x40 0x19'}
+  alert_rule_test:
+  - {alertname: KvorumNotReady, eval_time: 45m, exp_alerts: []}
+  - {alertname: KvorumUnavailable, eval_time: 45m, exp_alerts: []}
+  - alertname: KvorumUnavailable
+    eval_time: 55m
+    exp_alerts:
+    - exp_labels: {namespace: 'shop', cluster: 'orders', condition: 'Available', severity: 'critical'}
+      exp_annotations:
+        summary: 'shop/orders: some shard has too few nodes to read or write'
+        runbook_url: RUNBOOKS/KvorumUnavailable.md
 - name: KvorumDegraded fires
   interval: 1m
   input_series:

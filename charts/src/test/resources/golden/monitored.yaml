@@ -409,7 +409,9 @@ spec:
   - name: kvorum-clusters
     rules:
     - alert: KvorumUnavailable
-      expr: 'kvorum_cluster_condition{condition="Available"} == 0'
+      expr: |-
+        kvorum_cluster_condition{condition="Available"} == 0
+        unless on (namespace, cluster) max_over_time(kvorum_cluster_condition{condition="Asleep"}[10m]) == 1
       for: 1m
       labels: {severity: critical}
       annotations:
@@ -425,6 +427,7 @@ spec:
     - alert: KvorumNotReady
       expr: |-
         kvorum_cluster_condition{condition="Ready"} == 0
+        unless on (namespace, cluster) max_over_time(kvorum_cluster_condition{condition="Asleep"}[10m]) == 1
         unless on (namespace, cluster) changes(kvorum_cluster_remaining_moves[15m]) > 0
       for: 30m
       labels: {severity: warning}

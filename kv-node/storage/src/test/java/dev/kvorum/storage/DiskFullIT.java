@@ -75,6 +75,29 @@ class DiskFullIT {
         }
     }
 
+    /** The vote goes into the space that RocksDB has allocated ahead for its log. */
+    @Test
+    void aVolumeThatIsFullToTheLastByteTakesWritesOnceItHasGrown() throws Exception {
+        try (NodeStorage storage = open(new Volume(mounted), RESERVE)) {
+            Volume.write(storage, 1, 20, Durability.FSYNC);
+            fill(64);
+            await(() -> storage.full() && storage.metrics().freeBytes() == 0);
+            assertThat(storage.submit(write(21))).isEqualTo(Submitted.DISK_FULL);
+            for (int votes = 0; votes < 500; votes++) {
+                assertThat(vote(storage).failed()).isEmpty();
+            }
+
+            assertThat(run("mount", "-o", "remount,size=2g", mounted.toString()))
+                    .isZero();
+            await(() -> !storage.full());
+
+            Volume.write(storage, 21, 40, Durability.FSYNC);
+            Volume.assertHolds(storage, 1, 40);
+            assertThat(storage.metrics().volumeBytes()).isEqualTo(2048L * MIB);
+            assertThat(storage.broken()).isEmpty();
+        }
+    }
+
     /** Live data fill about a third of the disk and are overwritten again and again, so compactions have much to do. */
     @Test
     void compactionsLeaveTheReserveToVotesAndMakeRoomForWritesAgain() throws Exception {

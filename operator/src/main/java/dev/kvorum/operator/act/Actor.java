@@ -10,6 +10,7 @@ import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.node.Sessions;
+import dev.kvorum.operator.observe.ClaimSize;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.step.Action;
@@ -49,6 +50,7 @@ public class Actor {
 
     private static final Logger LOG = Logger.getLogger(Actor.class);
     private static final int TOKEN_BYTES = 32;
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
     private static final int INVALID = 422;
@@ -175,6 +177,8 @@ public class Actor {
             case Action.Repair repair -> putBack(withUid(repair.object(), repair.uid()));
             case Action.Remove remove -> remove(remove.object());
             case Action.Evict evict -> evict(evict);
+            case Action.Grow grow -> grow(grow, seen.cluster());
+            case Action.Restore restore -> api.overwrite(restore.patch());
             case Action.MarkClaim mark -> api.applyFirmly(mark.mark());
             case Action.Found found -> fence.during(() -> nodes.found(door(found.address(), seen), found.document()));
             case Action.ChangeSettings change ->
@@ -312,6 +316,17 @@ public class Actor {
         }
     }
 
+    private void grow(Action.Grow grow, ClusterRef cluster) {
+        try {
+            api.overwrite(grow.request().patch(cluster, grow.claim()));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != FORBIDDEN && e.getCode() != INVALID) {
+                throw e;
+            }
+            api.overwrite(grow.request().refused(ServerWords.of(e)).patch(cluster, grow.claim()));
+        }
+    }
+
     private void putBack(HasMetadata object) {
         try {
             api.applyFirmly(object);
@@ -349,6 +364,8 @@ public class Actor {
             case Action.Repair repair -> Optional.of(isOurChange(repair) ? Reason.UPDATED : Reason.REPAIRED);
             case Action.Remove remove -> Optional.of(remove.reason());
             case Action.Evict _ -> Optional.of(Reason.NODE_RESTARTED);
+            case Action.Grow _ -> Optional.of(Reason.GROWTH_ASKED);
+            case Action.Restore _ -> Optional.of(Reason.UPDATED);
             case Action.MarkClaim _ -> Optional.of(Reason.CLAIMS_MARKED);
             case Action.Found _ -> Optional.of(Reason.FOUNDED);
             case Action.ChangeSettings _ -> Optional.of(Reason.SETTINGS_CHANGED);
@@ -395,6 +412,9 @@ public class Actor {
                 name(repair.object()) + (isOurChange(repair) ? "" : " (" + repair.because() + ")");
             case Action.Remove remove -> name(remove.object()) + " (" + remove.because() + ")";
             case Action.Evict evict -> names(evict);
+            case Action.Grow grow ->
+                grow.claim().name() + " to " + ClaimSize.text(grow.request().wantedBytes());
+            case Action.Restore restore -> name(restore.patch());
             case Action.MarkClaim mark -> mark.mark().getMetadata().getName();
             case Action.Found found -> found.pod();
             case Action.Join join -> join.pod();

@@ -39,7 +39,7 @@ public interface Api {
     /**
      * Deletes the object with this name. The server refuses with 409 if the live object does not match the
      * preconditions, and with 404 if it does not exist. If {@code object} has a {@code deletionGracePeriodSeconds},
-     * that is the grace period.
+     * that is the grace period. If it has the finalizer {@code orphan}, the objects that it owns stay.
      */
     void remove(HasMetadata object, Preconditions preconditions);
 

@@ -95,7 +95,7 @@ public class KubernetesApi implements Api, UserApi {
     @Override
     public void remove(HasMetadata object, Preconditions preconditions) {
         var options = new DeleteOptionsBuilder()
-                .withPropagationPolicy("Background")
+                .withPropagationPolicy(object.hasFinalizer("orphan") ? "Orphan" : "Background")
                 .withPreconditions(preconditions)
                 .withGracePeriodSeconds(object.getMetadata().getDeletionGracePeriodSeconds())
                 .build();

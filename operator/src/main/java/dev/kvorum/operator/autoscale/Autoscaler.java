@@ -112,6 +112,7 @@ public final class Autoscaler {
         boolean wanting = last.replicas() > replicas || last.cause() == Cause.AT_MAXIMUM;
         double limit = (wanting ? FILL_TO : GROW_AT) * replicas;
         return Stream.of(Signal.values())
+                .filter(signal -> signal != Signal.STORAGE || !policy.volumesGrow())
                 .filter(signal -> policy.nodesFor(signal, window.demand(signal).lastingForecast(policy)) > limit)
                 .map(signal -> growFor(signal, policy))
                 .max(Comparator.comparingInt(Choice::replicas));

@@ -41,6 +41,17 @@ public record DiskUse(long volumeBytes, long freeBytes, long tableBytes, long re
         return claimBytes > 0 && volumeBytes / 2 > claimBytes;
     }
 
+    /**
+     * How full the volume is, as {@code df} shows it, but 100 once the node refuses writes. On a host's disk, which a
+     * larger claim would not empty, only the node's tables count.
+     */
+    public long usedPercent() {
+        if (isHostsDisk()) {
+            return tableBytes * 100 / claimBytes;
+        }
+        return freeBytes < reserveBytes ? 100 : (volumeBytes - freeBytes) * 100 / volumeBytes;
+    }
+
     /** The tables as a fraction of the room that they have. It is 1 if the node is full or has outgrown its claim. */
     double share() {
         if (volumeBytes <= 0) {

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  *     of a shard, else 1
  * @param fewest the fewest nodes that can hold all replicas of a shard and leave no zone empty
  * @param cpuCores {@code requests.cpu} of a node, or else its limit; 0 if neither is set, which counts as one core
+ * @param volumesGrow whether {@code autoGrow} still answers full disks, so that they add no nodes
  */
-public record Policy(Autoscaling spec, int round, int fewest, int shards, double cpuCores) {
+public record Policy(Autoscaling spec, int round, int fewest, int shards, double cpuCores, boolean volumesGrow) {
 
     /** The most nodes that a spec may ask for. */
     public static final int MOST_NODES = 512;
@@ -27,6 +28,14 @@ public record Policy(Autoscaling spec, int round, int fewest, int shards, double
         if (Math.ceilDiv(lowerLimit(spec, fewest), round) > upperLimit(spec) / round) {
             round = 1;
         }
+    }
+
+    public Policy(Autoscaling spec, int round, int fewest, int shards, double cpuCores) {
+        this(spec, round, fewest, shards, cpuCores, false);
+    }
+
+    public Policy whileVolumesGrow() {
+        return new Policy(spec, round, fewest, shards, cpuCores, true);
     }
 
     /** The fewest nodes that the autoscaler may choose, rounded up to a multiple of the round. */

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param spec the spec that the operator follows; once the nodes hold data, this is always a valid one
  * @param zoneSettings the settings from which the pods are made, by zone
- * @param formerFiles settings files that pods of an earlier pod template still mount, by their key in the ConfigMap
+ * @param formerFiles settings files that pods of an earlier pod template still mount, and notes of StatefulSets that
+ *     are made anew, by their key in the ConfigMap
  * @param topology how many nodes run, or are to run, in each zone
  * @param factor the number of replicas of each shard
  * @param document the bootstrap document as JSON; empty until it is made

@@ -39,6 +39,9 @@ public final class NodeConfigMap {
      */
     public static final String LIVE = "live.json";
 
+    /** With a zone's name, the key of what is kept of its StatefulSet while that is made anew. */
+    public static final String FORMER_SET = "former-set.";
+
     private static final int DIGITS = 8;
     private static final String FILE = "kv-node";
 

@@ -6,9 +6,7 @@ import dev.kvorum.crds.spec.PodSettings;
 import dev.kvorum.crds.spec.Resources;
 import dev.kvorum.crds.spec.Zone;
 import io.fabric8.kubernetes.api.model.IntOrString;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -289,18 +287,6 @@ public record ZoneSettings(
             case 5 -> "the mount of the keys for TLS";
             default -> "version " + rendering + " of the pod template";
         };
-    }
-
-    /** Describes the change from this volume size to the wanted one, for a status message. Empty if they are equal. */
-    public Optional<String> size(ZoneSettings wanted) {
-        return volumeSize.equals(wanted.volumeSize)
-                ? Optional.empty()
-                : Optional.of("storage.size " + volumeSize + " → " + wanted.volumeSize
-                        + (bytes(wanted.volumeSize).compareTo(bytes(volumeSize)) < 0 ? " (no volume can shrink)" : ""));
-    }
-
-    private static BigDecimal bytes(String size) {
-        return Quantity.getAmountInBytes(new Quantity(size));
     }
 
     private boolean sameZones(ZoneSettings wanted) {

@@ -17,14 +17,17 @@ import java.util.Set;
  * @param autoscaler the autoscaler's present decision; empty if autoscaling is off, or this process has not decided yet
  * @param full ids of the nodes that are to copy a shard, but whose disk is full
  * @param home the shard that should get another home now
+ * @param disks the last sample of each node's disk, by pod; empty without {@code autoGrow}
  */
 public record Advice(
         String approved,
         Optional<Estimate> estimate,
         Optional<Decision> autoscaler,
         Set<String> full,
-        Optional<HomeBalance.Move> home) {
-    public static final Advice NONE = new Advice("", Optional.empty(), Optional.empty(), Set.of(), Optional.empty());
+        Optional<HomeBalance.Move> home,
+        Map<String, DiskUse> disks) {
+    public static final Advice NONE =
+            new Advice("", Optional.empty(), Optional.empty(), Set.of(), Optional.empty(), Map.of());
 
     /** The result of asking the cluster what a proposed ring change would cost. */
     public sealed interface Estimate {

@@ -49,7 +49,8 @@ public class Advisor {
                 Optional.empty(),
                 load.decision(seen.cluster()),
                 fullTargets(seen),
-                load.homes.takeMove(seen.cluster())));
+                load.homes.takeMove(seen.cluster()),
+                load.disks.disks(seen.cluster())));
     }
 
     private Set<String> fullTargets(Observed seen) {
@@ -85,6 +86,11 @@ public class Advisor {
                                 now, doors, claimBytes(seen), seen.advice().autoscaler())),
                 () -> load.forget(seen.cluster()));
         sampleHomes(seen, doors);
+        if (seen.spec().storage().autoGrow() == null) {
+            load.disks.forget(seen.cluster());
+        } else {
+            load.disks.watch(seen.cluster(), new DiskPoller.Task(doors, claimBytes(seen)));
+        }
     }
 
     private void sampleHomes(Observed seen, Map<String, Door> doorsByPod) {
@@ -117,7 +123,8 @@ public class Advisor {
                 Optional.of(ask(seen, change)),
                 seen.advice().autoscaler(),
                 seen.advice().full(),
-                Optional.empty()));
+                Optional.empty(),
+                seen.advice().disks()));
     }
 
     private Estimate ask(Observed seen, RingOrder.Change change) {
@@ -150,7 +157,9 @@ public class Advisor {
     private static Map<String, Long> claimBytes(Observed seen) {
         var sizes = new TreeMap<String, Long>();
         for (ClaimSeen claim : seen.claims()) {
-            sizes.put(seen.cluster().pod(claim.place().zone(), claim.place().ordinal()), claim.sizeBytes());
+            sizes.put(
+                    seen.cluster().pod(claim.place().zone(), claim.place().ordinal()),
+                    claim.size().bytes());
         }
         return sizes;
     }

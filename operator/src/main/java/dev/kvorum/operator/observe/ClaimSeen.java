@@ -4,14 +4,9 @@ import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Topology.Place;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;
-import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.VolumeResourceRequirements;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param isGivenUp whether the claim has the annotation {@link ClusterRef#REPLACE}
  * @param isSecured whether it has the annotation {@link ClusterRef#SECURED}
  * @param owners uids of the objects that own the claim
- * @param sizeBytes what the claim asks for or has got, whichever is more; 0 if it says neither
  */
 public record ClaimSeen(
         String name,
@@ -38,7 +32,7 @@ public record ClaimSeen(
         boolean isGivenUp,
         boolean isSecured,
         List<String> owners,
-        long sizeBytes) {
+        ClaimSize size) {
 
     static ClaimSeen of(PersistentVolumeClaim claim, Place place) {
         Map<String, String> annotations =
@@ -56,20 +50,6 @@ public record ClaimSeen(
                 claim.getMetadata().getOwnerReferences().stream()
                         .map(OwnerReference::getUid)
                         .toList(),
-                sizeBytes(claim));
-    }
-
-    private static long sizeBytes(PersistentVolumeClaim claim) {
-        var asked = Optional.ofNullable(claim.getSpec())
-                .map(PersistentVolumeClaimSpec::getResources)
-                .map(VolumeResourceRequirements::getRequests);
-        var got = Optional.ofNullable(claim.getStatus()).map(PersistentVolumeClaimStatus::getCapacity);
-        return Math.max(storageBytes(asked), storageBytes(got));
-    }
-
-    private static long storageBytes(Optional<Map<String, Quantity>> amounts) {
-        return amounts.map(each -> each.get("storage"))
-                .map(size -> size.getNumericalAmount().longValue())
-                .orElse(0L);
+                ClaimSize.of(claim));
     }
 }

@@ -37,6 +37,7 @@ public class LoadPoller {
     static final long FORGOTTEN_AFTER_MS = 600_000;
 
     final HomePoller homes;
+    final DiskPoller disks;
 
     private final NodeAdmin admin;
     private final Map<ClusterRef, Watched> watched = new ConcurrentHashMap<>();
@@ -60,6 +61,7 @@ public class LoadPoller {
     public LoadPoller(NodeAdmin admin) {
         this.admin = admin;
         this.homes = new HomePoller(admin);
+        this.disks = new DiskPoller(admin);
     }
 
     /**
@@ -90,6 +92,7 @@ public class LoadPoller {
     public void tick(long nowMs, Executor executor, Consumer<ClusterRef> wake) {
         tickedAtMs = nowMs;
         homes.tick(nowMs, executor, wake);
+        disks.tick(nowMs, executor, wake);
         watched.values().removeIf(cluster -> nowMs - cluster.watchedAtMs > FORGOTTEN_AFTER_MS);
         watched.forEach((name, cluster) -> {
             if (cluster.isDue(nowMs)) {

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -281,10 +282,21 @@ public record Observed(
 
     /**
      * The revision of the StatefulSet's template from which the next pods of this zone are made. Empty until the
-     * StatefulSet controller has seen the latest change.
+     * StatefulSet controller has seen the latest change, and while the StatefulSet is made anew.
      */
     public Optional<String> revision(String zone) {
-        return statefulSet(zone).flatMap(Observed::revision);
+        return statefulSet(zone)
+                .filter(_ -> contents(NodeConfigMap.FORMER_SET + zone).isEmpty())
+                .flatMap(Observed::revision);
+    }
+
+    /** The ConfigMap's notes of the StatefulSets that are being made anew, by zone. */
+    public Map<String, String> formerSets() {
+        return configMap()
+                .flatMap(contents -> contents.entrySet().stream())
+                .filter(entry -> entry.getKey().startsWith(NodeConfigMap.FORMER_SET))
+                .collect(Collectors.toMap(
+                        entry -> entry.getKey().substring(NodeConfigMap.FORMER_SET.length()), Map.Entry::getValue));
     }
 
     private static Optional<String> revision(StatefulSet set) {

@@ -10,4 +10,9 @@ import java.util.List;
  * @param replicas the cluster's number of nodes; during a resize, its target number
  * @param needed the pods that must all report their load before the autoscaler trusts a sample
  */
-public record Situation(Policy policy, int replicas, Activity activity, List<String> needed) {}
+public record Situation(Policy policy, int replicas, Activity activity, List<String> needed) {
+
+    public Situation whileVolumesGrow() {
+        return new Situation(policy.whileVolumesGrow(), replicas, activity, needed);
+    }
+}

@@ -10,8 +10,11 @@ import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.reach.Reach;
+import dev.kvorum.operator.plan.sleep.Sleep;
 import dev.kvorum.operator.plan.spec.Founding;
 import dev.kvorum.operator.plan.spec.Identity;
+import dev.kvorum.operator.plan.volumes.Remake;
+import dev.kvorum.operator.plan.volumes.VolumeGrowth;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -22,7 +25,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The desired state of a KVCluster for one pass: its Kubernetes objects, and the decisions from which they are built.
@@ -52,8 +54,8 @@ record DesiredState(
         ZoneSettings wantedSettings = wantedSettings(seen, site);
         Optional<BootstrapDocument> document = document(seen, identity, running, site);
         LiveSettings live = LiveSettings.of(seen, document);
-        SortedMap<String, ZoneSettings> zoneSettings =
-                Rollout.zoneSettings(seen, identity, running, wantedSettings, live.names());
+        SortedMap<String, ZoneSettings> zoneSettings = new VolumeGrowth(seen, running)
+                .sized(Rollout.zoneSettings(seen, identity, running, wantedSettings, live.names()));
         var blueprint = new Blueprint(
                 seen.cluster(),
                 spec,
@@ -76,7 +78,7 @@ record DesiredState(
     private static List<HasMetadata> objects(Observed seen, Blueprint blueprint) {
         boolean needsKeys = !KeysPlan.goesWithoutKeys(seen)
                 || blueprint.zoneSettings().values().stream().anyMatch(ZoneSettings::mountsKeys);
-        return Reach.objects(seen, blueprint).stream()
+        return Sleep.objects(seen, Reach.objects(seen, blueprint)).stream()
                 .filter(object -> needsKeys
                         || !(object instanceof Secret)
                         || object.getMetadata().getName().equals(seen.cluster().adminSecret()))
@@ -123,16 +125,11 @@ record DesiredState(
     }
 
     /**
-     * Changes of the spec that the operator cannot apply to a running cluster, such as another volume size, described
+     * Changes of the spec that the operator cannot apply to a running cluster, such as the durability, described
      * for the KVCluster's status.
      */
     List<String> fixed() {
-        return Stream.concat(
-                        blueprint.zoneSettings().values().stream()
-                                .flatMap(zoneSettings -> zoneSettings.size(wantedSettings).stream())
-                                .distinct(),
-                        durability().stream())
-                .toList();
+        return durability().stream().toList();
     }
 
     private List<String> differences(UnaryOperator<ZoneSettings> asked) {
@@ -148,10 +145,13 @@ record DesiredState(
      */
     private static SortedMap<String, String> formerFiles(Observed seen, SortedMap<String, ZoneSettings> zoneSettings) {
         boolean isOver = Restarts.obsolete(seen).findAny().isEmpty()
+                && seen.formerSets().isEmpty()
                 && seen.hasSettingsEverywhere()
                 && zoneSettings.entrySet().stream()
                         .allMatch(zone -> seen.zoneSettings(zone.getKey()).equals(Optional.of(zone.getValue())));
-        return isOver ? new TreeMap<>() : seen.settingsFiles();
+        SortedMap<String, String> files = isOver ? new TreeMap<>() : seen.settingsFiles();
+        files.putAll(Remake.notes(seen, zoneSettings));
+        return files;
     }
 
     /**

@@ -13,12 +13,14 @@ import dev.kvorum.operator.plan.health.Others;
 import dev.kvorum.operator.plan.health.Served;
 import dev.kvorum.operator.plan.reach.Reach;
 import dev.kvorum.operator.plan.replace.Replacement;
+import dev.kvorum.operator.plan.sleep.Sleep;
 import dev.kvorum.operator.plan.spec.Buckets;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
 import dev.kvorum.operator.plan.spec.Pools;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Reason;
+import dev.kvorum.operator.plan.volumes.VolumeGrowth;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +79,8 @@ final class Findings {
         remarks.sayTemplate();
         remarks.sayRolling();
         remarks.saySettings();
-        return remarks.findings;
+        remarks.findings.addAll(new VolumeGrowth(followed.seen(), desired.running()).findings(now));
+        return Sleep.findings(followed.seen(), remarks.findings).toList();
     }
 
     static List<PodSeen> unscheduled(Observed seen) {

@@ -11,6 +11,7 @@ import dev.kvorum.operator.observe.Situation;
 import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.reach.Reach;
 import dev.kvorum.operator.plan.replace.Replacement;
+import dev.kvorum.operator.plan.sleep.Sleep;
 import dev.kvorum.operator.plan.spec.Adoption;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
 import dev.kvorum.operator.plan.spec.Identity;
@@ -18,6 +19,8 @@ import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.Plan;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
+import dev.kvorum.operator.plan.volumes.Remake;
+import dev.kvorum.operator.plan.volumes.VolumeGrowth;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -60,14 +63,22 @@ public final class Planner {
     }
 
     /** The steps of a plan, in order. If a step waits or is blocked, the later ones do not run. */
-    private static List<BiFunction<Observed, DesiredState, Step>> steps(KeysPlan keys, Replacement replacement) {
-        return List.of(
+    private static List<BiFunction<Observed, DesiredState, Step>> steps(
+            Observed observed, KeysPlan keys, Replacement replacement, Instant now) {
+        List<BiFunction<Observed, DesiredState, Step>> steps = new ArrayList<>(List.of(
                 AuthoritySteps::check,
                 Planner::compareVolumes,
                 (seen, _) -> Reach.withdraw(seen),
                 (_, _) -> keys.step(),
+                (seen, desired) -> new VolumeGrowth(seen, desired.running()).grow(now),
                 Planner::makeObjects,
-                Planner::removeObjects,
+                Planner::removeObjects));
+        steps.addAll(Sleep.isOn(observed) ? List.of(VolumeClaims::mark) : whileAwake(replacement, now));
+        return steps;
+    }
+
+    private static List<BiFunction<Observed, DesiredState, Step>> whileAwake(Replacement replacement, Instant now) {
+        return List.of(
                 Restarts::replaceStuckPods,
                 Planner::found,
                 Planner::invite,
@@ -80,7 +91,9 @@ public final class Planner {
                 Leavers::removePods,
                 VolumeClaims::release,
                 (_, _) -> replacement.beforeRestarts(),
-                Restarts::restartNodes,
+                (seen, desired) -> new VolumeGrowth(seen, desired.running())
+                        .remount(now)
+                        .orElseGet(() -> Restarts.restartNodes(seen, desired)),
                 Planner::awaitNodes,
                 AuthoritySteps::moveHome);
     }
@@ -95,7 +108,7 @@ public final class Planner {
      */
     public Optional<RingOrder.Change> dueChange(Observed seen) {
         FollowedSpec followed = FollowedSpec.of(seen);
-        return followed.isHopeless()
+        return followed.isHopeless() || Sleep.isOn(followed.seen())
                 ? Optional.empty()
                 : new Scaling(followed.seen(), new Roster(followed.seen())).dueChange();
     }
@@ -104,9 +117,14 @@ public final class Planner {
      * The cluster's size, settings and background work, for the autoscaler to use until the next pass. Empty if the
      * autoscaler is not to run.
      */
-    public Optional<Situation> situation(Observed seen, Plan plan) {
+    public Optional<Situation> situation(Observed seen, Plan plan, Instant now) {
         FollowedSpec followed = FollowedSpec.of(seen);
-        return followed.isHopeless() ? Optional.empty() : Sizing.situation(followed.seen(), plan.findings());
+        if (followed.isHopeless() || Sleep.isOn(followed.seen())) {
+            return Optional.empty();
+        }
+        boolean makesRoom = new VolumeGrowth(followed.seen(), plan.running()).makesRoom(now);
+        return Sizing.situation(followed.seen(), plan.findings())
+                .map(present -> makesRoom ? present.whileVolumesGrow() : present);
     }
 
     public Plan plan(Draft draft, Machines machines, Instant now) {
@@ -120,7 +138,7 @@ public final class Planner {
         KeysPlan keys = KeysPlan.of(seen, desired.running().pods(seen.cluster()), site.lifetimes(), now);
         var replacement = Replacement.of(seen, machines, desired.roster().leavers()::isLeaving, now);
         var steps = new ArrayList<Step>();
-        for (var step : seen.spec().paused() ? WHILE_PAUSED : steps(keys, replacement)) {
+        for (var step : seen.spec().paused() ? WHILE_PAUSED : steps(seen, keys, replacement, now)) {
             Step next = step.apply(seen, desired);
             steps.add(next);
             if (stops(next)) {
@@ -131,7 +149,7 @@ public final class Planner {
                 steps,
                 Stream.concat(Findings.of(followed, desired, replacement, now).stream(), Stream.of(keys.finding()))
                         .toList(),
-                desired.running(),
+                Sleep.running(seen, desired.running()),
                 accepted(seen),
                 Stream.of(lookAgain(seen, desired), keys.lookAgain(), replacement.lookAgain())
                         .flatMap(Optional::stream)
@@ -143,6 +161,9 @@ public final class Planner {
      * must be checked on a timer, such as a pod that stays unscheduled or a StatefulSet that cannot create its pods.
      */
     private static Optional<Duration> lookAgain(Observed seen, DesiredState desired) {
+        if (Sleep.isOn(seen)) {
+            return Optional.empty();
+        }
         boolean lacksPods = desired.running().pods(seen.cluster()).stream()
                 .anyMatch(pod -> seen.pod(pod).isEmpty());
         if (lacksPods) {
@@ -204,12 +225,17 @@ public final class Planner {
                 }
             } else if (seen.cluster().owns(live.get())
                     && live.get().getMetadata().getDeletionTimestamp() == null) {
-                Drift.between(wanted, live.get())
-                        .ifPresent(path -> actions.add(new Action.Repair(
-                                wanted, live.get().getMetadata().getUid(), path)));
+                actions.addAll(Remake.actions(seen, wanted, live.get()).orElseGet(() -> repair(wanted, live.get())));
             }
         }
         return Step.proceed("make objects", actions);
+    }
+
+    private static List<Action> repair(HasMetadata wanted, HasMetadata live) {
+        return Drift.between(wanted, live).stream()
+                .<Action>map(
+                        path -> new Action.Repair(wanted, live.getMetadata().getUid(), path))
+                .toList();
     }
 
     /**

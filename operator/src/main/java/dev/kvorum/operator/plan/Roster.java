@@ -12,10 +12,12 @@ import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.NodeAnswer;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.sleep.Sleep;
 import dev.kvorum.operator.plan.spec.Pools;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Reason;
+import dev.kvorum.operator.plan.volumes.Remake;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -233,11 +235,9 @@ final class Roster {
 
     private Topology live() {
         int prefix = seen.cluster().name().length() + 1;
-        return new Topology(seen.statefulSets()
-                .map(set -> new ZoneSize(
-                        set.getMetadata().getName().substring(prefix),
-                        set.getSpec().getReplicas()))
-                .toList());
+        Stream<ZoneSize> present = seen.statefulSets()
+                .map(set -> new ZoneSize(set.getMetadata().getName().substring(prefix), Sleep.nodesAwake(set)));
+        return new Topology(Stream.concat(present, Remake.away(seen)).toList());
     }
 
     private static Topology either(Topology first, Topology ifEmpty) {

@@ -79,7 +79,7 @@ public final class ClusterLoop {
         Plan plan = plan(draft.after(estimated(seen)), view);
         Outcome outcome = perform(plan, seen);
         tell(resource, seen, plan, outcome);
-        observer.sample(seen, planner.situation(seen, plan));
+        observer.sample(seen, planner.situation(seen, plan, clock.instant()));
         outcome.failure().ifPresent(failure -> {
             throw new PassFailedException(failure.message());
         });

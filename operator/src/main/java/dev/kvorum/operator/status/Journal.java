@@ -65,7 +65,7 @@ public final class Journal {
             case "Secure" -> condition.reason().equals(Reason.CERTIFICATE_INVALID.word());
             default -> false;
         };
-        return bad ? News.Tone.WARNING : News.Tone.NORMAL;
+        return bad && !condition.reason().equals(Reason.ASLEEP.word()) ? News.Tone.WARNING : News.Tone.NORMAL;
     }
 
     private static String line(News news, Instant now) {

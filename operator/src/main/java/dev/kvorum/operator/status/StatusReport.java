@@ -79,8 +79,10 @@ public final class StatusReport {
     }
 
     private void judge() {
-        judgeReady();
-        judgeAvailable();
+        finding(ConditionType.ASLEEP).ifPresentOrElse(this::judgeAsleep, () -> {
+            judgeReady();
+            judgeAvailable();
+        });
         judgeProgress();
         conditions.raise(ConditionType.DEGRADED, allWrong(), Reason.HEALTHY, "nothing is wrong");
         judgeRing();
@@ -88,6 +90,12 @@ public final class StatusReport {
         raise(ConditionType.UPDATE_AVAILABLE, Reason.UP_TO_DATE, "the nodes were made from this spec");
         raise(ConditionType.PAUSED, Reason.RUNNING, "the operator acts");
         judgeSecure();
+        raise(ConditionType.ASLEEP, Reason.AWAKE, "the nodes are meant to run");
+    }
+
+    private void judgeAsleep(Finding sleep) {
+        conditions.add(ConditionType.READY, "False", Reason.ASLEEP, sleep.message());
+        conditions.add(ConditionType.AVAILABLE, "False", Reason.ASLEEP, sleep.message());
     }
 
     private void judgeSecure() {
@@ -179,7 +187,9 @@ public final class StatusReport {
     }
 
     private void judgeRing() {
-        if (!ring.isFounded()) {
+        if (finding(ConditionType.ASLEEP).isPresent()) {
+            conditions.add(ConditionType.RING_STABLE, "Unknown", Reason.ASLEEP, "the ring stays as it was");
+        } else if (!ring.isFounded()) {
             conditions.add(ConditionType.RING_STABLE, "Unknown", Reason.NOT_FOUNDED, "the nodes hold no ring yet");
         } else if (ringChange().isPresent()) {
             Finding change = ringChange().orElseThrow();
@@ -219,11 +229,14 @@ public final class StatusReport {
         if (conditions.isTrue(ConditionType.DEGRADED)) {
             return "Degraded";
         }
+        if (conditions.isTrue(ConditionType.ASLEEP)) {
+            return seen.pods().isEmpty() ? "Asleep" : "Stopping";
+        }
         if (conditions.isTrue(ConditionType.READY)) {
             return "Ready";
         }
         if (finding(ConditionType.PROGRESSING)
-                .filter(finding -> finding.reason() == Reason.ROLLING)
+                .filter(finding -> finding.reason() == Reason.ROLLING || finding.reason() == Reason.VOLUMES_GROWING)
                 .isPresent()) {
             return "Updating";
         }
@@ -295,8 +308,21 @@ public final class StatusReport {
                 .toList();
     }
 
+    /** In sleep the leader is forgotten, so that the first election after it is not reported as a loss. */
     private @Nullable RingStatus formerRing() {
-        return seen.status() == null ? null : seen.status().ring();
+        RingStatus last = seen.status() == null ? null : seen.status().ring();
+        return last == null || finding(ConditionType.ASLEEP).isEmpty()
+                ? last
+                : new RingStatus(
+                        last.epoch(),
+                        last.hash(),
+                        last.shards(),
+                        last.zones(),
+                        last.movesRemaining(),
+                        last.bytesRemaining(),
+                        null,
+                        last.voters(),
+                        null);
     }
 
     private List<String> formerVoters() {

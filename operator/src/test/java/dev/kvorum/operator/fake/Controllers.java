@@ -126,10 +126,15 @@ final class Controllers {
 
     void step() {
         api.shared(PersistentVolumeClaim.class).forEach(this::release);
+        api.shared(StatefulSet.class)
+                .map(set -> set.getMetadata().getName())
+                .filter(api::isOrphaning)
+                .forEach(set -> api.delete(StatefulSet.class, set));
         api.shared(StatefulSet.class).forEach(this::runStatefulSet);
+        api.volumes.step();
         api.shared(Pod.class).forEach(this::runPod);
         api.shared(Pod.class)
-                .filter(pod -> !api.has(StatefulSet.class, owner(pod)))
+                .filter(pod -> !api.has(StatefulSet.class, owner(pod)) && !api.isOrphaning(owner(pod)))
                 .forEach(pod -> delete(pod.getMetadata().getName()));
     }
 

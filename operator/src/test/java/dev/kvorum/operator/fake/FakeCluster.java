@@ -14,13 +14,16 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Preconditions;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -43,6 +46,8 @@ public final class FakeCluster implements Api, ClusterView {
     private final Map<String, Integer> lives = new TreeMap<>();
     private int reads;
     private boolean hidesHosts;
+    private final Set<String> orphaned = new HashSet<>();
+    public final FakeVolumes volumes = new FakeVolumes(this);
     private Optional<SortedMap<String, Stored>> cached = Optional.empty();
 
     // --- the API server's side of the operator's requests
@@ -78,6 +83,7 @@ public final class FakeCluster implements Api, ClusterView {
         writes.add("overwrite " + key);
         ObjectNode live = liveWithUid(key, object.getMetadata().getUid());
         ObjectNode written = ApplyMerge.overwritten(Objects.requireNonNull(live), Stored.jsonOf(object));
+        volumes.admit(live, written);
         if (object instanceof PodDisruptionBudget) {
             written.withObject("/spec").remove("maxUnavailable");
         }
@@ -92,13 +98,17 @@ public final class FakeCluster implements Api, ClusterView {
             throw refused(404, key(object) + " not found");
         }
         ObjectNode live = Objects.requireNonNull(liveWithUid(key(object), preconditions.getUid()));
+        if (object.hasFinalizer("orphan")) {
+            orphaned.add(key(object));
+        }
         boolean isForced = Long.valueOf(0).equals(object.getMetadata().getDeletionGracePeriodSeconds());
-        if (object instanceof PersistentVolumeClaim
-                && !live.at("/metadata/finalizers").isEmpty()) {
+        if (object.hasFinalizer("orphan")
+                || (object instanceof PersistentVolumeClaim
+                        && !live.at("/metadata/finalizers").isEmpty())) {
             edit(
-                    PersistentVolumeClaim.class,
+                    object.getClass(),
                     object.getMetadata().getName(),
-                    claim -> claim.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z"));
+                    held -> held.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z"));
         } else if (isForced || !live.path("metadata").has("deletionTimestamp")) {
             drop(key(object));
         }
@@ -158,6 +168,7 @@ public final class FakeCluster implements Api, ClusterView {
             if (merged.at("/spec").has("minAvailable") && merged.at("/spec").has("maxUnavailable")) {
                 throw refused(422, key + " is invalid: minAvailable and maxUnavailable cannot be both set");
             }
+            volumes.admit(live, merged);
             replace(key, merged);
         }
         applied.put(key, wanted);
@@ -276,6 +287,11 @@ public final class FakeCluster implements Api, ClusterView {
                 .orElseThrow(() -> new AssertionError("no " + type.getSimpleName() + " " + name));
     }
 
+    /** Whether this StatefulSet was deleted without its pods, and not made anew yet. */
+    boolean isOrphaning(String set) {
+        return orphaned.contains(key(StatefulSet.class, set));
+    }
+
     public boolean has(Class<? extends HasMetadata> type, String name) {
         return objects.containsKey(key(type, name));
     }
@@ -285,6 +301,7 @@ public final class FakeCluster implements Api, ClusterView {
      * operator's requests, this is not checked against permissions and not recorded as a write.
      */
     public void put(HasMetadata object) {
+        orphaned.remove(key(object));
         ObjectNode json = Stored.jsonOf(object);
         ObjectNode metadata = json.withObject("/metadata");
         if (!metadata.has("uid")) {

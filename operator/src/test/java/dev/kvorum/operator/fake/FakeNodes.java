@@ -9,6 +9,7 @@ import dev.kvorum.operator.node.BootstrapDocument.Node;
 import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
+import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.NodeReport.State;
@@ -57,6 +58,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     public final Map<String, Map<String, Long>> homeRequests = new HashMap<>();
 
     private Supplier<JsonNode> stats = () -> FakeStats.withFreeBytes(9L << 30);
+    private final Map<String, JsonNode> disks = new TreeMap<>();
     private Pace pace = Pace.SETTLING;
 
     /**
@@ -92,6 +94,11 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     /** Makes the nodes of every cluster report that their authority has no leader. */
     public void loseLeaders() {
         isLed = false;
+    }
+
+    /** Sets what the node at this address reports of its file system. */
+    public void useDisk(String address, long usedMib, long ofMib) {
+        disks.put(address, FakeStats.disk(usedMib << 20, ofMib << 20));
     }
 
     public void fillDisk(String address) {
@@ -333,6 +340,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     public JsonNode stats(Door door) {
         String id = reach(door).id;
         ObjectNode answer = stats.get().deepCopy();
+        Optional.ofNullable(disks.get(door.host())).ifPresent(disk -> answer.set("disk", disk));
         ObjectNode counts = answer.withObject("/homeRequests");
         homeRequests.getOrDefault(id, Map.of()).forEach(counts::put);
         return answer;

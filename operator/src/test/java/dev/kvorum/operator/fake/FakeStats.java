@@ -22,6 +22,14 @@ public final class FakeStats {
         return stats;
     }
 
+    static JsonNode disk(long usedBytes, long volumeBytes) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("volumeBytes", volumeBytes)
+                .put("freeBytes", volumeBytes - usedBytes)
+                .put("tableBytes", usedBytes);
+    }
+
     public static JsonNode serving(double perSecond) {
         return of(perSecond, 9L << 30);
     }

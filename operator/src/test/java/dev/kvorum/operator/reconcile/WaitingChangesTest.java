@@ -75,7 +75,7 @@ class WaitingChangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"storage: {size: 20Gi}", "replication: {factor: 3, durability: os}"})
+    @ValueSource(strings = {"replication: {factor: 3, durability: os}"})
     void whatThisReleaseCannotChangeStays(String change) {
         Ground ground = Ground.ofThree().runUntilIdle();
         List<String> before = running(ground);

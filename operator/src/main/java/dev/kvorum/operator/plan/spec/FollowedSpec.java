@@ -41,6 +41,7 @@ public record FollowedSpec(Observed seen, List<String> broken, boolean isHopeles
         return seen.acceptedSpec()
                 .flatMap(FollowedSpec::read)
                 .or(() -> asItRuns(seen, present))
+                .map(good -> good.put("asleep", seen.spec().asleep()))
                 .map(good -> Serialization.unmarshal(
                         good.set("paused", present.path("paused")).toString(), KVClusterSpec.class));
     }

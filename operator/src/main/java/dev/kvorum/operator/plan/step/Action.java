@@ -3,11 +3,14 @@ package dev.kvorum.operator.plan.step;
 import dev.kvorum.operator.desired.monitor.ServiceMonitor;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.RingOrder;
+import dev.kvorum.operator.observe.ClaimSeen;
+import dev.kvorum.operator.observe.GrowthNote;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -110,6 +113,12 @@ public sealed interface Action {
             boolean isAsked,
             List<Action> then)
             implements Action {}
+
+    /** Asks for a larger volume. If the API server refuses, that is noted on the claim, and the pass goes on. */
+    record Grow(ClaimSeen claim, GrowthNote request) implements Action {}
+
+    /** Gives a StatefulSet that was made anew its former pod template, by a merge patch. */
+    record Restore(StatefulSet patch) implements Action {}
 
     /** Sends an empty node the bootstrap document. */
     record Found(String pod, String address, BootstrapDocument document) implements Action {}

@@ -16,11 +16,13 @@ public enum ConditionType {
     SCALING_LIMITED("ScalingLimited"),
     /**
      * Some change is not applied to the running nodes, and will not be until the spec is edited again. Examples are a
-     * new volume size, which the operator cannot apply, and the default image of a newer operator.
+     * removed bucket, which the operator cannot apply, and the default image of a newer operator.
      */
     UPDATE_AVAILABLE("UpdateAvailable"),
     /** The user has paused the KVCluster: the operator changes nothing. */
     PAUSED("Paused"),
+    /** The user has put the cluster to sleep: its pods are gone, or are going. */
+    ASLEEP("Asleep"),
     /** Clients need TLS and credentials, and peers the cluster's key. It has no effect on {@link #READY}. */
     SECURE("Secure");
 

@@ -67,12 +67,19 @@ public enum Reason {
     EXTERNAL_WAITS("Clients outside Kubernetes cannot use spec.external yet."),
     NO_SERVICE_MONITOR("The kind ServiceMonitor is not installed, or the operator may not read it."),
     UP_TO_DATE("The nodes were made from this spec."),
-    TEMPLATE_CHANGED(
-            "The size of volumes changed, or the durability under nodes of an older version; they stay as they are."),
+    TEMPLATE_CHANGED("The durability changed under nodes of an older version; it stays as it is."),
     OPERATOR_CHANGED("This operator would make the pods differently; they follow at the next change."),
     BUCKETS_FIXED("A bucket of the spec is gone, or asks for what cannot change once it is declared; it stays."),
     RUNNING("The operator acts."),
     PAUSED_BY_SPEC("spec.paused is true; the operator changes nothing."),
+    VOLUMES_GROWING("Claims are being enlarged, or a StatefulSet is made anew for their size."),
+    VOLUME_CANNOT_GROW("The storage class, a quota or the driver refuses a larger volume."),
+    VOLUMES_LARGER("Volumes are larger than the spec asks, and stay so."),
+    GROWTH_ASKED("The operator asked for a larger volume."),
+    STATEFUL_SET_REMADE("A StatefulSet was deleted without its pods, to be made anew for larger claims."),
+    AWAKE("The nodes are meant to run."),
+    FALLING_ASLEEP("spec.asleep is true, and pods are still ending."),
+    ASLEEP("No node runs because of spec.asleep; the volumes are kept."),
     CLOSED("Every node demands TLS and credentials of clients, and the cluster's key of peers."),
     CERTIFICATE_INVALID("A Secret that spec.security names is missing or bad; the nodes keep what they have."),
     NODES_TOO_OLD("A node runs without keys, because its image or its pod is too old."),
@@ -113,6 +120,7 @@ public enum Reason {
     public boolean isOfTheSpec() {
         return switch (this) {
             case ROLLING, SETTINGS_WAIT, INVALID_SPEC, TEMPLATE_CHANGED, BUCKETS_FIXED -> true;
+            case VOLUMES_GROWING, VOLUME_CANNOT_GROW -> true;
             case EXTERNAL_WAITS -> true;
             default -> isOfTheRing();
         };

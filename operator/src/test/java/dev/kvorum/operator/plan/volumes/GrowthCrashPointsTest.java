@@ -1,0 +1,78 @@
+package dev.kvorum.operator.plan.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.crds.status.Condition;
+import dev.kvorum.operator.desired.NodeConfigMap;
+import dev.kvorum.operator.fake.Calls.Crash;
+import dev.kvorum.operator.fake.Calls.Moment;
+import dev.kvorum.operator.fake.Calls.Trouble;
+import dev.kvorum.operator.fake.Ground;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Ends the operator before and after each call of a growth. The pool that grows has two nodes, and a pod template to
+ * which {@code kubectl rollout restart} has added an annotation.
+ */
+@Tag("slow")
+class GrowthCrashPointsTest {
+
+    private static final String RESTARTED = "kubectl.kubernetes.io/restartedAt";
+
+    @ParameterizedTest
+    @CsvSource({
+        "BEFORE, 'size: 15Gi'", "AFTER, 'size: 15Gi'",
+        "BEFORE, 'autoGrow: {maxSize: 1Ti}'", "AFTER, 'autoGrow: {maxSize: 1Ti}'"
+    })
+    void crashAtAnyCallLeadsToTheSameEnd(Moment moment, String storage) {
+        Ground calm = asked(storage);
+        List<String> pods = Sizes.podUids(calm);
+        int first = calm.calls().count();
+        List<Object> end = ending(calm);
+        assertThat(Sizes.ofClaims(calm)).containsExactly("15Gi", "15Gi");
+        assertThat(Sizes.ofTemplates(calm)).containsExactly("15Gi");
+        assertThat(Sizes.podUids(calm)).isEqualTo(pods);
+        assertThat(end.toString()).contains(RESTARTED, "AllNodesServe").doesNotContain(NodeConfigMap.FORMER_SET);
+
+        IntStream.range(first, calm.calls().count()).parallel().forEach(call -> {
+            Ground ground = asked(storage);
+            ground.plan(new Trouble(call, moment, Crash::new));
+            assertThat(ending(ground)).as("call %d", call).isEqualTo(end);
+        });
+    }
+
+    private static Ground asked(String storage) {
+        Ground ground = Ground.of("replicas: 2\nshards: 16\nreplication: {factor: 1}\nzones: [{name: zone-a}]");
+        ground.passOnce();
+        ground.api.edit(
+                StatefulSet.class,
+                "demo-zone-a",
+                set -> set.getSpec()
+                        .getTemplate()
+                        .getMetadata()
+                        .getAnnotations()
+                        .put(RESTARTED, "yesterday"));
+        ground.runUntilIdle().nodes.useDisk(ground.address("demo-zone-a-1"), 9_000, 10_240);
+        ground.change("storage: {" + storage + "}");
+        return ground;
+    }
+
+    private static List<Object> ending(Ground ground) {
+        ground.runUntilIdle().sample(6);
+        return List.of(
+                Sizes.ofClaims(ground),
+                Sizes.podUids(ground),
+                Serialization.asJson(ground.api.get(StatefulSet.class, "demo-zone-a")),
+                ground.api.get(ConfigMap.class, "demo-config").getData(),
+                ground.cluster().getStatus().conditions().stream()
+                        .map(Condition::reason)
+                        .toList());
+    }
+}
