@@ -89,7 +89,7 @@ public record Observed(
                 .findFirst();
     }
 
-    /** The Service of this name, if it names the KVCluster as its owner. A person's copy of the labels is not enough. */
+    /** The Service of this name, if it names the KVCluster as its owner. Copied labels are not enough. */
     public Optional<Service> ownService(String name) {
         return owned(Service.class)
                 .filter(service -> service.getMetadata().getName().equals(name)

@@ -46,13 +46,8 @@ class ExternalAccessTest {
         assertThat(ground.condition(ConditionType.READY).message()).contains("closed: demo-zone-b-0");
 
         ground.nodes.keys.catchUp();
-        ServiceSpec service =
-                ground.runUntilIdle().api.get(Service.class, SERVICE).getSpec();
-        assertThat(service.getType()).isEqualTo("LoadBalancer");
-        assertThat(service.getLoadBalancerSourceRanges()).containsExactly("192.0.2.0/24");
-        assertThat(service.getPorts())
-                .map(port -> port.getPort() + " " + port.getTargetPort().getStrVal())
-                .containsExactly("8080 http", "6379 resp-single");
+        ground.runUntilIdle();
+        assertLeadsToTheSingleEndpoint(ground.api.get(Service.class, SERVICE).getSpec());
         assertThat(rules().getLast().getFrom())
                 .map(peer -> peer.getIpBlock().getCidr())
                 .containsExactly("192.0.2.0/24");
@@ -148,6 +143,14 @@ class ExternalAccessTest {
         ground.api.put(copy);
         assertThat(ground.runUntilIdle().api.has(Service.class, SERVICE)).isTrue();
         assertThat(ground.keys().policy().isClosed()).isFalse();
+    }
+
+    private static void assertLeadsToTheSingleEndpoint(ServiceSpec service) {
+        assertThat(service.getType()).isEqualTo("LoadBalancer");
+        assertThat(service.getLoadBalancerSourceRanges()).containsExactly("192.0.2.0/24");
+        assertThat(service.getPorts())
+                .map(port -> port.getPort() + " " + port.getTargetPort().getStrVal())
+                .containsExactly("8080 http", "6379 resp-single");
     }
 
     private void change(String fragment) {

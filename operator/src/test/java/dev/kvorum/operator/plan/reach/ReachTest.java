@@ -61,11 +61,7 @@ class ReachTest {
 
         ground.api.install(ServiceMonitor.class);
         assertThat(monitor().at("/endpoints/0").has("scheme")).isFalse();
-        Map<String, String> labels =
-                ground.api.get(Service.class, "demo-metrics").getMetadata().getLabels();
-        assertThat(monitor().at("/selector/matchLabels").properties())
-                .isNotEmpty()
-                .allMatch(label -> label.getValue().asText().equals(labels.get(label.getKey())));
+        assertMonitorSelectsItsService();
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).status()).isEqualTo("False");
 
         ground.change("security: {tls: Required, anonymous: false}");
@@ -76,6 +72,14 @@ class ReachTest {
         ground.change("monitoring: {}");
         assertThat(ground.runUntilIdle().api.all(ServiceMonitor.class)).isEmpty();
         assertThat(ground.api.has(Service.class, "demo-metrics")).isFalse();
+    }
+
+    private void assertMonitorSelectsItsService() {
+        Map<String, String> labels =
+                ground.api.get(Service.class, "demo-metrics").getMetadata().getLabels();
+        assertThat(monitor().at("/selector/matchLabels").properties())
+                .isNotEmpty()
+                .allMatch(label -> label.getValue().asText().equals(labels.get(label.getKey())));
     }
 
     private JsonNode monitor() {
