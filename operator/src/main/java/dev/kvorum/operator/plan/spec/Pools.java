@@ -62,15 +62,15 @@ public final class Pools {
     }
 
     /**
-     * The weight that the pool's nodes are to have. Empty if the pool never had a {@code nodeWeight}: then a weight that
-     * was given through the admin API stays.
+     * The weight that the pool's nodes are to have. Empty if the pool never had a {@code nodeWeight}: then a weight
+     * that was given through the admin API stays.
      */
     public static Optional<Integer> nodeWeight(Observed seen, Zone pool) {
         return Optional.ofNullable(pool.nodeWeight())
                 .or(() -> stored(seen, pool.name()).map(Zone::nodeWeight).map(former -> 1));
     }
 
-    /** Whether the pool has yet to be made. Stored settings are then those of another, or of a former one of its name. */
+    /** Whether the pool has yet to be made. Stored settings are then of another, or of a former one of its name. */
     public static boolean isNew(Observed seen, String pool) {
         return !exists(seen, pool) || stored(seen, pool).isEmpty();
     }
