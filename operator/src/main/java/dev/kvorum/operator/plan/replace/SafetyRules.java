@@ -11,6 +11,7 @@ import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.health.Copies;
 import io.fabric8.kubernetes.api.model.NodeSelector;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -79,11 +80,28 @@ record SafetyRules(Observed seen, Machines machines, Candidate it, Instant now) 
         if (reach == null) {
             return Optional.of("its machine is not proven gone: its claim has no volume that is tied to a host");
         }
-        return machines.hosts().stream()
-                .filter(host -> host.matches(reach) && !host.isOutOfService())
+        return reachingHost(reach).or(() -> unknownLabel(reach)).map(why -> "its machine is not proven gone: " + why);
+    }
+
+    /** The scheduler translates the labels of volumes that were migrated to CSI, so these may seem to match no host. */
+    private Optional<String> unknownLabel(NodeSelector reach) {
+        return reach.getNodeSelectorTerms().stream()
+                .flatMap(term -> term.getMatchExpressions().stream())
+                .map(NodeSelectorRequirement::getKey)
+                .filter(key -> machines.hosts().stream()
+                        .noneMatch(host -> host.labels().containsKey(key)))
                 .findFirst()
-                .map(host -> "its machine is not proven gone: Node " + host.name()
-                        + " matches its volume, and lacks the taint " + HostSeen.OUT_OF_SERVICE);
+                .map(key -> "no Node at all has the label " + key + " that its volume names");
+    }
+
+    /** The host of the pod has reached the volume, whatever its labels say now. */
+    private Optional<String> reachingHost(NodeSelector reach) {
+        String own = it.pod().map(PodSeen::host).orElse("");
+        return machines.hosts().stream()
+                .filter(host -> (host.matches(reach) || host.name().equals(own)) && !host.isOutOfService())
+                .findFirst()
+                .map(host ->
+                        "Node " + host.name() + " matches its volume, and lacks the taint " + HostSeen.OUT_OF_SERVICE);
     }
 
     private Optional<String> zone() {

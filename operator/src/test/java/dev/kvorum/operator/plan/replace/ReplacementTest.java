@@ -138,6 +138,13 @@ class ReplacementTest {
         hosts.vanish(POD);
         assertHeld("its machine is not proven gone: Node zone-c");
 
+        hosts.tie(POD, "failure-domain.beta.kubernetes.io/zone", "zone-c");
+        assertHeld("no Node at all has the label");
+
+        hosts.tie(POD, "topology.kubernetes.io/zone", "renamed");
+        ground.api.edit(Pod.class, POD, pod -> pod.getSpec().setNodeName("zone-c"));
+        assertHeld("its machine is not proven gone: Node zone-c");
+
         ground.api.edit(PersistentVolume.class, POD, volume -> volume.getSpec().setNodeAffinity(null));
         assertHeld("no volume that is tied to a host");
     }
