@@ -75,10 +75,7 @@ final class Findings {
         remarks.sayZonesTogether();
         remarks.findings.addAll(Sizing.findings(followed.seen()));
         remarks.findings.addAll(Reach.findings(followed.seen()));
-        remarks.sayBuckets();
-        remarks.sayTemplate();
-        remarks.sayRolling();
-        remarks.saySettings();
+        remarks.saySpecWaits();
         remarks.findings.addAll(new VolumeGrowth(followed.seen(), desired.running()).findings(now));
         return Sleep.findings(followed.seen(), remarks.findings).toList();
     }
@@ -319,6 +316,13 @@ final class Findings {
                         Reason.RING_CHANGE_UNAVAILABLE,
                         "replication.factor (" + ring.factor() + " → " + asked
                                 + ") cannot change; set it back, or make a new cluster"));
+    }
+
+    private void saySpecWaits() {
+        sayBuckets();
+        sayTemplate();
+        sayRolling();
+        saySettings();
     }
 
     private void sayBuckets() {

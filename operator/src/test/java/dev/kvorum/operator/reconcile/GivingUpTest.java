@@ -2,13 +2,16 @@ package dev.kvorum.operator.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.operator.fake.FakeHosts;
 import dev.kvorum.operator.fake.FakeRing;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.RingOrder;
+import dev.kvorum.operator.observe.HostSeen;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,12 +149,16 @@ class GivingUpTest {
     }
 
     @Test
-    void zoneThatHasLeftTheSpecIsGivenUpAfterReplaceAfter() {
+    void zoneThatHasLeftTheSpecIsGivenUpOnceItsMachineIsGone() {
+        var hosts = new FakeHosts(ground);
+        hosts.add("old", "zone-c", ground.now());
+        hosts.tie(OLD, "kubernetes.io/hostname", "old");
         change("replaceAfter: 1m");
-        loseLeavingZone(ground);
+        loseLeavingZone(ground).runAfter(Duration.ofMinutes(1));
         assertThat(ring.isLost(ring.id(OLD))).isFalse();
+        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("not proven gone", "annotate pvc");
 
-        ground.letTimePass(now -> now.plusSeconds(60));
+        hosts.taint("old", HostSeen.OUT_OF_SERVICE);
 
         assertIsGone(OLD);
     }

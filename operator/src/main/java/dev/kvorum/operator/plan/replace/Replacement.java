@@ -129,8 +129,8 @@ public final class Replacement {
     }
 
     /**
-     * Deletes a pod that keeps a replaced claim from going, or waits for one that is gone. The StatefulSet may have made
-     * it while it still saw the old claim, and before Kubernetes 1.27 it makes a claim only together with a pod.
+     * Deletes a pod that keeps a replaced claim from going, or waits for one that is gone. The StatefulSet may have
+     * made it while it still saw the old claim, and before Kubernetes 1.27 it makes a claim only together with a pod.
      */
     private void freePod(Candidate it) {
         boolean isReplaced = it.anyClaim()
@@ -165,10 +165,11 @@ public final class Replacement {
                 || it.isOverdue(now);
     }
 
-    /** To take a pool out of the spec is a person's word that its machines may go, so it needs no other proof. */
+    /** The gone nodes of a pool that has left the spec are given up together, because moves wait for each. */
     private boolean isAbandoned(Candidate it) {
         return it.isOverdue(now)
                 && !it.isOfWantedPool()
+                && new SafetyRules(seen, machines, it, now).notGone().isEmpty()
                 && new Copies(seen, seen.ring().orElseThrow())
                         .risk(it.node().id())
                         .isEmpty();

@@ -33,9 +33,7 @@ record SafetyRules(Observed seen, Machines machines, Candidate it, Instant now) 
 
     /** The first rule that keeps a leaving node from being given up. It needs no host. */
     Optional<String> againstGivingUp() {
-        return standstill()
-                .or(it.isOfWantedPool() ? this::notGone : this::tooEarly)
-                .or(this::unsafe);
+        return standstill().or(this::notGone).or(this::unsafe);
     }
 
     private Optional<String> standstill() {
@@ -48,7 +46,8 @@ record SafetyRules(Observed seen, Machines machines, Candidate it, Instant now) 
         return it.isLost() && it.claim().filter(Machines::isBegun).isPresent();
     }
 
-    private Optional<String> notGone() {
+    /** Why the node does not count as gone: by the time, or for lack of proof. */
+    Optional<String> notGone() {
         return it.isAsked() || isHalfDone()
                 ? Optional.empty()
                 : tooEarly().or(this::unread).or(this::noProof);
