@@ -27,6 +27,9 @@ final class Functions {
 
     private record Named(String name, IntSupplier body) {}
 
+    /** What errors call the running text. */
+    String chunk = "";
+
     private final LuaStack stack;
     private final long entry;
     private final List<Named> all = new ArrayList<>();
@@ -82,7 +85,7 @@ final class Functions {
         stack.meter.countAgain();
         return pending.isReply
                 ? stack.pushField("err", () -> stack.push(pending.text))
-                : stack.push("user_script:" + line() + ": " + pending.text);
+                : stack.push(chunk + ":" + line() + ": " + pending.text);
     }
 
     /** The script's current line; 1 if a tail call has removed its frame. */

@@ -3,6 +3,7 @@ package dev.kvorum.lua;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.redis.ScriptEngine;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
 import dev.kvorum.core.redis.Words;
@@ -26,6 +27,9 @@ public final class LuaEngine implements ScriptEngine {
             return number > 2 and {value.a, redis.status_reply(redis.sha1hex(KEYS[1]))} or redis.call()
             """;
 
+    private static final String WARM_UP_LIBRARY =
+            "redis.register_function{function_name = 'f', callback = redis.acl_check_cmd, flags = {'no-writes'}}";
+
     private final long instructionNs;
     private @Nullable Sandbox sandbox;
 
@@ -45,6 +49,7 @@ public final class LuaEngine implements ScriptEngine {
         var engine = new LuaEngine(Long.MAX_VALUE);
         for (int run = 0; run < WARM_UP_RUNS; run++) {
             engine.run(WARM_UP.getBytes(UTF_8), List.of(new byte[1]), List.of(), new Rehearsal(run));
+            engine.call(WARM_UP_LIBRARY, "f", List.of(), List.of(), new Rehearsal(run));
         }
     }
 
@@ -58,7 +63,17 @@ public final class LuaEngine implements ScriptEngine {
         return inSandbox(caller, open -> open.run(text, keys, arguments));
     }
 
-    private Answer inSandbox(Caller caller, Function<Sandbox, Answer> work) {
+    @Override
+    public List<Library.Member> register(String library, Caller caller) {
+        return inSandbox(caller, open -> open.register(library, ""));
+    }
+
+    @Override
+    public Answer call(String library, String function, List<byte[]> keys, List<byte[]> arguments, Caller caller) {
+        return inSandbox(caller, open -> open.call(library, function, keys, arguments));
+    }
+
+    private <T> T inSandbox(Caller caller, Function<Sandbox, T> work) {
         Sandbox open = sandbox == null ? new Sandbox(instructionNs) : sandbox;
         sandbox = open;
         try {
@@ -75,6 +90,11 @@ public final class LuaEngine implements ScriptEngine {
         @Override
         public Answer call(Words words) {
             return Answer.array(Answer.OK, Answer.ONE, Answer.NIL, Answer.bulk(words.get(0)), Answer.error("ERR"));
+        }
+
+        @Override
+        public boolean allows(Words words) {
+            return true;
         }
 
         @Override

@@ -23,6 +23,7 @@ final class LuaStack {
     static final int NUMBER = 3;
     static final int STRING = 4;
     static final int TABLE = 5;
+    static final int FUNCTION = 6;
     static final int REGISTRY = -10_000;
     static final int GLOBALS = -10_002;
     static final int MOST_STRING_BYTES = 2 << 20;

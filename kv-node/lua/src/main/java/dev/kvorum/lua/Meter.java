@@ -75,6 +75,7 @@ final class Meter {
         RUNNING.set(this);
         allowed = instructions;
         counted = 0;
+        grownBytes = 0;
         sampledNs = 0;
         stopped = null;
         countAgain();
@@ -132,12 +133,12 @@ final class Meter {
     }
 
     /**
-     * Calls the function on top, with limited memory and the error handler at place 1. Returns whether it succeeded.
+     * Calls the function below the arguments on top, with limited memory and the error handler at place 1. Returns
+     * whether it succeeded.
      */
-    boolean callLimited() {
-        grownBytes = 0;
+    boolean callLimited(int arguments) {
         Api.SET_ALLOCATOR.call(state, ALLOCATOR);
-        int status = (int) Api.PCALL.call(state, 0, 1, 1);
+        int status = (int) Api.PCALL.call(state, arguments, 1, 1);
         Api.SET_ALLOCATOR.call(state, plainAllocator.address());
         spend(0);
         return status == 0;

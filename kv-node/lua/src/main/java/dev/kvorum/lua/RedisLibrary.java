@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Numbers;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
 import dev.kvorum.core.redis.ScriptTexts;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,6 +26,10 @@ final class RedisLibrary {
     private static final int COMMAND_INSTRUCTIONS = 30;
     private static final int MOST_LOGGED_BYTES = 1_000;
 
+    /** Set while the text of a library runs. */
+    @Nullable
+    Registrations loading;
+
     private final LuaStack stack;
     private @Nullable Caller caller;
     private @Nullable SplittableRandom random;
@@ -32,7 +38,9 @@ final class RedisLibrary {
     RedisLibrary(LuaStack stack, Functions functions) {
         this.stack = stack;
         functions.add("redis", "call", this::call);
-        functions.add("redis", "pcall", () -> answers().push(command()));
+        functions.add("redis", "pcall", () -> answers().push(command(Caller::call)));
+        functions.add("redis", "acl_check_cmd", this::checkRights);
+        functions.add("redis", "register_function", this::register);
         functions.add("redis", "error_reply", () -> reply("err", RedisLibrary::withCode));
         functions.add("redis", "status_reply", () -> reply("ok", text -> text));
         functions.add("redis", "sha1hex", this::sha1hex);
@@ -45,6 +53,7 @@ final class RedisLibrary {
     /** Forgets all of the previous script. */
     void serve(@Nullable Caller next) {
         caller = next;
+        loading = null;
         random = null;
         protocol = 2;
     }
@@ -53,15 +62,40 @@ final class RedisLibrary {
         return new Answers(stack, protocol);
     }
 
+    private int register() {
+        if (loading == null) {
+            throw LuaError.reply("ERR redis.register_function can only be called on FUNCTION LOAD command");
+        }
+        return loading.register();
+    }
+
     private int call() {
-        Answer answer = command();
+        return answers().push(orRaised(command(Caller::call)));
+    }
+
+    private int checkRights() {
+        return stack.pushBoolean(orRaised(command(RedisLibrary::allowed)).equals(Answer.ONE));
+    }
+
+    private static Answer allowed(Caller caller, Words words) {
+        try {
+            return caller.allows(words) ? Answer.ONE : Answer.ZERO;
+        } catch (CommandError _) {
+            return Answer.error("ERR Invalid command passed to redis.acl_check_cmd()");
+        }
+    }
+
+    private static Answer orRaised(Answer answer) {
         if (answer instanceof Answer.Failure(String line)) {
             throw LuaError.reply(new String(line.getBytes(UTF_8), ISO_8859_1));
         }
-        return answers().push(answer);
+        return answer;
     }
 
-    private Answer command() {
+    private Answer command(BiFunction<Caller, Words, Answer> use) {
+        if (loading != null) {
+            throw LuaError.reply("ERR a library can call commands only from its functions");
+        }
         int count = stack.top();
         stack.meter.spend(COMMAND_INSTRUCTIONS + 2L * count);
         List<byte[]> words = new ArrayList<>(count);
@@ -78,13 +112,13 @@ final class RedisLibrary {
         stack.cutTo(0);
         return count == 0
                 ? Answer.error("ERR Please specify at least one argument for this redis lib call")
-                : run(new Words(words, protocol));
+                : run(use, new Words(words, protocol));
     }
 
-    private Answer run(Words words) {
+    private Answer run(BiFunction<Caller, Words, Answer> use, Words words) {
         stack.meter.stopClock();
         try {
-            return Objects.requireNonNull(caller).call(words);
+            return use.apply(Objects.requireNonNull(caller), words);
         } catch (RuntimeException ending) {
             throw stack.meter.stop(ending);
         } finally {

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.redis.ScriptEngine;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
 import dev.kvorum.core.redis.ScriptTexts;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One Lua state with its libraries and its compiled scripts. Place 1 of its stack holds the error handler. */
@@ -38,6 +40,8 @@ final class Sandbox {
     private static final long READER =
             Api.pointerTo((_, _, size, _) -> running().nextPiece(size));
 
+    private record Source(String chunk, String text) {}
+
     private final long state = Api.NEW_STATE.call(0);
     private final Cleaner.Cleanable closing = CLEANER.register(this, closerOf(state));
     private final Meter meter;
@@ -47,7 +51,7 @@ final class Sandbox {
     private final RedisLibrary redis;
 
     /** For each text, the place of its function in the registry. */
-    private final Map<String, Integer> compiled = new HashMap<>();
+    private final Map<Source, Integer> compiled = new HashMap<>();
 
     private long textBytes;
     private MemorySegment unread = MemorySegment.NULL;
@@ -112,7 +116,7 @@ final class Sandbox {
     }
 
     /** Does work within what is left of the caller's instructions. The methods below are only called inside it. */
-    Answer metered(Caller caller, Function<Sandbox, Answer> work) {
+    <T> T metered(Caller caller, Function<Sandbox, T> work) {
         RUNNING.set(this);
         meter.begin(ScriptEngine.MOST_INSTRUCTIONS - caller.instructions(0));
         try {
@@ -123,28 +127,35 @@ final class Sandbox {
             caller.instructions(meter.end());
             redis.serve(null);
             stack.cutTo(1);
+            stack.pushNil();
+            stack.setAt(LuaStack.REGISTRY, Registrations.CALLBACK);
             RUNNING.set(null);
         }
     }
 
     /** Pushes the script as a function. */
     Answer compile(byte[] text) {
-        String source = new String(text, ISO_8859_1);
+        compile(new Source("user_script", new String(text, ISO_8859_1)), "script (new function)");
+        return Answer.OK;
+    }
+
+    private void compile(Source source, String what) {
         Integer place = compiled.get(source);
         if (place == null) {
-            if (source.startsWith("\033")) {
-                throw new CommandError("ERR Error compiling script (new function): bytecode is not allowed");
+            String text = source.text();
+            if (text.startsWith("\033")) {
+                throw new CommandError("ERR Error compiling " + what + ": bytecode is not allowed");
             }
-            if (!load("@user_script", source.startsWith("#!") ? ("-- " + source).getBytes(ISO_8859_1) : text)) {
-                throw new CommandError("ERR Error compiling script (new function): " + Answers.line(stack, -1));
+            if (!load("@" + source.chunk(), (text.startsWith("#!") ? "-- " + text : text).getBytes(ISO_8859_1))) {
+                throw new CommandError("ERR Error compiling " + what + ": " + Answers.line(stack, -1));
             }
             place = compiled.size() + 1;
             stack.setAt(LuaStack.REGISTRY, place);
             compiled.put(source, place);
-            textBytes += text.length;
+            textBytes += text.length();
         }
+        functions.chunk = source.chunk();
         stack.getAt(LuaStack.REGISTRY, place);
-        return Answer.OK;
     }
 
     /** The name stays on the stack meanwhile, because the parser does not keep it from the collector. */
@@ -172,11 +183,38 @@ final class Sandbox {
         compile(text);
         setGlobal("KEYS", keys);
         setGlobal("ARGV", arguments);
+        return answer(0, () -> ScriptTexts.sha(text));
+    }
+
+    /** Runs the text of a library, and keeps the function with this name until the end of the work. */
+    List<Library.Member> register(String library, String wanted) {
+        compile(new Source("user_function", library), "function");
+        // These still hold the words of the last script, which may be another user's.
+        setGlobal("KEYS", null);
+        setGlobal("ARGV", null);
+        var found = new Registrations(stack, wanted);
+        redis.loading = found;
+        if (!meter.callLimited(0)) {
+            throw new CommandError("ERR Error registering functions: " + error());
+        }
+        redis.loading = null;
+        return found.all();
+    }
+
+    Answer call(String library, String function, List<byte[]> keys, List<byte[]> arguments) {
+        register(library, function);
+        stack.getAt(LuaStack.REGISTRY, Registrations.CALLBACK);
+        push(keys);
+        push(arguments);
+        return answer(2, () -> function);
+    }
+
+    private Answer answer(int arguments, Supplier<String> name) {
         errorLine = 1;
-        if (meter.callLimited()) {
+        if (meter.callLimited(arguments)) {
             return redis.answers().pop(0);
         }
-        return Answer.error(error() + " script: " + ScriptTexts.sha(text) + ", on @user_script:" + errorLine + ".");
+        return Answer.error(error() + " script: " + name.get() + ", on @" + functions.chunk + ":" + errorLine + ".");
     }
 
     private String error() {
@@ -186,12 +224,20 @@ final class Sandbox {
         return "ERR " + (stack.isText(-1) ? Answers.line(stack, -1) : stack.typeName(-1));
     }
 
-    private void setGlobal(String name, List<byte[]> words) {
-        stack.push(name);
+    private void push(List<byte[]> words) {
         stack.pushTable(words.size());
         for (int at = 0; at < words.size(); at++) {
             stack.push(words.get(at));
             stack.setAt(-2, at + 1);
+        }
+    }
+
+    private void setGlobal(String name, @Nullable List<byte[]> words) {
+        stack.push(name);
+        if (words == null) {
+            stack.pushNil();
+        } else {
+            push(words);
         }
         Api.READ_ONLY.call(state, LuaStack.GLOBALS, 0);
         stack.set(LuaStack.GLOBALS);

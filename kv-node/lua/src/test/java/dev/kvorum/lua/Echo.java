@@ -28,6 +28,11 @@ class Echo implements Caller {
     }
 
     @Override
+    public boolean allows(Words words) {
+        return words.is(0, "get");
+    }
+
+    @Override
     public long seed() {
         return 7;
     }
@@ -36,5 +41,10 @@ class Echo implements Caller {
     public long instructions(long more) {
         instructions += more;
         return instructions;
+    }
+
+    /** Calls the function f. */
+    Answer callIn(LuaEngine engine, String library) {
+        return engine.call(library, "f", List.of(), List.of(), this);
     }
 }

@@ -90,4 +90,18 @@ class LimitsTest {
                 .forEach(n -> sandbox.metered(new Echo(), open -> open.compile(("return " + n).getBytes(UTF_8))));
         assertThat(sandbox.isSpent()).isTrue();
     }
+
+    @Test
+    void aLibraryAndItsFunctionShareTheLimits() {
+        for (String half : List.of(
+                "for i = 1, 6e5 do end", "local s = ('x'):rep(1e6) for i = 1, 4 do kept[#kept + 1] = s .. #kept end")) {
+            String library = "local kept = {} " + half + " redis.register_function('f', function() " + half + " end)";
+            assertThat(new LuaEngine(Long.MAX_VALUE).register(library, new Echo()))
+                    .hasSize(1);
+            assertThatThrownBy(() -> new Echo().callIn(new LuaEngine(Long.MAX_VALUE), library))
+                    .isInstanceOf(LimitPassed.class);
+            assertThatThrownBy(() -> untimed.register(library + " while true do " + half + " end", new Echo()))
+                    .isInstanceOf(LimitPassed.class);
+        }
+    }
 }

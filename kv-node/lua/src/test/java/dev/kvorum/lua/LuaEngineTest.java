@@ -138,4 +138,31 @@ class LuaEngineTest {
         assertThat(request.calls).isOne();
         assertThat(run("return 1")).isEqualTo("1");
     }
+
+    @Test
+    void aFunctionSeesNothingOfEarlierRuns() {
+        String library =
+                "local n = 0 redis.register_function('f', function() n = n + 1 return {n, rawget(_G, 'ARGV')} end)";
+        for (int turn = 0; turn < 2; turn++) {
+            assertThat(run("ARGV[1] = 'secret' redis.register_function('f', type)"))
+                    .contains("only be called on");
+            assertThat(show(new Echo().callIn(engine, library))).isEqualTo("[1]");
+            assertThat(show(new Echo().callIn(engine, ""))).contains("attempt to call a nil value");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redis.call('get')", "redis.pcall('get')", "x = 1", "redis.call = 1", "return os"})
+    void aLibraryChangesNothingWhileItLoads(String library) {
+        var request = new Echo();
+        assertThatThrownBy(() -> engine.register(library, request)).hasMessageContaining("Error registering");
+        assertThat(request.calls).isZero();
+        assertThat(run("return redis.call('x')")).isEqualTo("\"x\"");
+    }
+
+    @Test
+    void aScriptCanAskForItsRights() {
+        assertThat(run("return {redis.acl_check_cmd('get'), redis.acl_check_cmd('set')}"))
+                .isEqualTo("[1, nil]");
+    }
 }

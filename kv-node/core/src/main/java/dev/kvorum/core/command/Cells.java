@@ -87,7 +87,7 @@ final class Cells {
             throw new CommandError("ERR a key has 1 to " + Key.MAX_BYTES + " bytes, not " + name.length);
         }
         Key key = first.beside(name);
-        if (bucket.isLed() ? key.slot() != first.slot() : !key.equals(first)) {
+        if (key.isHidden() || (bucket.isLed() ? key.slot() != first.slot() : !key.equals(first))) {
             throw new Discard(Programs.CROSS_SLOT);
         }
         return key;

@@ -3,6 +3,7 @@ package dev.kvorum.core.command;
 import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
@@ -33,6 +34,7 @@ final class DraftKeyspace implements Keyspace {
 
     final Cells cells;
     private final Draft draft;
+    private final StoredLibraries libraries;
 
     /** The errors of the commands that are undone, by their numbers within the run. */
     private final Map<Integer, Answer> undone = new TreeMap<>();
@@ -48,6 +50,7 @@ final class DraftKeyspace implements Keyspace {
     DraftKeyspace(Cells cells) {
         this.cells = cells;
         this.draft = cells.draft;
+        this.libraries = new StoredLibraries(cells);
         if (draft.effort.seed == 0) {
             draft.effort.seed = draft.keys.unique();
         }
@@ -67,6 +70,7 @@ final class DraftKeyspace implements Keyspace {
     ClientReply run(Operation.Call call) {
         notices = new ArrayList<>();
         grant = call.grant();
+        libraries.onCall(call);
         cells.isReadOnly = call.onlyReads();
         Spec spec = Specs.named(call.words().name());
         Answer answer = spec == null ? Answer.error("ERR unknown command") : execute(spec, call.words());
@@ -78,17 +82,7 @@ final class DraftKeyspace implements Keyspace {
     }
 
     @Override
-    public Answer call(Words words) {
-        Spec spec = words.size() == 0 ? null : Specs.named(words.name());
-        if (spec == null) {
-            return Answer.error("ERR Unknown Redis command called from script");
-        }
-        if (!spec.accepts(words)) {
-            return Answer.error("ERR Wrong number of args calling Redis command from script");
-        }
-        if (spec.group() == Spec.Group.SCRIPTING) {
-            return Answer.error("ERR This Redis command is not allowed from script");
-        }
+    public Answer call(Spec spec, Words words) {
         if (cells.isReadOnly && !spec.onlyReads()) {
             return Answer.error(Cells.READ_ONLY);
         }
@@ -134,10 +128,20 @@ final class DraftKeyspace implements Keyspace {
         }
         declared = spec.keys(words);
         for (byte[] name : declared) {
-            require(spec.use() == Spec.Use.WRITE || grant.mayRead(name), "keys");
-            require(spec.onlyReads() || grant.mayWrite(name), "keys");
+            require(allows(spec, name), "keys");
         }
         cells.open(declared);
+    }
+
+    private boolean allows(Spec spec, byte[] name) {
+        return (spec.use() == Spec.Use.WRITE || grant.mayRead(name)) && (spec.onlyReads() || grant.mayWrite(name));
+    }
+
+    @Override
+    public boolean allows(Spec spec, Words words) {
+        spend((long) COMMAND_STEPS + words.size());
+        List<byte[]> names = spec.group() == Spec.Group.PUBSUB ? List.of(words.get(1)) : spec.keys(words);
+        return names.stream().allMatch(name -> allows(spec, name));
     }
 
     private static void require(boolean isAllowed, String what) {
@@ -272,5 +276,24 @@ final class DraftKeyspace implements Keyspace {
             throw Scripts.forbiddenIn(cells.bucket.name());
         }
         return draft.host.scripts(cells.first.baseBucket());
+    }
+
+    @Override
+    public boolean hasOneSlot() {
+        return cells.bucket.oneSlot();
+    }
+
+    @Override
+    public List<Library> libraries() {
+        return libraries.get();
+    }
+
+    /** A function runs with its caller's rights, so its author could otherwise reach the keys of other users. */
+    @Override
+    public void setLibraries(List<Library> all) {
+        if (!grant.mayRead(new byte[0]) || !grant.mayWrite(new byte[0])) {
+            throw new CommandError("NOPERM only a user who may read and write all keys can change functions");
+        }
+        libraries.set(all);
     }
 }

@@ -42,6 +42,11 @@ public final class Orphans {
         return kind != Kind.TOMBSTONE && !Meaning.isString(kind);
     }
 
+    /** Whether the key of a request is an orphan list, which is named like a page. */
+    static boolean isList(Key key) {
+        return key.isHidden() && PageId.named(key.bytes()) != null;
+    }
+
     /** Runs the read of an orphan list. */
     static Programs.Done delete(Key list, LeaderKeys keys) {
         List<Key> pages = linksOf(keys.stored(list)).stream()

@@ -169,7 +169,7 @@ public final class Programs {
     }
 
     private static Done apply(ClientRequest request, Draft draft, LeaderKeys keys, Times times) {
-        if (request.key().isHidden()) {
+        if (Orphans.isList(request.key())) {
             return Orphans.delete(request.key(), keys);
         }
         ClientReply reply = draft.run(request, times.horizonMs());

@@ -1,6 +1,7 @@
 package dev.kvorum.core.redis;
 
 import dev.kvorum.core.version.Kind;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,11 +65,22 @@ public interface Keyspace {
     /** Sends a message once the program's changes are acknowledged, and returns the number of known receivers. */
     long publish(byte[] channel, byte[] message);
 
-    /** Runs a command for a script, after checking its arity and the user's rights. An error is an answer. */
-    Answer call(Words words);
+    /** Runs a command for a script, after checking the user's rights. An error is an answer. */
+    Answer call(Spec spec, Words words);
 
     /** Fails if the bucket allows no scripts. */
     Scripts scripts();
+
+    /** Whether the user has the rights on the keys or the channel that a command names. */
+    boolean allows(Spec spec, Words words);
+
+    boolean hasOneSlot();
+
+    /** The bucket's libraries. For an {@code FCALL}, those without its function may be left out. */
+    List<Library> libraries();
+
+    /** Replaces all libraries. Fails if they are too large, or unless the user may read and write every key. */
+    void setLibraries(List<Library> all);
 
     /** Counts work before it is done, and throws {@link LimitPassed} beyond {@link #MOST_STEPS}. */
     void spend(long steps);

@@ -3,7 +3,7 @@ package dev.kvorum.core.redis;
 import java.util.List;
 
 /**
- * Runs Lua scripts for one thread. No script sees anything of an earlier one. Both methods throw {@link CommandError}
+ * Runs Lua scripts for one thread. No script sees anything of an earlier one. All methods throw {@link CommandError}
  * if the script cannot start, {@link LimitPassed} at a limit, and whatever the {@link Caller} throws.
  */
 public interface ScriptEngine {
@@ -11,11 +11,17 @@ public interface ScriptEngine {
     /** What the scripts of one request may run, over all its reruns. */
     long MOST_INSTRUCTIONS = 1_000_000;
 
+    /** The flags of a shebang or a function, in the order in which Redis lists them. */
+    List<String> FLAGS = List.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
+
     /** All that a script can reach. */
     interface Caller {
 
         /** Runs a command. An error is an answer. */
         Answer call(Words words);
+
+        /** Whether the user has the rights for a command. Throws {@link CommandError} if no script can call it. */
+        boolean allows(Words words);
 
         /** A seed for {@code math.random}, which is the same in a rerun. */
         long seed();
@@ -29,4 +35,10 @@ public interface ScriptEngine {
 
     /** Runs a script. An error that ends it is an answer, so that its earlier writes stay. */
     Answer run(byte[] text, List<byte[]> keys, List<byte[]> arguments, Caller caller);
+
+    /** Runs the text of a library, which can call no command, and returns the functions that it registers. */
+    List<Library.Member> register(String library, Caller caller);
+
+    /** Runs the text of a library anew, and then one of its functions like a script. */
+    Answer call(String library, String function, List<byte[]> keys, List<byte[]> arguments, Caller caller);
 }

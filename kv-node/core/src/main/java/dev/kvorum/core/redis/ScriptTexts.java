@@ -26,6 +26,15 @@ public interface ScriptTexts {
                 .toList());
     }
 
+    /** Answers {@code SCRIPT SHOW}. */
+    default Answer show(Words words) {
+        if (words.size() != 3) {
+            throw CommandError.arity("script|show");
+        }
+        byte[] text = get(words.text(2));
+        return text == null ? Scripts.unknown().answer() : Answer.bulk(text);
+    }
+
     /** Carries out {@code SCRIPT FLUSH}. */
     default Answer flush(Words words) {
         if (words.size() != (words.is(2, "SYNC") || words.is(2, "ASYNC") ? 3 : 2)) {

@@ -1,5 +1,6 @@
 package dev.kvorum.core.request;
 
+import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.wire.WireReader;
@@ -11,26 +12,33 @@ import java.util.function.Function;
 /** The part of {@link RequestCodec} for Redis commands. Notices have no binary form: the home passes them on itself. */
 final class CallCodec {
 
+    private static final int ONLY_READS = 1;
+    private static final int HAS_LIBRARIES = 2;
+
     private CallCodec() {}
 
     static void write(Operation.Call call, WireWriter out) {
         call.words().write(out);
         out.putVar(call.keys().size());
         call.keys().forEach(key -> key.write(out));
-        out.putByte(call.onlyReads() ? 1 : 0);
+        out.putByte((call.onlyReads() ? ONLY_READS : 0) | (call.libraries().isEmpty() ? 0 : HAS_LIBRARIES));
         for (List<byte[]> prefixes :
                 List.of(call.grant().readable(), call.grant().writable())) {
             out.putVar(prefixes.size());
             prefixes.forEach(out::putBytes);
         }
+        if (!call.libraries().isEmpty()) {
+            Library.writeAll(call.libraries(), out);
+        }
     }
 
     static Operation.Call read(WireReader in) {
-        return new Operation.Call(
-                Words.read(in),
-                list(in, Key::read),
-                in.getByte() != 0,
-                new Grant(list(in, WireReader::getBytes), list(in, WireReader::getBytes)));
+        Words words = Words.read(in);
+        List<Key> keys = list(in, Key::read);
+        int flags = in.getByte();
+        var grant = new Grant(list(in, WireReader::getBytes), list(in, WireReader::getBytes));
+        List<Library> libraries = (flags & HAS_LIBRARIES) == 0 ? List.of() : Library.readAll(in);
+        return new Operation.Call(words, keys, (flags & ONLY_READS) != 0, grant, libraries);
     }
 
     private static <T> List<T> list(WireReader in, Function<WireReader, T> element) {

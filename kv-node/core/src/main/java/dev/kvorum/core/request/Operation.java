@@ -1,5 +1,6 @@
 package dev.kvorum.core.request;
 
+import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
@@ -21,7 +22,7 @@ public sealed interface Operation {
             case Read _, Delete _, Expire _, Add _ -> 0;
             case Put put -> put.value.length;
             case Append append -> append.tail.length;
-            case Call call -> call.words.sizeBytes() + call.grant.sizeBytes();
+            case Call call -> call.words.sizeBytes() + call.grant.sizeBytes() + call.libraryBytes();
             case WithPrevious asking -> asking.write.sizeBytes();
             case Program program ->
                 program.steps.stream()
@@ -136,8 +137,19 @@ public sealed interface Operation {
      *
      * @param keys those that the words name, if any. They are loaded first
      * @param onlyReads if true, an attempt to write is an error
+     * @param libraries for the functions of this and all later steps, if the home cannot read them itself
      */
-    record Call(Words words, List<Key> keys, boolean onlyReads, Grant grant) implements Write {
+    record Call(Words words, List<Key> keys, boolean onlyReads, Grant grant, List<Library> libraries) implements Write {
+
+        public Call(Words words, List<Key> keys, boolean onlyReads, Grant grant) {
+            this(words, keys, onlyReads, grant, List.of());
+        }
+
+        private long libraryBytes() {
+            return libraries.isEmpty()
+                    ? 0
+                    : libraries.stream().mapToLong(Library::sizeBytes).sum();
+        }
 
         @Override
         public Condition condition() {

@@ -46,6 +46,11 @@ public final class NodeScripts {
         return texts.of(bucket);
     }
 
+    /** How many texts this node remembers, over all buckets. */
+    public int textCount() {
+        return texts.count();
+    }
+
     /** A new engine for the lanes of one event loop, by the number of the bucket. */
     public IntFunction<Scripts> forLoop() {
         var engine = new LuaEngine();

@@ -42,6 +42,10 @@ final class TextCache {
         };
     }
 
+    synchronized int count() {
+        return texts.size();
+    }
+
     private synchronized byte @Nullable [] find(Name name) {
         return texts.get(name);
     }

@@ -19,6 +19,11 @@ final class ComparedRound {
 
     private static final int TURNS = 150;
     private static final String SCRIPT = "return redis.pcall(unpack(ARGV))";
+    private static final String LIBRARY = """
+            #!lua name=compared
+            for resp = 2, 3 do
+              redis.register_function('resp' .. resp, function(_, ARGV) redis.setresp(resp) %s end)
+            end""".formatted(SCRIPT);
     private static final String UNORDERED = "HGETALL|HKEYS|HVALS|.RAND.*|SMEMBERS|SPOP|SUNION|SINTER|SDIFF";
 
     private final int seed;
@@ -45,6 +50,7 @@ final class ComparedRound {
         List<String> bucket = List.of("KV.BUCKET", quorum ? "quorum" : "led");
         assertThat(ours.ask(List.of(hello, bucket, List.of("KV.LEVEL", "TIMEOUT", "30000"))))
                 .endsWith("+OK", "+OK");
+        compare(List.of(List.of("FUNCTION", "LOAD", "REPLACE", LIBRARY)));
         compare(commands.filling());
         for (int turn = 0; turn < TURNS && differences.isEmpty(); turn++) {
             compare(luck.nextInt(3) == 0 ? transaction() : List.of(next()));
@@ -84,7 +90,9 @@ final class ComparedRound {
         if (command.contains("i64") || command.contains("u63")) {
             return command; // Lua rounds such a number up to 2^63, which Redis converts as its processor does
         }
-        return Stream.of(List.of("EVAL", script, "" + keys.size()), keys, command)
+        List<String> start =
+                luck.nextBoolean() ? List.of("EVAL", script) : List.of("FCALL", "resp" + luck.nextInt(2, 4));
+        return Stream.of(start, List.of("" + keys.size()), keys, command)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -123,10 +131,10 @@ final class ComparedRound {
         }
     }
 
-    /** Our error may have more text at its end. */
+    /** Our error may have more text at its end. For a wrong arity in a script, it has the words of Valkey. */
     private void compare(String where, List<String> command, Said our, Said their) {
         String got = inOrder(command, our);
-        String wanted = inOrder(command, their);
+        String wanted = inOrder(command, their).replace("calling Redis command", "calling command");
         if (!(wanted.startsWith("-") ? got.startsWith(wanted) : got.equals(wanted))) {
             int from = Math.max(0, Arrays.mismatch(got.toCharArray(), wanted.toCharArray()) - 60);
             differences.add("seed %d: %s%.200s is %.150s, not %.150s"
@@ -136,7 +144,7 @@ final class ComparedRound {
 
     /** Sorts the elements or pairs of an answer whose order Redis does not define. */
     private static String inOrder(List<String> command, Said said) {
-        String name = command.get(command.getFirst().equals("EVAL") ? 3 + Integer.parseInt(command.get(2)) : 0);
+        String name = command.get(command.getFirst().matches("EVAL|FCALL") ? 3 + Integer.parseInt(command.get(2)) : 0);
         if (!name.matches(UNORDERED) || said.elements().isEmpty()) {
             return said.toString();
         }

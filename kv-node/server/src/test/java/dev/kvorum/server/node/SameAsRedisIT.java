@@ -116,7 +116,23 @@ class SameAsRedisIT {
                     differences.addAll(new ComparedRound(seed, ours, theirs).differences());
                 }
             }
+            differences.addAll(ofFunctions(nodes, "led", "2"));
+            differences.addAll(ofFunctions(nodes, "quorum", "3"));
             assertThat(String.join("\n", differences)).isEmpty();
+        }
+    }
+
+    /** In the file, a bar separates words, and a tilde stands for a line break. */
+    private List<String> ofFunctions(LoopbackNodes nodes, String bucket, String protocol) throws IOException {
+        List<List<String>> sent = Files.readAllLines(Path.of("src/test/resources/functions.txt")).stream()
+                .map(line -> List.of(line.replace('~', '\n').split("[|]", -1)))
+                .toList();
+        try (RedisTalk ours = new RedisTalk(node(nodes, 0));
+                RedisTalk theirs = new RedisTalk(UnixDomainSocketAddress.of(socket()))) {
+            List<String> hello = List.of("HELLO", protocol);
+            theirs.ask(List.of(hello));
+            ours.ask(List.of(hello, List.of("KV.BUCKET", bucket), List.of("KV.LEVEL", "TIMEOUT", "30000")));
+            return differences(sent, ours.ask(sent), theirs.ask(sent));
         }
     }
 

@@ -23,6 +23,9 @@ class ScriptsIT {
     private static final String COUNT = "return redis.call('incr', KEYS[1])";
     private static final String SHA = ScriptTexts.sha(COUNT.getBytes(UTF_8));
 
+    private static final String LOAD = "FUNCTION|LOAD|REPLACE|#!lua name=a\n" + " ".repeat(100_000)
+            + "redis.register_function('add', function(keys) return redis.call('incrby', keys[1], STEP) end)";
+
     private final LoopbackNodes nodes;
 
     ScriptsIT(@TempDir Path directory) throws Exception {
@@ -38,6 +41,7 @@ class ScriptsIT {
     void scriptsRunThroughEveryNode() throws Exception {
         nodes.buckets.add(BucketSettings.led("redis").with(new BucketTraits(true, false, 10_240, true)));
         nodes.buckets.add(BucketSettings.named("locks").with(new BucketTraits(false, false, 10_240, true)));
+        nodes.buckets.add(BucketSettings.led("slots").with(new BucketTraits(false, true, 10_240, true)));
         nodes.foundAll();
         nodes.awaitFirstHomes();
         LoopbackNodes.awaitTrue(
@@ -46,6 +50,47 @@ class ScriptsIT {
         aScriptThatOneNodeLoadedRunsThroughAll();
         anErrorKeepsEarlierWritesAndALimitDiscardsAll();
         aQuorumBucketAllowsOneKey();
+        List.of("redis", "locks", "slots").forEach(this::aLibraryBelongsToItsBucketAtEveryNode);
+        someThingsNeedOneSlot();
+        librariesOutlastARestartOfAllNodes();
+    }
+
+    private void aLibraryBelongsToItsBucketAtEveryNode(String bucket) {
+        LoopbackNodes.awaitTrue(
+                "all slots answer", () -> ask(0, bucket, "FLUSHDB").equals("+OK"));
+        assertThat(ask(0, bucket, "FCALL|add|1|f")).isEqualTo("-ERR Function not found");
+        assertThat(ask(0, bucket, LOAD.replace("STEP", "100"), "KV.ONCE|id|FCALL|add|1|f"))
+                .isEqualTo(":100");
+        assertThat(ask(1, bucket, LOAD.replace("STEP", "1"), "KV.ONCE|id|FCALL|add|1|f"))
+                .isEqualTo(":100");
+        for (int node = 0; node < 3; node++) {
+            assertThat(ask(node, bucket, "WATCH|f", "MULTI", "SET|f|0", "FCALL|add|1|f", "FCALL|ADD|1|f", "EXEC"))
+                    .isEqualTo("*3 +OK :1 :2");
+        }
+        assertThat(ask(2, bucket, "KEYS|*")).isEqualTo("*1 $1 f");
+        assertThat(ask(2, bucket, "FLUSHDB", "FCALL|add|1|f")).isEqualTo(":1");
+    }
+
+    private void someThingsNeedOneSlot() {
+        assertThat(ask(0, "redis", "MULTI", LOAD.replace("STEP", "7"), "FCALL|add|1|g", "EXEC"))
+                .isEqualTo("*2 $1 a :7");
+        assertThat(ask(0, "slots", "MULTI", "FUNCTION|FLUSH", "EXEC")).startsWith("-EXECABORT");
+        assertThat(ask(0, "slots", "MULTI", "FCALL|add|1|g", "FCALL|add|1|h", "EXEC"))
+                .isEqualTo("*2 :1 :1");
+        assertThat(ask(0, "slots", "EVAL|#!lua flags=no-cluster\nreturn 1|0")).contains("oneSlot");
+    }
+
+    private void librariesOutlastARestartOfAllNodes() throws Exception {
+        for (int node = 0; node < 3; node++) {
+            nodes.stop(node);
+        }
+        for (int node = 0; node < 3; node++) {
+            nodes.startAgain(node);
+        }
+        for (String bucket : List.of("redis", "locks", "slots")) {
+            LoopbackNodes.awaitTrue(
+                    "the function runs", () -> ask(1, bucket, "FCALL|add|1|f").startsWith(":"));
+        }
     }
 
     private void aScriptThatOneNodeLoadedRunsThroughAll() {
@@ -57,6 +102,8 @@ class ScriptsIT {
             assertThat(ask(node, "redis", "MULTI", "SCRIPT|EXISTS|" + SHA, "EVALSHA|" + SHA + "|1|n", "EXEC"))
                     .isEqualTo("*2 *1 :1 :" + (node + 1));
         }
+        assertThat(ask(0, "redis", "SCRIPT|SHOW|" + SHA)).endsWith(COUNT);
+        assertThat(ask(0, "redis", "INFO|memory")).contains("number_of_cached_scripts:2");
         assertThat(ask(0, "redis", "SCRIPT|FLUSH")).isEqualTo("+OK");
         assertThat(ask(0, "redis", "EVALSHA|" + SHA + "|1|n")).startsWith("-NOSCRIPT");
     }

@@ -232,7 +232,7 @@ class RespDoorIT {
         socket.send("*70000\r\n$4\r\nLPUP\r\n" + "$1\r\nx\r\n".repeat(69_999));
         assertThat(socket.read(unknown.length())).isEqualTo(unknown);
         socket.send("*2\r\n$5\r\nFCALL\r\n$26000\r\n" + "x".repeat(26_000) + "\r\n");
-        assertThat(socket.readThrough("\r\n")).startsWith("-ERR FCALL is not available: ");
+        assertThat(socket.readThrough("\r\n")).startsWith("-ERR ").contains("scripts: true");
     }
 
     @ParameterizedTest

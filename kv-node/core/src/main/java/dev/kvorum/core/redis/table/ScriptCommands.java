@@ -6,6 +6,7 @@ import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.ScriptEngine;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Spec.Group;
@@ -16,8 +17,8 @@ import java.util.List;
 /** The commands that run and load scripts, as the home runs them. */
 final class ScriptCommands {
 
-    private static final List<String> FLAGS =
-            List.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys", "");
+    static final Answer NOT_BUSY = Answer.error("NOTBUSY No scripts in execution right now.");
+
     private static final int MOST_SHEBANG_BYTES = 256;
 
     private ScriptCommands() {}
@@ -40,18 +41,21 @@ final class ScriptCommands {
 
     private static Answer eval(Keyspace keyspace, Words words) {
         Scripts scripts = keyspace.scripts();
-        long count = words.integer(2);
-        if (count < 0 || count > words.size() - 3) {
-            throw new CommandError(
-                    "ERR Number of keys can't be " + (count < 0 ? "negative" : "greater than number of args"));
-        }
+        int end = endOfKeys(words.integer(2), words);
         byte[] text = words.name().startsWith("EVALSHA") ? scripts.texts().get(words.text(1)) : words.get(1);
         if (text == null) {
             throw Scripts.unknown();
         }
-        int end = 3 + (int) count;
-        var run = new ScriptRun(keyspace, flags(text));
+        var run = hasShebang(text)
+                ? ScriptRun.declaring(flags(text), keyspace, words)
+                : new ScriptRun(keyspace, List.of());
         return scripts.engine().run(text, words.all().subList(3, end), words.from(end), run);
+    }
+
+    static int endOfKeys(long count, Words words) {
+        require(count >= 0, "Number of keys can't be negative");
+        require(count <= words.size() - 3, "Number of keys can't be greater than number of args");
+        return 3 + (int) count;
     }
 
     private static Answer script(Keyspace keyspace, Words words) {
@@ -66,31 +70,41 @@ final class ScriptCommands {
             }
             case "EXISTS" -> scripts.texts().exists(words);
             case "FLUSH" -> scripts.texts().flush(words);
-            case "KILL" -> Answer.error("NOTBUSY No scripts in execution right now.");
-            default -> Answer.error("ERR unknown subcommand '" + words.text(1) + "'. Try LOAD, EXISTS or FLUSH.");
+            case "SHOW" -> scripts.texts().show(words);
+            case "KILL" -> NOT_BUSY;
+            default -> Answer.error("ERR unknown subcommand '" + words.text(1) + "'. Try LOAD, EXISTS, SHOW or FLUSH.");
         };
     }
 
     /** The flags of a first line such as {@code #!lua flags=no-writes}. */
     private static List<String> flags(byte[] text) {
-        String start = new String(text, 0, Math.min(text.length, MOST_SHEBANG_BYTES), ISO_8859_1);
-        if (!start.startsWith("#!")) {
+        if (!hasShebang(text)) {
             return List.of();
         }
-        require(start.contains("\n"), "Invalid script shebang");
-        List<String> parts =
-                List.of(start.substring(0, start.indexOf('\n')).strip().split("\\s+", -1));
+        List<String> parts = shebang(text, "Invalid script shebang");
         require(parts.getFirst().equals("#!lua"), "Unexpected engine in script shebang: " + parts.getFirst());
         List<String> flags = new ArrayList<>();
         for (String option : parts.subList(1, parts.size())) {
             require(option.startsWith("flags="), "Unknown lua shebang option: " + option);
             flags.addAll(List.of(option.substring("flags=".length()).split(",", -1)));
         }
-        flags.forEach(flag -> require(FLAGS.contains(flag), "Unexpected flag in script shebang: " + flag));
+        flags.forEach(flag -> require(
+                flag.isEmpty() || ScriptEngine.FLAGS.contains(flag), "Unexpected flag in script shebang: " + flag));
         return flags;
     }
 
-    private static void require(boolean holds, String otherwise) {
+    static boolean hasShebang(byte[] text) {
+        return text.length > 1 && text[0] == '#' && text[1] == '!';
+    }
+
+    /** The words of the first line. */
+    static List<String> shebang(byte[] text, String ifEndless) {
+        String start = new String(text, 0, Math.min(text.length, MOST_SHEBANG_BYTES), ISO_8859_1);
+        require(start.contains("\n"), ifEndless);
+        return List.of(start.substring(0, start.indexOf('\n')).strip().split("\\s+", -1));
+    }
+
+    static void require(boolean holds, String otherwise) {
         if (!holds) {
             throw new CommandError("ERR " + otherwise);
         }

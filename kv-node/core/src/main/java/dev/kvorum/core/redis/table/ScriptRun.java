@@ -1,21 +1,55 @@
 package dev.kvorum.core.redis.table;
 
 import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Words;
 import java.util.List;
 
-/** One run of a script on a keyspace, with the flags of its shebang. */
+/** One run of a script or function on a keyspace, with its flags. */
 record ScriptRun(Keyspace keyspace, List<String> flags) implements Caller {
+
+    /** Fails if the declared flags do not allow this command in this bucket. */
+    static ScriptRun declaring(List<String> flags, Keyspace keyspace, Words command) {
+        if (flags.contains("no-cluster") && !keyspace.hasOneSlot()) {
+            throw new CommandError("ERR Can not run script on cluster, 'no-cluster' flag is set. Use oneSlot: true");
+        }
+        if (command.name().endsWith("_RO") && !flags.contains("no-writes")) {
+            throw new CommandError("ERR Can not execute a script with write flag using *_ro command.");
+        }
+        return new ScriptRun(keyspace, flags);
+    }
 
     @Override
     public Answer call(Words words) {
-        Spec spec = flags.contains("no-writes") ? Specs.named(words.name()) : null;
-        return spec == null || spec.onlyReads()
-                ? keyspace.call(words)
+        Spec spec;
+        try {
+            spec = callable(words);
+        } catch (CommandError refusal) {
+            return refusal.answer();
+        }
+        return spec.onlyReads() || !flags.contains("no-writes")
+                ? keyspace.call(spec, words)
                 : Answer.error("ERR Write commands are not allowed from read-only scripts.");
+    }
+
+    @Override
+    public boolean allows(Words words) {
+        return keyspace.allows(callable(words), words);
+    }
+
+    private static Spec callable(Words words) {
+        Spec spec = Specs.named(words.name());
+        if (spec == null && !Specs.OF_THE_DOOR.contains(words.name())) {
+            throw new CommandError("ERR Unknown command called from script");
+        } else if (spec == null || spec.group() == Spec.Group.SCRIPTING) {
+            throw new CommandError("ERR This Redis command is not allowed from script");
+        } else if (!spec.accepts(words)) {
+            throw new CommandError("ERR Wrong number of args calling command from script");
+        }
+        return spec;
     }
 
     @Override

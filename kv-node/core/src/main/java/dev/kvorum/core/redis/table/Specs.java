@@ -19,6 +19,13 @@ import org.jspecify.annotations.Nullable;
 /** Every command that a home can run. The door and the reference derive their entries from this table. */
 public final class Specs {
 
+    /** The other commands of a node, which only its door carries out. */
+    public static final List<String> OF_THE_DOOR = List.of("""
+            ACL AUTH CLIENT CLUSTER COMMAND CONFIG DBSIZE DISCARD EXEC FLUSHALL FLUSHDB HELLO INFO KEYS KV.BUCKET KV.DEL
+            KV.EXPLAIN KV.GET KV.LEVEL KV.ONCE KV.PUT MULTI PSUBSCRIBE PUBSUB PUNSUBSCRIBE QUIT RANDOMKEY READONLY
+            READWRITE RESET SCAN SELECT SLOWLOG SPUBLISH SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE UNSUBSCRIBE UNWATCH
+            WATCH""".split("\\s", -1));
+
     private static final Map<String, Spec> BY_NAME = new LinkedHashMap<>();
 
     static {
@@ -33,6 +40,7 @@ public final class Specs {
         add(Sorting.specs());
         add(KeylessCommands.specs());
         add(ScriptCommands.specs());
+        add(FunctionCommands.specs());
     }
 
     private Specs() {}

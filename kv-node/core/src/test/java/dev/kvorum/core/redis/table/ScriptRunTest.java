@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.MemoryRedis;
 import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.ScriptEngine;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
@@ -61,6 +62,53 @@ class ScriptRunTest implements Host, ScriptEngine, ScriptTexts {
         redis.grant = new Grant(List.of(new byte[0]), List.of("mine".getBytes(UTF_8)));
         assertThat(redis.call("EVAL", "", "1", "mine").toString()).contains("NOPERM");
         assertThat(redis.store).isEmpty();
+    }
+
+    @Test
+    void onlyAUserWithAllKeysChangesFunctionsAndTheyRunWithTheCallersRights() {
+        assertThat(redis.call("FUNCTION", "LOAD", "#!lua name=a\nf")).isEqualTo(Answer.bulk("a"));
+        List<byte[]> all = Grant.ALL.readable();
+        List<byte[]> mine = List.of("mine".getBytes(UTF_8));
+        for (Grant grant : List.of(new Grant(all, mine), new Grant(mine, all))) {
+            redis.grant = grant;
+            script = caller -> caller.call(Words.of("INCR", "theirs"));
+            assertThat(List.of(
+                            redis.call("FUNCTION", "LOAD", "#!lua name=b\ng"),
+                            redis.call("FUNCTION", "DELETE", "a"),
+                            redis.call("FUNCTION", "FLUSH"),
+                            redis.call("FCALL", "f", "0")))
+                    .allMatch(answer -> answer.toString().contains("NOPERM"));
+            script = caller -> Answer.bulk(
+                    caller.allows(Words.of("INCR", "mine")) + " " + caller.allows(Words.of("INCR", "theirs")));
+            assertThat(redis.call("FCALL", "f", "0")).isEqualTo(Answer.bulk("true false"));
+        }
+    }
+
+    @Test
+    void theLibrariesOfABucketAreBounded() {
+        String padding = " ".repeat(100_000);
+        assertThat(redis.call("FUNCTION", "LOAD", "#!lua name=a\nf" + padding)).isEqualTo(Answer.bulk("a"));
+        assertThat(redis.call("FUNCTION", "LOAD", "#!lua name=b\ng" + padding).toString())
+                .contains("value_too_large");
+        List<String> names = IntStream.range(0, 1_000).mapToObj(n -> "g" + n).toList();
+        assertThat(redis.call("FUNCTION", "LOAD", "#!lua name=b\n" + String.join("\n", names))
+                        .toString())
+                .contains("at most 1000 functions");
+        assertThat(redis.call("FUNCTION", "DELETE", "b").toString()).contains("not found");
+    }
+
+    /** Each line after the first names a function. */
+    @Override
+    public List<Library.Member> register(String library, Caller caller) {
+        return library.lines()
+                .skip(1)
+                .map(line -> new Library.Member(line.strip(), null, List.of()))
+                .toList();
+    }
+
+    @Override
+    public Answer call(String library, String function, List<byte[]> keys, List<byte[]> arguments, Caller caller) {
+        return script.apply(caller);
     }
 
     @Override

@@ -31,10 +31,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The table of all commands, and a second one of commands that are known only so that they can be refused with a useful
- * message, such as functions.
- */
+/** The table of all commands. */
 public final class Commands implements Interpreter {
 
     private static final List<String> ANYTIME = List.of("loading", "stale", "fast");
@@ -50,7 +47,6 @@ public final class Commands implements Interpreter {
     private final SlowLog slowLog;
     private final Redirects redirects;
     private final CommandTable table;
-    private final CommandTable refused = new CommandTable(ofFunctions());
 
     public Commands(NodeView node, Vertx vertx) {
         this.node = node;
@@ -109,12 +105,6 @@ public final class Commands implements Interpreter {
                 read("kv.get", -2, KeyPlaces.ONE, "Reads all values of a key, and their version.", versions::get),
                 write("kv.put", -3, KeyPlaces.ONE, "Writes a value, with a context or a condition.", versions::put),
                 write("kv.del", -2, KeyPlaces.ONE, "Deletes a key, with a context or a condition.", versions::del));
-    }
-
-    private static List<Command> ofFunctions() {
-        return ScriptCommands.FUNCTIONS.stream()
-                .map(name -> of(name, -1, "Is refused.", ScriptCommands::refuse))
-                .toList();
     }
 
     private static List<Command> ofServer(ServerCommands server, Settings settings, ClusterCommands cluster) {
@@ -198,7 +188,8 @@ public final class Commands implements Interpreter {
         }
         String group = spec.group().name().toLowerCase(Locale.ROOT).replace('_', '-');
         Handler handler = handlers.getOrDefault(name, calls.handler(spec));
-        return new Command(name, spec.arity(), flags, spec.places(), Needs.of(need), group, spec.summary(), handler);
+        Needs needs = name.equals("function") ? ScriptCommands.FUNCTION : Needs.of(need);
+        return new Command(name, spec.arity(), flags, spec.places(), needs, group, spec.summary(), handler);
     }
 
     @Override
@@ -223,10 +214,6 @@ public final class Commands implements Interpreter {
         return table;
     }
 
-    CommandTable refused() {
-        return refused;
-    }
-
     @Override
     public void run(RespConnection connection, Arguments arguments) {
         connection.session().onCommand();
@@ -241,8 +228,7 @@ public final class Commands implements Interpreter {
     }
 
     private void dispatch(
-            @Nullable Command found, @Nullable Prefixes prefixes, RespConnection connection, Arguments arguments) {
-        Command command = found == null ? arguments.find(refused) : found;
+            @Nullable Command command, @Nullable Prefixes prefixes, RespConnection connection, Arguments arguments) {
         if (command == null) {
             unknown(connection, arguments);
             return;
@@ -262,7 +248,7 @@ public final class Commands implements Interpreter {
         }
     }
 
-    private void checkForm(Command command, Arguments arguments) {
+    private static void checkForm(Command command, Arguments arguments) {
         if (!command.accepts(arguments.count())) {
             throw new Refusal("ERR wrong number of arguments for '" + command.name() + "' command");
         } else if (isKeylessAndLarge(command, arguments)) {
@@ -299,10 +285,8 @@ public final class Commands implements Interpreter {
         }
     }
 
-    private boolean isKeylessAndLarge(Command command, Arguments arguments) {
-        return !command.hasKeys()
-                && arguments.sizeBytes() > KEYLESS_MOST_BYTES
-                && !refused.all().contains(command);
+    private static boolean isKeylessAndLarge(Command command, Arguments arguments) {
+        return !command.hasKeys() && arguments.sizeBytes() > KEYLESS_MOST_BYTES;
     }
 
     @Override
@@ -313,9 +297,7 @@ public final class Commands implements Interpreter {
         if (name.isEmpty() || table.find(name) != null) {
             return "ERR " + problem;
         }
-        return ScriptCommands.FUNCTIONS.contains(name.toLowerCase(Locale.ROOT))
-                ? ScriptCommands.refusal(name)
-                : unknown(name);
+        return unknown(name);
     }
 
     private static void unknown(RespConnection connection, Arguments arguments) {

@@ -6,16 +6,18 @@ import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.Need;
+import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.script.NodeScripts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
@@ -25,10 +27,12 @@ import java.util.Set;
  */
 final class ScriptCommands {
 
-    static final Set<String> NAMES = Set.of("eval", "evalsha", "eval_ro", "evalsha_ro", "script");
+    static final Set<String> NAMES =
+            Set.of("eval", "evalsha", "eval_ro", "evalsha_ro", "script", "fcall", "fcall_ro", "function");
 
-    /** These get an error of their own. After "unknown command", Redisson would retry at once and for ever. */
-    static final List<String> FUNCTIONS = List.of("fcall", "fcall_ro", "function");
+    /** The home also requires the rights on all keys for a change. */
+    static final Needs FUNCTION =
+            Needs.of(Need.CLEAR).with(Need.CLEAR, "load", "delete", "flush").with(Need.LIST, "list", "kill");
 
     private final KeyCommands keys;
     private final NodeScripts scripts;
@@ -38,23 +42,20 @@ final class ScriptCommands {
         this.scripts = scripts;
     }
 
-    static void refuse(RespConnection connection, Arguments arguments) {
-        connection.refuse(refusal(arguments.text(0)));
-    }
-
-    static String refusal(String name) {
-        return "ERR " + name.toUpperCase(Locale.ROOT) + " is not available: there are no functions; use EVAL";
-    }
-
     void run(RespConnection connection, Arguments arguments) {
         CurrentRing.Bucket bucket = keys.bucket(connection);
         Words words = arguments.words(connection);
         if (!bucket.scripts()) {
             connection.refuse(Scripts.forbiddenIn(bucket.name()).line());
-        } else if (!hasAnyRight(connection, bucket, words.is(1, "FLUSH") ? Access.WRITE : Access.READ)) {
+        } else if (!hasAnyRight(
+                connection, bucket, words.is(0, "SCRIPT") && words.is(1, "FLUSH") ? Access.WRITE : Access.READ)) {
             connection.refuse("NOPERM this user lacks the rights for that in the bucket " + bucket.name());
         } else if (words.is(0, "SCRIPT")) {
             script(connection, bucket, words);
+        } else if (words.is(0, "FUNCTION")) {
+            function(connection, bucket, words);
+        } else if (words.name().startsWith("FCALL")) {
+            forward(connection, bucket, words);
         } else if (words.name().startsWith("EVALSHA")) {
             evalsha(connection, bucket, words);
         } else {
@@ -67,6 +68,20 @@ final class ScriptCommands {
     private static boolean hasAnyRight(RespConnection connection, CurrentRing.Bucket bucket, Access access) {
         User user = connection.visitor().user();
         return user == null || !user.rights().prefixes(access, bucket.name()).isEmpty();
+    }
+
+    private static void function(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
+        if (connection.session().isQueueing() && !bucket.oneSlot()) {
+            connection.refuse("ERR FUNCTION inside a transaction needs a bucket with oneSlot: true");
+            return;
+        }
+        Spec spec = Objects.requireNonNull(Specs.named("FUNCTION"));
+        if (words.is(1, "LIST") || words.is(1, "KILL")) {
+            spec = spec.group()
+                    .read(spec.name(), spec.arity(), spec.summary(), spec.body())
+                    .on(spec.places());
+        }
+        connection.session().call(bucket, spec, words);
     }
 
     private void evalsha(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
@@ -85,8 +100,9 @@ final class ScriptCommands {
     private void script(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
         ScriptTexts texts = scripts.texts(bucket.number());
         // Only with one slot does every EVALSHA go to the home that SCRIPT goes to, so only then does its answer help.
-        if (words.is(1, "EXISTS") && !(bucket.oneSlot() && words.size() > 2 && texts.get(words.text(2)) == null)) {
-            connection.session().reply(Reply.of(texts.exists(words)));
+        boolean asksHome = bucket.oneSlot() && words.size() > 2 && texts.get(words.text(2)) == null;
+        if (!asksHome && (words.is(1, "EXISTS") || words.is(1, "SHOW"))) {
+            connection.session().reply(Reply.of(words.is(1, "SHOW") ? texts.show(words) : texts.exists(words)));
             return;
         }
         if (words.is(1, "LOAD") && words.size() == 3) {

@@ -213,11 +213,12 @@ final class ServerCommands {
         line(text, "keyspace_misses", meter.onAllLoops(RequestMeter::misses));
     }
 
-    private static void memory(StringBuilder text) {
+    private void memory(StringBuilder text) {
         Runtime runtime = Runtime.getRuntime();
         long usedBytes = runtime.totalMemory() - runtime.freeMemory();
         line(text, "used_memory", usedBytes);
         line(text, "used_memory_human", String.format(Locale.ROOT, "%.2fM", usedBytes / 1_048_576.0));
+        line(text, "number_of_cached_scripts", node.scripts().textCount());
         line(text, "maxmemory", 0);
         line(text, "maxmemory_policy", "noeviction");
     }

@@ -7,11 +7,13 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.resp.order.JoinedRequest;
 import dev.kvorum.server.resp.order.KeyOrder;
 import dev.kvorum.server.resp.order.KeyOrder.Former;
+import dev.kvorum.server.resp.order.LibraryFetch;
 import dev.kvorum.server.resp.order.WaitingRead;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
@@ -189,6 +191,18 @@ public final class Pipeline {
             open -= keys.size() - 1;
             answered(request.key(), request.operation(), reply, startNs);
         }));
+    }
+
+    /** The same for a request that may call functions. */
+    void submitProgram(
+            CurrentRing.Bucket bucket, ClientRequest request, Set<Key> keys, Requests store, ReplySink sink) {
+        if (LibraryFetch.isNeeded(bucket, request.operation())) {
+            var fetch = new LibraryFetch(
+                    bucket, loop.budget().clients(), loop.requests().admitted(), store);
+            submitProgram(request, fetch.lines(request, keys), fetch, sink);
+        } else {
+            submitProgram(request, keys, store, sink);
+        }
     }
 
     private KeyOrder.Turn turn(ClientRequest request, Requests store, ReplySink sink) {

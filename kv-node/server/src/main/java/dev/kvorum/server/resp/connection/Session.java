@@ -14,6 +14,7 @@ import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.resp.order.LibraryFetch;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
@@ -176,7 +177,7 @@ public final class Session {
                 : new Grant(
                         user.rights().prefixes(Access.READ, bucket.name()),
                         user.rights().prefixes(Access.WRITE, bucket.name()));
-        Key first = keys.isEmpty() ? bucket.key(bucket.name().getBytes(StandardCharsets.UTF_8)) : keys.getFirst();
+        Key first = keys.isEmpty() ? LibraryFetch.keyOf(bucket, spec.name()) : keys.getFirst();
         return new Step(first, new Operation.Call(words, keys, spec.onlyReads(), grant));
     }
 
@@ -204,14 +205,15 @@ public final class Session {
         int timeoutMs = connection.loop().config().requestTimeoutMs();
         ClientRequest request = options().request(unit.bucket(), step.key(), step.operation(), timeoutMs);
         KeyReply reply = new KeyReply(connection, step.key(), step.operation(), Shape.ANSWER, connection.turnNs());
-        if (unit.keys().size() <= 1 || unit.bucket().oneSlot()) {
+        boolean hasOneLine = unit.keys().size() <= 1 || unit.bucket().oneSlot();
+        if (hasOneLine && !LibraryFetch.isNeeded(unit.bucket(), step.operation())) {
             connection.pipeline().submitJoined(request, answer -> {
                 holding.release();
                 reply.reply(answer);
             });
         } else {
             Requests store = connection.loop().requests().admitted();
-            connection.pipeline().submitProgram(request, unit.keys(), store, answer -> {
+            connection.pipeline().submitProgram(unit.bucket(), request, unit.keys(), store, answer -> {
                 holding.release();
                 reply.show(answer);
                 reply.ended(System.nanoTime());

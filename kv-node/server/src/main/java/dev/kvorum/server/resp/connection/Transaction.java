@@ -194,7 +194,7 @@ public final class Transaction {
             Operation.Program program = part.program();
             Set<Key> keys = watches ? all.keys() : program.keys();
             ClientRequest request = options.request(all.bucket(), part.key(), program, timeoutMs);
-            connection.pipeline().submitProgram(request, keys, this::send, answer -> {
+            connection.pipeline().submitProgram(all.bucket(), request, keys, this::send, answer -> {
                 boolean fits = parts.all().size() == 1 || holding.tryResize(holding.bytes() + Parts.heapBytes(answer));
                 parts.onReply(part, fits ? answer : RespOutput.noRoomFor(program));
             });

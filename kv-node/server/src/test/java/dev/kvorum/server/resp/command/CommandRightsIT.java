@@ -50,7 +50,7 @@ class CommandRightsIT {
             command docs, command info, command list, info, config get save, time, cluster slots, cluster shards,
             cluster nodes, cluster info, cluster myid, cluster keyslot x, multi, exec, discard, unwatch, kv.level r 1,
             command getkeys get x, config set maxmemory 0, slowlog get, slowlog len, slowlog reset,
-            client reply on, client unblock 0, unsubscribe, punsubscribe, sunsubscribe, fcall, fcall_ro, function""",
+            client reply on, client unblock 0, unsubscribe, punsubscribe, sunsubscribe""",
             Need.LIST, "scan 0, dbsize, cluster countkeysinslot 1, keys *, randomkey",
             Need.CLEAR, "flushdb, flushall async",
             Need.READ, """
@@ -69,13 +69,14 @@ class CommandRightsIT {
             zunionstore eu:1 1 eu:2, zinterstore eu:1 1 eu:2, zdiffstore eu:1 1 eu:2, lmpop 2 eu:1 eu:2 left,
             blmpop 1 2 eu:1 eu:2 left, zmpop 2 eu:1 eu:2 min, bzmpop 1 2 eu:1 eu:2 min, sort eu:1 store eu:2,
             xread streams eu:1 eu:2 0 0, blmove eu:1 eu:2 left left 1, eval x 2 eu:1 eu:2, eval_ro x 2 eu:1 eu:2,
-            evalsha x 2 eu:1 eu:2, evalsha_ro x 2 eu:1 eu:2""";
+            evalsha x 2 eu:1 eu:2, evalsha_ro x 2 eu:1 eu:2, fcall x 2 eu:1 eu:2, fcall_ro x 2 eu:1 eu:2""";
 
     /** Commands that name no key, and yet reach into the bucket. */
     private static final String WITHOUT_KEYS = """
             publish c m, spublish c m, subscribe c, psubscribe *, ssubscribe c, pubsub channels, pubsub numsub c,
             pubsub numpat, pubsub shardchannels, pubsub shardnumsub c, script load x, script flush, eval x 0,
-            xack, xautoclaim, xclaim, xgroup, xpending, xreadgroup""";
+            xack, xautoclaim, xclaim, xgroup, xpending, xreadgroup, fcall x 0, function load x, function delete x,
+            function flush, function list, function kill""";
 
     private static final String LOGIN = "AUTH PASSWORD\r\n";
 
@@ -105,7 +106,7 @@ class CommandRightsIT {
 
     @Test
     void everyCommandAndSubcommandHasAnExampleUnderTheNeedThatItDeclares() {
-        Stream.concat(commands.table().all().stream(), commands.refused().all().stream())
+        commands.table().all().stream()
                 // A prefix needs what the command behind it needs. KvCommandsIT tests the rights of KV.BUCKET.
                 .filter(command -> !command.name().matches("kv.(bucket|once|explain)"))
                 .filter(command -> Stream.of(WITHOUT_KEYS.split(",\\s", -1))

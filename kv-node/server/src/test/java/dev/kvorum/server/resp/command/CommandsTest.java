@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.server.door.FakeNode;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.CommandTable;
@@ -21,6 +22,13 @@ class CommandsTest {
 
     private static final Path PAGE = Path.of("../../docs/redis.md");
     private static final String HEAD = "| command | group | needs | does |\n|---|---|---|---|\n";
+
+    @Test
+    void theHomeKnowsTheNamesOfTheOtherCommands() {
+        assertThat(table().all().stream().map(command -> command.name().toUpperCase(Locale.ROOT)))
+                .filteredOn(name -> Specs.named(name) == null)
+                .hasSameElementsAs(Specs.OF_THE_DOOR);
+    }
 
     @Test
     void thePageHasTheTableOfCommands() throws IOException {
