@@ -92,12 +92,21 @@ public final class Unit {
         return new Refused(Problem.of(400, ErrorCode.CROSS_SLOT.word(), remedy));
     }
 
-    private void count(Step step) {
-        int bytes = step.key().bytes().length
+    /** Whether a step on one key is sure to stay within the limits. */
+    public boolean hasRoomFor(Step step) {
+        return steps < Programs.KEYS_MOST && sizeBytes + bytesOf(step) <= Draft.MOST_BYTES;
+    }
+
+    private static int bytesOf(Step step) {
+        return step.key().bytes().length
                 + (int) step.operation().sizeBytes()
                 + (step.operation().plain() instanceof Operation.Put put
                         ? put.contentType().length()
                         : 0);
+    }
+
+    private void count(Step step) {
+        int bytes = bytesOf(step);
         keys.addAll(keysOf(step));
         if (keys.size() > Programs.KEYS_MOST || steps == Programs.STEPS_MOST || sizeBytes + bytes > Draft.MOST_BYTES) {
             throw tooLarge();

@@ -12,6 +12,7 @@ import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.resp.order.Portions;
 import dev.kvorum.server.resp.wire.EarlyArguments;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespWriter;
@@ -21,6 +22,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.PrimitiveIterator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,19 +129,27 @@ public final class ManyKeysReply extends PendingReply {
         }
         int[] found = new int[keys.length];
         for (int from = 0; from < keys.length; from = found[from]) {
-            Unit unit = new Unit(bucket);
-            Key first = steps.get(from).key();
-            for (int at = from;
-                    at < keys.length
-                            && Unit.isShared(bucket, first, steps.get(at).key());
-                    at++) {
-                unit.add(steps.get(at));
-                found[from] = at + 1;
-            }
+            found[from] = endOfProgram(steps, from);
         }
         Arrays.setAll(keys, place -> steps.get(place).key().bytes());
         Arrays.setAll(operations, place -> steps.get(place).operation());
         ends = found;
+    }
+
+    private int endOfProgram(List<Step> steps, int from) {
+        Unit unit = new Unit(bucket);
+        int end = from;
+        while (end < steps.size()
+                && Unit.isShared(bucket, steps.get(from).key(), steps.get(end).key())
+                && (!maySplitUnit() || unit.hasRoomFor(steps.get(end)))) {
+            unit.add(steps.get(end++));
+        }
+        return end;
+    }
+
+    /** With one slot, the client has not chosen the unit by a tag. But a slot has only one receipt for an id. */
+    private boolean maySplitUnit() {
+        return bucket.oneSlot() && options.id() == null;
     }
 
     /**
@@ -221,9 +232,12 @@ public final class ManyKeysReply extends PendingReply {
             steps.add(new Step(bucket.key(keys[place]), hand(place)));
         }
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
-        Requests store = connection.loop().requests().admitted();
+        PrimitiveIterator.OfInt places = IntStream.range(from, to).iterator();
+        Requests admitted = connection.loop().requests().admitted();
+        Requests store = maySplitUnit() ? Portions.of(admitted, step -> take(places.nextInt(), step)) : admitted;
         connection.pipeline().submitProgram(request(steps.getFirst().key(), program), program.keys(), store, reply -> {
-            for (int place = from; place < to; place++) {
+            while (places.hasNext()) {
+                int place = places.nextInt();
                 take(place, reply instanceof ClientReply.Ran ran ? ran.steps().get(place - from) : reply);
             }
         });

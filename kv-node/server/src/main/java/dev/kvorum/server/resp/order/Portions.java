@@ -1,0 +1,78 @@
+package dev.kvorum.server.resp.order;
+
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.Step;
+import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.door.Requests;
+import java.util.List;
+
+/**
+ * Runs a program that need not be atomic. If its values prove too large for one, which only the home can know, it runs
+ * as several, one after the other.
+ */
+public final class Portions {
+
+    /** So many of the largest values fit into one program. */
+    private static final int LEAST_STEPS = 7;
+
+    private final Requests store;
+    private final ClientRequest whole;
+    private final List<Step> steps;
+    private final ReplySink each;
+    private final ReplySink ended;
+    private int mostSteps;
+    private int done;
+
+    private Portions(Requests store, ClientRequest whole, ReplySink each, ReplySink ended) {
+        this.store = store;
+        this.whole = whole;
+        this.steps = ((Operation.Program) whole.operation()).steps();
+        this.each = each;
+        this.ended = ended;
+        this.mostSteps = steps.size();
+    }
+
+    /**
+     * A store for programs without an id. A request's sink gets the reply to its last portion.
+     *
+     * @param each gets the reply to each step that has run, in their order
+     */
+    public static Requests of(Requests store, ReplySink each) {
+        return (request, sink) -> new Portions(store, request, each, sink).submitNext();
+    }
+
+    private void submitNext() {
+        List<Step> next = steps.subList(done, Math.min(steps.size(), done + mostSteps));
+        var program = new Operation.Program(next, List.of(), Operation.Program.OnUnmet.GO_ON);
+        store.submit(
+                new ClientRequest(next.getFirst().key(), program, whole.levels(), null, 0, whole.timeoutMs()),
+                this::onReply);
+    }
+
+    private void onReply(ClientReply reply) {
+        boolean goesOn;
+        if (reply instanceof ClientReply.Ran ran) {
+            ran.steps().forEach(each::reply);
+            done += ran.steps().size();
+            goesOn = done < steps.size();
+        } else {
+            goesOn = mostSteps > LEAST_STEPS && isTooLarge(reply);
+            mostSteps = Math.max(LEAST_STEPS, mostSteps / 4);
+        }
+        if (goesOn) {
+            submitNext();
+        } else {
+            ended.reply(reply);
+        }
+    }
+
+    private static boolean isTooLarge(ClientReply reply) {
+        return reply instanceof ClientReply.Failed failed
+                && failed.code() == ErrorCode.VALUE_TOO_LARGE
+                && failed.outcome() == Outcome.NOT_APPLIED;
+    }
+}
