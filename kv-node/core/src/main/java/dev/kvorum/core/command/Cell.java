@@ -1,6 +1,7 @@
 package dev.kvorum.core.command;
 
 import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.request.Change;
@@ -98,7 +99,8 @@ final class Cell {
 
     void copyTo(Cell target) {
         if (sizeBytes() > Draft.MOST_BYTES) {
-            throw new Discard(Draft.tooLarge("change", Draft.MOST_BYTES));
+            throw new LimitPassed("COPY may change at most " + Draft.MOST_BYTES + " bytes, but the value has "
+                    + sizeBytes() + ": use RENAME, or scan it and write it in parts");
         }
         giveTo(target, isCollection() ? opened().copy() : null);
     }

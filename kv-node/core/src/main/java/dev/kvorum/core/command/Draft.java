@@ -35,6 +35,12 @@ public final class Draft {
     /** The most bytes of the answers and messages of a program's Redis commands. The reply must fit one frame. */
     public static final int ANSWERS_MOST_BYTES = 8 << 20;
 
+    private static final Failed TOO_MANY_PAGES = Failed.notApplied(
+            ErrorCode.VALUE_TOO_LARGE,
+            "a command or transaction may change at most " + MOST_BYTES
+                    + " bytes, counted in whole pages: in a large collection, change 50 to 100 elements at a time,"
+                    + " as with ZRANGEBYSCORE ... LIMIT 0 50 and ZREM");
+
     /** The keys as the bucket's mode keeps them. */
     public interface Keys {
 
@@ -126,7 +132,11 @@ public final class Draft {
         if (keyspace != null) {
             keyspace.cells.saveAll();
         }
-        return changedBytes() > MOST_BYTES ? discarded(tooLarge("change", MOST_BYTES)) : reply;
+        if (changedBytes() <= MOST_BYTES) {
+            return reply;
+        }
+        return discarded(
+                changed.keySet().stream().anyMatch(Key::isHidden) ? TOO_MANY_PAGES : tooLarge("change", MOST_BYTES));
     }
 
     /** A draft has touched no state of the lane, so the node can go on. The exception's message might show a value. */

@@ -26,7 +26,7 @@ public final class SetCommands {
     private static final byte[] NOTHING = {};
     private static final int STEPS_OF_MEMBER = 64;
 
-    /** {@code SINTERCARD} reads so many members at a time, so that its limit saves work. */
+    /** {@code SINTERCARD} reads so many members first, so that its limit saves work. Further batches double. */
     private static final int BATCH = 1024;
 
     /** Combines sets, and returns the names of the result's entries. */
@@ -249,8 +249,8 @@ public final class SetCommands {
                 sets.stream().sorted(Comparator.comparingLong(Tree::size)).toList();
         Tree smallest = bySize.getFirst();
         List<byte[]> common = new ArrayList<>();
-        for (long from = 0; from < smallest.size() && common.size() < most; from += BATCH) {
-            List<Tree.Entry> batch = smallest.range(from, Math.min(smallest.size(), from + BATCH));
+        for (long from = 0; from < smallest.size() && common.size() < most; from = 2 * from + BATCH) {
+            List<Tree.Entry> batch = smallest.range(from, Math.min(smallest.size(), 2 * from + BATCH));
             bySize.stream().skip(1).forEach(set -> set.loadFor(batch, entry -> set.rank(entry.name())));
             for (Tree.Entry entry : batch) {
                 keyspace.spend(STEPS_OF_MEMBER);

@@ -6,8 +6,6 @@ import java.util.List;
 /** The ranks from one to just before the other. There are none if the bounds are the wrong way round. */
 record Ranks(long from, long to) {
 
-    private static final int MOST_BATCH = 4096;
-
     Ranks {
         to = Math.max(from, to);
     }
@@ -32,9 +30,12 @@ record Ranks(long from, long to) {
         return end == End.FIRST ? new Ranks(from + count, to) : new Ranks(from, to - count);
     }
 
-    /** The next ranks of a search that has seen so many. Batches double, so an early find loads few pages. */
+    /**
+     * The next ranks of a search that has seen so many. Batches double, so an early find loads few pages, and a late
+     * one needs few runs, each of which starts over.
+     */
     Ranks batchAfter(End end, long seen) {
-        return skip(end, seen).take(end, Math.clamp(seen, 1, MOST_BATCH));
+        return skip(end, seen).take(end, Math.max(seen, 1));
     }
 
     List<Tree.Entry> in(Tree tree) {

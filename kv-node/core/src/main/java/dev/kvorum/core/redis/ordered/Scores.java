@@ -102,6 +102,20 @@ public record Scores(Tree tree) {
         return taken;
     }
 
+    /** Removes the members of these ranks. If most go, it reads only those that stay, and indexes them anew. */
+    void drop(Ranks ranks) {
+        long size = size();
+        if (ranks.size() <= size / 2) {
+            take(ranks);
+            return;
+        }
+        List<Scored> kept = new ArrayList<>(range(new Ranks(0, ranks.from())));
+        kept.addAll(range(new Ranks(ranks.to(), size)));
+        inUpperHalf(ranks).removeFrom(tree);
+        tree.removeRange(0, size);
+        kept.forEach(scored -> tree.put(byMember(scored.member()), coded(scored.score())));
+    }
+
     List<Scored> range(Ranks ranks) {
         return scored(inUpperHalf(ranks).in(tree));
     }

@@ -95,7 +95,7 @@ public final class SortedSetCommands {
             if (left == 0) {
                 keyspace.delete(words.get(1)); // loads no page
             } else {
-                set.take(ranks);
+                set.drop(ranks);
             }
             Events.removed(keyspace, 'z', words.name().toLowerCase(Locale.ROOT), words.get(1), left);
             return Answer.integer(ranks.size());
