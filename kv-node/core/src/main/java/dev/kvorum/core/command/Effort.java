@@ -7,7 +7,9 @@ import dev.kvorum.core.request.ErrorCode;
 public final class Effort {
 
     /** The reply to a run that has become large while it {@link #mustStaySmall}. */
-    public static final Failed CROWDED = Failed.notApplied(ErrorCode.OVERLOADED, "other large requests are in flight");
+    public static final Failed CROWDED = Failed.notApplied(
+            ErrorCode.OVERLOADED,
+            "the request waited all its time behind other large ones: read less at a time, or raise requestTimeoutMs");
 
     private static final int SMALL_BYTES = 512 << 10;
 

@@ -30,6 +30,11 @@ public interface Leading {
 
         /** Lets a request that has had no effect, and will have none, begin again at the present home. */
         void routeAnew();
+
+        /** Like {@link #routeAnew}, with the answer for the case that the request waits until its deadline. */
+        default void postpone(ClientReply.Failed atDeadline) {
+            routeAnew();
+        }
     }
 
     /** A call that may have come from another node. */

@@ -112,7 +112,7 @@ final class Leader {
                 case Programs.Done done
                 when done.reply().equals(Effort.CROWDED) -> {
                     keys.release(job);
-                    job.call.routeAnew();
+                    job.call.postpone(Effort.CROWDED);
                 }
                 case Programs.Done done -> onRun(job, done, times.revision());
             }

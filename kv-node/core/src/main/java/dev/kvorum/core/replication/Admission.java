@@ -37,7 +37,11 @@ final class Admission {
         void enter(Origin origin, ClientRequest request);
     }
 
-    private record Early(Origin origin, ClientRequest request, long deadlineMs) {}
+    private record Early(
+            Origin origin,
+            ClientRequest request,
+            long deadlineMs,
+            @Nullable Failed atDeadline) {}
 
     private final LaneState here;
     final LongMap<ClientOperation> operations;
@@ -77,8 +81,13 @@ final class Admission {
      * it later starts from the beginning.
      */
     void hold(Origin origin, ClientRequest request, long deadlineMs) {
+        hold(origin, request, deadlineMs, null);
+    }
+
+    /** The same for another reason, which the client is told if its time runs out. */
+    void hold(Origin origin, ClientRequest request, long deadlineMs, @Nullable Failed atDeadline) {
         here.explanations.of(origin).onHeld();
-        early.add(new Early(origin, request, deadlineMs));
+        early.add(new Early(origin, request, deadlineMs, atDeadline));
     }
 
     /** Tries the waiting requests again. Called at each tick, and when more replicas may be live. */
@@ -91,19 +100,18 @@ final class Admission {
         for (Early request : waited) {
             int leftMs = here.remainingMs(request.deadlineMs);
             if (leftMs == 0) {
-                request.origin.answer(
-                        here,
-                        Failed.notApplied(
-                                ErrorCode.QUORUM_UNAVAILABLE,
-                                "node " + here.self.shortName()
-                                        + " has met too few replicas, or they did not agree on the home in time"
-                                        + (OlderNodes.hasCall(request.request.operation())
-                                                ? ", or it was busy with large reads"
-                                                : "")));
+                request.origin.answer(here, request.atDeadline == null ? noHome() : request.atDeadline);
             } else {
                 entrance.enter(request.origin, request.request.withTimeoutMs(leftMs));
             }
         }
+    }
+
+    private Failed noHome() {
+        return Failed.notApplied(
+                ErrorCode.QUORUM_UNAVAILABLE,
+                "node " + here.self.shortName()
+                        + " has met too few replicas, or they did not agree on the home in time");
     }
 
     private boolean meetsEnough(ClientRequest request) {

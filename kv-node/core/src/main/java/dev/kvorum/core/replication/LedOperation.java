@@ -62,10 +62,15 @@ final class LedOperation extends ClientOperation implements Leading.Forwardable 
 
     @Override
     public void routeAnew() {
+        postpone(null);
+    }
+
+    @Override
+    public void postpone(@Nullable Failed atDeadline) {
         if (!isAnswered()) {
             hasLeft = true;
             admission.operations.remove(id);
-            admission.hold(origin, request, deadlineMs);
+            admission.hold(origin, request, deadlineMs, atDeadline);
         }
     }
 

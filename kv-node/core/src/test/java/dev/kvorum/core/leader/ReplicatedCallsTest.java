@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import static dev.kvorum.core.leader.ThreeLanes.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.MemoryRedis;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.redis.Answer;
@@ -94,11 +95,13 @@ class ReplicatedCallsTest {
         List<Long> reads = Stream.generate(() -> nodes.submit(0, call("LRANGE", "key", "0", "-1")))
                 .limit(4)
                 .toList();
+        long hurried = nodes.submit(0, call("LRANGE", "key", "0", "-1").withTimeoutMs(15));
         long small = nodes.submit(0, call("LINDEX", "key", "200"));
         nodes.run(0);
         assertThat(nodes.isAnswered(small)).isTrue();
         assertThat(reads).filteredOn(nodes::isAnswered).hasSize(1);
         assertThat(reads).allMatch(read -> Answer.sizeBytes(MemoryRedis.answer(nodes.reply(read))) > 4_500_000);
+        assertThat(nodes.reply(hurried)).isEqualTo(Effort.CROWDED);
     }
 
     private static Answer answer(ThreeLanes nodes, ClientRequest request) {
