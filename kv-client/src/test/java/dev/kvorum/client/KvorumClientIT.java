@@ -1,5 +1,6 @@
 package dev.kvorum.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -306,6 +308,29 @@ class KvorumClientIT {
     }
 
     @Test
+    void aCollectionIsRefusedAsAValueButShownAsJsonAndDeleted() throws IOException, InterruptedException {
+        Key small = Key.of("{c}small");
+        Key paged = Key.of("{c}paged");
+        locks.delete(small, WriteOptions.defaults()).await();
+        String push = "RPUSH {c}paged " + "x".repeat(5_000);
+        assertThat(asRedisClient("KV.BUCKET locks", "HSET {c}small f v", push, push))
+                .containsExactly("+OK", ":1", ":1", ":2");
+        assertRefused(locks.get(paged, ReadOptions.defaults()), "wrong_kind");
+        assertRefused(locks.plain().get(small), "wrong_kind");
+        assertRefused(locks.plain().increment(small, 1), "wrong_kind");
+        assertRefused(locks.plain().getAndDelete(paged), "wrong_kind");
+        List<KeyState> shown =
+                locks.commit(Transaction.empty().get(small).get(paged)).await();
+        assertThat(shown)
+                .map(state -> new String(state.value().orElseThrow().bytes(), UTF_8))
+                .containsExactly("{\"f\":\"v\"}", "{\"kind\":\"list\",\"size\":2}");
+        BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
+        locks.watch(WatchOptions.prefix("{c}p"), events::add);
+        assertThat(List.of(events.take(), events.take())).endsWith(new WatchEvent.Changed(shown.getLast()));
+        assertThat(all(List.of(small, paged), locks.plain()::delete)).containsExactly(true, true);
+    }
+
+    @Test
     void aWatchListsThenFollowsAndGoesOnFromItsCursor() throws InterruptedException {
         Key key = Key.of(new byte[] {'w', ' ', '+', -1});
         Value value = Value.json("{\n}");
@@ -386,6 +411,16 @@ class KvorumClientIT {
                 .pollDelay(Duration.ZERO)
                 .ignoreExceptions()
                 .untilAsserted(assertion::run);
+    }
+
+    private static List<String> asRedisClient(String... commands) throws IOException {
+        try (var socket = new Socket(ThreeNodes.host(0), 6379)) {
+            socket.getOutputStream().write((String.join("\r\n", commands) + "\r\n").getBytes(UTF_8));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), UTF_8)
+                    .lines()
+                    .toList();
+        }
     }
 
     private static void assertRefused(Future<?> request, String code) {

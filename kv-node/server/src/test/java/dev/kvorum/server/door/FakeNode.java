@@ -303,7 +303,7 @@ public final class FakeNode implements NodeView {
     }
 
     public void defaultBucket(BucketSettings settings) {
-        founded = new CurrentRing(Rules.found(document(settings)), RING);
+        founded = new CurrentRing(Rules.found(document(settings)), ring);
     }
 
     public void leaders(ShardLeaders next) {

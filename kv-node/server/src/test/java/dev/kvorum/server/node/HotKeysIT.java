@@ -3,6 +3,7 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import io.vertx.core.json.JsonArray;
@@ -19,7 +20,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows a hot key of a leader bucket on three real nodes: who is shown it, and how its shard gets another home. */
+/** Follows a hot key of a bucket with one slot on three real nodes: who is shown it, and how its home moves. */
 class HotKeysIT {
 
     private static final String KEY = "locks/keys/secret";
@@ -33,7 +34,7 @@ class HotKeysIT {
         try (var nodes = new LoopbackNodes(directory);
                 var admin = new Administrator(nodes);
                 var client = HttpClient.newHttpClient()) {
-            nodes.buckets.add(BucketSettings.led("locks"));
+            nodes.buckets.add(BucketSettings.led("locks").with(new BucketTraits(true, false, 10_240, false)));
             nodes.foundAll();
             LoopbackNodes.awaitTrue(
                     "the key is written", () -> nodes.http(0, "PUT", KEY).statusCode() < 300);

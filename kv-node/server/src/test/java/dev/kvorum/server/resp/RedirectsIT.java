@@ -3,6 +3,8 @@ package dev.kvorum.server.resp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.FakeNode;
 import dev.kvorum.server.door.RawSocket;
@@ -40,6 +42,18 @@ class RedirectsIT extends RespTalk {
         read(shard -> shard % 3 == 0);
         node.placeOn(1, 2);
         says("GET foo", MOVED);
+    }
+
+    @Test
+    void aBucketWithOneSlotRedirectsByTheSlotThatTheClientComputes() {
+        var bucket = BucketSettings.led("default").with(new BucketTraits(true, false, 10_240, false));
+        socket.send("CLUSTER SLOTS\r\nPING\r\n").readThrough("+PONG\r\n");
+        node.defaultBucket(bucket);
+        says("LPOP foo", FORWARDED);
+        node.placeOn(1, 2);
+        node.defaultBucket(bucket);
+        says("LMPOP 1 foo LEFT", MOVED);
+        says("BLPOP foo 0", MOVED);
     }
 
     @Test
