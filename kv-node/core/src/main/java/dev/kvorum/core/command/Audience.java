@@ -31,6 +31,11 @@ public interface Audience {
     /** How many subscriptions would get a message on this channel. */
     long receivers(int bucket, byte[] channel);
 
+    /** The most work that the bucket's subscribed patterns take for each byte of a channel. */
+    default long patternSteps(int bucket) {
+        return 0;
+    }
+
     /** Whether any bucket has keyspace notifications. Asked for every write, so it must be cheap. */
     boolean wantsEvents();
 

@@ -191,8 +191,13 @@ final class DraftKeyspace implements Keyspace {
 
     @Override
     public byte @Nullable [] get(byte[] key) { // SET needs only the right to write, unless it has the option GET.
-        require(grant.mayRead(key), "keys");
+        requireRead(key);
         return cell(key).string();
+    }
+
+    @Override
+    public void requireRead(byte[] key) {
+        require(grant.mayRead(key), "keys");
     }
 
     @Override
@@ -255,6 +260,7 @@ final class DraftKeyspace implements Keyspace {
         require(grant.mayWrite(channel), "channels");
         cells.requireFit("channel and message", (long) channel.length + message.length);
         show((long) NOTICE_BYTES + channel.length + message.length);
+        spend((16L + channel.length) * draft.host.patternSteps(cells.first.baseBucket()));
         notices.add(new Notice.Message(channel, message));
         return draft.host.receivers(cells.first.baseBucket(), channel);
     }

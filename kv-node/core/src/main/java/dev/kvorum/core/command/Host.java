@@ -18,6 +18,11 @@ public interface Host {
 
     BucketSettings settings(Key key);
 
+    /** See {@link Audience#patternSteps}. */
+    default long patternSteps(int bucket) {
+        return 0;
+    }
+
     /** How many subscriptions would get a message on this channel. */
     default long receivers(int bucket, byte[] channel) {
         return 0;

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class BlockedCommand {
     public static final long NEVER = Long.MAX_VALUE;
 
+    static final int GIVE_WAY_MS = 5;
     static final int PAUSE_MS = 100;
     static final int DOUBT_MOST_MS = 60_000;
 
@@ -101,6 +103,16 @@ public final class BlockedCommand {
 
     public boolean hasJoined() {
         return hasJoined;
+    }
+
+    /**
+     * Delays the first try if each key has a line on this node, whose first client may just have been woken. Joining
+     * the line untried would be fairer, but then a busy line would never end, and serve one pop in each round trip.
+     */
+    public void giveWay(long nowMs, Predicate<Topic> hasLine) {
+        if (!spec.onlyReads() && topics.stream().allMatch(hasLine)) {
+            pausedUntilMs = nowMs + GIVE_WAY_MS;
+        }
     }
 
     public void onWake(Topic key) {

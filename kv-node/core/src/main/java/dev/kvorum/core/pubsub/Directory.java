@@ -58,6 +58,19 @@ public final class Directory {
         return listeners == null ? 0 : listeners.count();
     }
 
+    /** Whether a client of this node listens to exactly this topic. */
+    public boolean hasOwn(Topic topic) {
+        Listeners listeners = topics.get(topic);
+        return listeners != null && !listeners.own.isEmpty();
+    }
+
+    /** The most work that the bucket's patterns take for each byte of a channel. */
+    public long patternSteps(int bucket) {
+        return range(bucket, Topic.Kind.PATTERN).keySet().stream()
+                .mapToLong(pattern -> Glob.stepsPerByte(pattern.name().length()))
+                .sum();
+    }
+
     /** How many subscriptions in the cluster get a message on this channel. */
     public long receivers(Topic channel) {
         return matching(channel).stream().mapToLong(Listeners::count).sum();

@@ -17,7 +17,7 @@ public final class ElementScan {
 
     private static final int MOST_COUNT = 1000;
     private static final int MOST_BYTES = 256 << 10;
-    private static final int STEPS_OF_PATTERN_BYTE = 128;
+    private static final int STEPS_OF_PATTERN_BYTE = 256;
     private static final long END = 1L << Integer.SIZE;
 
     private final Words words;
@@ -108,7 +108,7 @@ public final class ElementScan {
         Glob glob = new Glob(pattern);
         List<Answer> shown = new ArrayList<>();
         for (Tree.Entry entry : entries) {
-            keyspace.spend((long) entry.name().length * pattern.length);
+            keyspace.spend((long) entry.name().length * Glob.stepsPerByte(pattern.length));
             if (glob.matches(entry.name())) {
                 shown.add(Answer.bulk(entry.name()));
                 if (showsValues) {

@@ -1,41 +1,53 @@
 package dev.kvorum.core.redis;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.List;
 
 /**
  * A Redis pattern over bytes: {@code *} matches any bytes, {@code ?} one byte, {@code [abc]}, {@code [^abc]} and {@code
  * [a-c]} one of a set, and a backslash takes the next byte literally. A bracket that is not closed extends to the end.
- * A match takes time in proportion to text times pattern at most, so that no client can block the event loop with a
- * pattern.
+ *
+ * <p>A match follows all places of the pattern at once, one bit for each (shift-and), and never goes back in the text.
  */
 public final class Glob {
 
     private static final int BYTES = 256;
 
-    /** For each place of the pattern, the set of bytes that match there; an empty set stands for {@code *}. */
-    private final List<BitSet> places = new ArrayList<>();
+    /** For each 64 places, and each byte: the places that this byte leads to. Place 0 is the start. */
+    private final long[][] entered;
 
-    private final byte[] pattern;
+    /** The places that a star follows, and that any byte therefore keeps. */
+    private final long[] kept;
+
+    private int last;
 
     public Glob(String pattern) {
         this(pattern.getBytes(StandardCharsets.UTF_8));
     }
 
     public Glob(byte[] pattern) {
-        this.pattern = pattern;
+        this(pattern, pattern.length);
+    }
+
+    /** A pattern for texts of a bounded length. Its memory is bounded too, because more places could match none. */
+    public Glob(byte[] pattern, int mostTextBytes) {
+        kept = new long[stepsPerByte(Math.min(pattern.length, mostTextBytes + 1))];
+        entered = new long[kept.length][BYTES];
         int at = 0;
-        while (at < pattern.length) {
+        while (at < pattern.length && last <= mostTextBytes) {
             at = switch (pattern[at]) {
                 case '*' -> any(at);
                 case '?' -> one(all(), at + 1);
-                case '[' -> bracket(at + 1);
-                case '\\' -> literal(Math.min(at + 1, pattern.length - 1));
-                default -> literal(at);
+                case '[' -> bracket(pattern, at + 1);
+                case '\\' -> literal(pattern, Math.min(at + 1, pattern.length - 1));
+                default -> literal(pattern, at);
             };
         }
+    }
+
+    /** The most work that a pattern of this length takes for each byte of a text. */
+    public static int stepsPerByte(int patternBytes) {
+        return 1 + patternBytes / Long.SIZE;
     }
 
     public boolean matches(String text) {
@@ -43,53 +55,58 @@ public final class Glob {
     }
 
     public boolean matches(byte[] text) {
-        int at = 0;
-        int place = 0;
-        int star = -1;
-        int starAt = 0;
-        while (at < text.length) {
-            if (isStar(place)) {
-                star = place++;
-                starAt = at;
-            } else if (place < places.size() && places.get(place).get(text[at] & 0xFF)) {
-                place++;
-                at++;
-            } else if (star >= 0) {
-                place = star + 1;
-                at = ++starAt;
-            } else {
+        if (text.length < last) {
+            return false;
+        }
+        long[] reached = new long[stepsPerByte(last)];
+        reached[0] = 1;
+        for (int at = 0; at < text.length && !(hasLast(reached) && hasLast(kept)); at++) {
+            if (!advance(reached, text[at] & 0xFF)) {
                 return false;
             }
         }
-        while (isStar(place)) {
-            place++;
-        }
-        return place == places.size();
+        return hasLast(reached);
     }
 
-    private boolean isStar(int place) {
-        return place < places.size() && places.get(place).isEmpty();
+    /** Returns false if no place is left. */
+    private boolean advance(long[] reached, int next) {
+        long carry = 0;
+        long left = 0;
+        for (int word = 0; word < reached.length; word++) {
+            long before = reached[word];
+            reached[word] = (((before << 1) | carry) & entered[word][next]) | (before & kept[word]);
+            carry = before >>> (Long.SIZE - 1);
+            left |= reached[word];
+        }
+        return left != 0;
+    }
+
+    private boolean hasLast(long[] places) {
+        return (places[last / Long.SIZE] & (1L << last)) != 0;
     }
 
     private int any(int at) {
-        if (places.isEmpty() || !places.getLast().isEmpty()) {
-            places.add(new BitSet());
-        }
+        kept[last / Long.SIZE] |= 1L << last;
         return at + 1;
     }
 
-    private int literal(int at) {
-        BitSet only = new BitSet(BYTES);
-        only.set(pattern[at] & 0xFF);
-        return one(only, at + 1);
+    private int literal(byte[] pattern, int at) {
+        last++;
+        allow(pattern[at] & 0xFF);
+        return at + 1;
     }
 
     private int one(BitSet allowed, int next) {
-        places.add(allowed);
+        last++;
+        allowed.stream().forEach(this::allow);
         return next;
     }
 
-    private int bracket(int from) {
+    private void allow(int value) {
+        entered[last / Long.SIZE][value] |= 1L << last;
+    }
+
+    private int bracket(byte[] pattern, int from) {
         int at = from;
         boolean negated = at < pattern.length && pattern[at] == '^';
         at += negated ? 1 : 0;
@@ -105,17 +122,7 @@ public final class Glob {
         if (negated) {
             allowed.flip(0, BYTES);
         }
-        return allowed.isEmpty() ? one(nothing(), at + 1) : one(allowed, at + 1);
-    }
-
-    /**
-     * The set for the pattern {@code []}, which matches no byte. It holds only 256, which is no byte's value, because
-     * this class uses the empty set to represent {@code *}.
-     */
-    private static BitSet nothing() {
-        BitSet beyond = new BitSet(BYTES + 1);
-        beyond.set(BYTES);
-        return beyond;
+        return one(allowed, at + 1);
     }
 
     private static BitSet all() {

@@ -32,6 +32,9 @@ public interface Keyspace {
     /** The key's string, or null if it is absent. Fails with WRONGTYPE for a collection. */
     byte @Nullable [] get(byte[] key);
 
+    /** Fails unless the user may read the key. For a write that shows what was stored only with some option. */
+    void requireRead(byte[] key);
+
     /** Replaces a value of any kind by a string, and keeps its expiry. Fails if the string is too large. */
     void put(byte[] key, byte[] value);
 

@@ -90,6 +90,11 @@ public final class LaneState implements ShardOutlook, Host {
     }
 
     @Override
+    public long patternSteps(int bucket) {
+        return audience.patternSteps(bucket);
+    }
+
+    @Override
     public long receivers(int bucket, byte[] channel) {
         return audience.receivers(bucket, channel);
     }

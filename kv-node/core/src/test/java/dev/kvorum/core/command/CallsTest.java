@@ -72,8 +72,14 @@ class CallsTest {
         led.grant = new Grant(List.of(bytes("r:")), List.of(bytes("w:")));
         assertThat(led.call("SET", "w:1", "v")).isEqualTo(new Answer.Status("OK"));
         assertThat(led.call("STRLEN", "r:1")).isEqualTo(Answer.integer(0));
-        for (String line :
-                List.of("GET w:1", "SET w:1 x GET", "SET r:1 v", "SET w v", "COPY w:1 r:1", "PUBLISH r:1 m")) {
+        for (String line : List.of(
+                "GET w:1",
+                "SET w:1 x GET",
+                "ZADD w:z INCR 0 m",
+                "SET r:1 v",
+                "SET w v",
+                "COPY w:1 r:1",
+                "PUBLISH r:1 m")) {
             assertThat(error(led.call(line.split(" ", -1)))).as(line).startsWith("NOPERM");
         }
     }
@@ -201,6 +207,24 @@ class CallsTest {
                         .mapToObj(i -> Words.of("TTL", "k" + i))
                         .toList())))
                 .contains("load at most");
+    }
+
+    @Test
+    void messagesPayForThePatternsThatTheyAreMatchedAgainst() {
+        var heard = new MemoryRedis(new Host() {
+            @Override
+            public BucketSettings settings(Key key) {
+                return BucketSettings.led("b");
+            }
+
+            @Override
+            public long patternSteps(int bucket) {
+                return 10_000;
+            }
+        });
+        assertThat(heard.call("PUBLISH", "c", "m")).isEqualTo(Answer.ZERO);
+        assertThat(error(heard.exec(Collections.nCopies(1_000, Words.of("PUBLISH", "c", "m")))))
+                .contains("too much work");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.kvorum.core.pubsub;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.core.command.MemoryRedis;
 import dev.kvorum.core.pubsub.BlockedCommand.End;
@@ -52,6 +53,22 @@ class BlockedCommandTest {
         command.onReply(0, answered(CommandError.wrongType().answer()));
         command.onWake(command.topics().getFirst());
         assertThat(((Try) command.next(0)).id()).isNotNull().isNotEqualTo(first.id());
+    }
+
+    @Test
+    void newcomerGivesWayOnlyIfAllItsKeysHaveALine() {
+        BlockedCommand behind = blocked(SERIES, "BLPOP a 0.001");
+        BlockedCommand beside = blocked(SERIES, "BLPOP a b 0");
+        List.of(behind, beside).forEach(command -> command.giveWay(0, behind.topics()::contains));
+        assertThat(beside.next(0)).isInstanceOf(Try.class);
+        assertThat(behind.next(0)).isEqualTo(new Rest(BlockedCommand.GIVE_WAY_MS));
+        assertThat(behind.next(BlockedCommand.GIVE_WAY_MS)).isInstanceOf(Try.class);
+    }
+
+    @Test
+    void readerCannotRepeatItsOptionsWithoutEnd() {
+        assertThatThrownBy(() -> blocked(null, "XREAD" + " BLOCK 0".repeat(9) + " STREAMS a 0"))
+                .hasMessage("ERR syntax error");
     }
 
     @Test

@@ -82,6 +82,7 @@ class BrokerTest {
         assertThat(wire).extracting(Sent::to).containsExactly(1);
         assertThat(pass()).containsExactly("[1] news hi", "[2] news hi");
         assertThat(brokers.get(0).directory().receivers(NEWS)).isEqualTo(2);
+        assertThat(brokers.get(0).directory().patternSteps(0)).isEqualTo(1);
     }
 
     @Test

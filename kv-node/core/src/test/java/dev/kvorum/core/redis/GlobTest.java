@@ -1,7 +1,9 @@
 package dev.kvorum.core.redis;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +52,18 @@ class GlobTest {
         assertThat(new Glob(new byte[] {(byte) 0xFE, '*'}).matches(key)).isFalse();
         assertThat(new Glob("").matches(new byte[0])).isTrue();
         assertThat(new Glob("").matches(key)).isFalse();
+    }
+
+    @Test
+    void starsAndBoundsWorkAtEveryPlace() {
+        for (int length = 0; length < 200; length++) {
+            String start = "a".repeat(length);
+            assertThat(List.of("b", "xbab", "", "ba"))
+                    .map(end -> new Glob(start + "*b").matches(start + end))
+                    .containsExactly(true, true, false, false);
+            assertThat(new Glob((start + "*").getBytes(UTF_8), 63).matches("a".repeat(63)))
+                    .isEqualTo(length <= 63);
+        }
     }
 
     @Test

@@ -121,6 +121,11 @@ public final class BrokerShell implements Audience {
         clients.remove(id);
     }
 
+    /** Whether clients of this node are blocked on the key. */
+    public boolean hasLine(Topic key) {
+        return !isIdle && read(locked -> locked.directory().hasOwn(key));
+    }
+
     public synchronized void onBlocked(long id, String user, List<Topic> keys) {
         blockedUsers.put(id, user);
         step(new BrokerInput.Join(id, keys));
@@ -162,6 +167,11 @@ public final class BrokerShell implements Audience {
     @Override
     public synchronized long receivers(int bucket, byte[] channel) {
         return broker.directory().receivers(Topic.of(bucket, Topic.Kind.CHANNEL, channel));
+    }
+
+    @Override
+    public synchronized long patternSteps(int bucket) {
+        return broker.directory().patternSteps(bucket);
     }
 
     @Override

@@ -57,6 +57,9 @@ final class ScoreUpdate {
     }
 
     private Answer applyAll(Keyspace keyspace, byte[] key, List<Scored> given) {
+        if (has("INCR")) {
+            keyspace.requireRead(key);
+        }
         Scores set = Scores.of(keyspace, key);
         set.load(given.stream().map(Scored::member).toList());
         set.tree().loadFor(given, scored -> set.rank(scored.score(), scored.member()));

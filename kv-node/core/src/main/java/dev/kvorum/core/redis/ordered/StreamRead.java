@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** {@code XREAD}, and how the door waits for it. */
 final class StreamRead implements Blocking {
 
+    /** The door reads the options again for each stream, so they must not be repeated without end. */
+    private static final int MOST_OPTION_WORDS = 16;
+
     private record Asked(long timeoutMs, long count, int keysAt, int streams) {
 
         static Asked of(Words words) {
@@ -24,6 +27,9 @@ final class StreamRead implements Blocking {
             long count = 0;
             int at = 1;
             for (; !words.is(at, "STREAMS") || at + 1 == words.size(); at += 2) {
+                if (at > MOST_OPTION_WORDS) {
+                    throw CommandError.syntax();
+                }
                 switch (words.option(at)) {
                     case "BLOCK" ->
                         timeoutMs = PopWait.checkedMs(

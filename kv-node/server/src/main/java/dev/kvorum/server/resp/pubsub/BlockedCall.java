@@ -109,6 +109,7 @@ public final class BlockedCall {
 
     private void begin(Words words) {
         client.blocked = this;
+        command.giveWay(Clock.nowMs(), client.broker::hasLine);
         if (!connection.listening().mayWait()) {
             command.stop(Answer.NIL_ARRAY);
         }

@@ -88,7 +88,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
 
     /** All keys that match a pattern. They count towards the node's budget until the walk ends. */
     public Future<List<byte[]>> matching(byte[] pattern) {
-        Glob glob = new Glob(pattern);
+        Glob glob = new Glob(pattern, Key.MAX_BYTES);
         Holding holding = new Holding(connection.loop().budget().clients());
         List<byte[]> names = new ArrayList<>();
         return each(

@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.scan;
 
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.redis.Glob;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.KeyShape;
@@ -30,7 +31,7 @@ public record ScanOptions(
             }
             switch (arguments.word(at)) {
                 case "count" -> count = count(arguments.number(at + 1));
-                case "match" -> pattern = new Glob(arguments.bytes(at + 1));
+                case "match" -> pattern = new Glob(arguments.bytes(at + 1), Key.MAX_BYTES);
                 case "type" -> type = type(arguments.word(at + 1));
                 default ->
                     throw Refusal.syntax("option " + arguments.shown(at) + " is unknown; use MATCH, COUNT or TYPE");
