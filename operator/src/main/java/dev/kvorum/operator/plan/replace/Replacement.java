@@ -2,8 +2,8 @@ package dev.kvorum.operator.plan.replace;
 
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.MemberReport;
+import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingOrder;
-import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.observe.DeadNote;
 import dev.kvorum.operator.observe.Machines;
 import dev.kvorum.operator.observe.Observed;
@@ -182,8 +182,7 @@ public final class Replacement {
                 .flatMap(other -> other.pod().map(PodSeen::address).stream())
                 .distinct()
                 .toList();
-        if (witnesses.isEmpty() || !(seen.session() instanceof Session.Open)) {
-            waits.add(Duration.ofSeconds(1));
+        if (witnesses.isEmpty() || !hasSession()) {
             return;
         }
         PersistentVolumeClaim claim = it.claim().orElseThrow();
@@ -197,6 +196,13 @@ public final class Replacement {
                 it.isAsked(),
                 then(it, claim)));
         sayReplaced(it);
+    }
+
+    /** The step before opens a session, if need be, through a node that serves and knows the leader. */
+    private boolean hasSession() {
+        return seen.answers()
+                .anyMatch(answer -> answer.report().state() == NodeReport.State.READY
+                        && answer.members().stream().anyMatch(MemberReport::leads));
     }
 
     /** A leaving node keeps its claim until it is retired, as if a person had given it up. */
