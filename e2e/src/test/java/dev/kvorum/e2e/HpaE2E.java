@@ -20,7 +20,7 @@ class HpaE2E {
 
     private static final int TARGET_PER_SECOND = 20;
 
-    /** The use of CPU depends on the computer, so this target is out of reach. Unless it can be read, no node leaves. */
+    /** CPU use depends on the computer, so this target is out of reach. Unless it can be read, no node leaves. */
     private static final String WITH_CPU = """
               metrics:
               - type: Resource

@@ -1,7 +1,6 @@
 package dev.kvorum.server.net;
 
 import dev.kvorum.server.config.SetUpException;
-import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.datagram.DatagramSocket;
@@ -12,12 +11,9 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.TCPSSLOptions;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates every server, client and datagram socket of a node, with its socket options; the build forbids that anywhere
@@ -103,11 +99,6 @@ public final class Endpoints {
                 .<Void>mapEmpty()
                 .recover(failure -> Future.failedFuture(new SetUpException(setting + " " + port + " on " + host
                         + " cannot be opened: " + failure.getMessage() + "; is another node running there?")));
-    }
-
-    /** One end of a connection as Redis prints it: {@code 10.0.0.1:6379} or {@code [2001:db8::1]:6379}. */
-    public static String text(@Nullable SocketAddress end) {
-        return end instanceof InetSocketAddress inet ? NetUtil.toSocketAddressString(inet) : String.valueOf(end);
     }
 
     private static NetClientOptions dialling() {

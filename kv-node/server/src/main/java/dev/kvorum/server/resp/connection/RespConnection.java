@@ -2,7 +2,6 @@ package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.server.access.Visitor;
 import dev.kvorum.server.door.DoorBugs;
-import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.resp.wire.EarlyArguments;
 import dev.kvorum.server.resp.wire.InputBuffer;
 import dev.kvorum.server.resp.wire.Refusal;
@@ -61,10 +60,7 @@ public final class RespConnection {
         this.loop = loop;
         this.socket = socket;
         this.lastReadMs = loop.nowMs();
-        this.client = new RespClient(
-                Endpoints.text(channel().remoteAddress()),
-                Endpoints.text(channel().localAddress()),
-                lastReadMs);
+        this.client = RespClient.on(channel(), lastReadMs);
         this.parser = new RespParser(
                 loop.config().respArrayElements(),
                 new EarlyArguments(loop.budget(), loop.shared(), loop.config().halfRequestBytes()),

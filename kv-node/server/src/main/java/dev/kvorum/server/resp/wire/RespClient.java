@@ -1,5 +1,9 @@
 package dev.kvorum.server.resp.wire;
 
+import io.netty.channel.Channel;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +36,16 @@ public final class RespClient {
         this.address = address;
         this.localAddress = localAddress;
         this.sinceMs = nowMs;
+    }
+
+    /** The client of a new connection. */
+    public static RespClient on(Channel channel, long nowMs) {
+        return new RespClient(text(channel.remoteAddress()), text(channel.localAddress()), nowMs);
+    }
+
+    /** One end of a connection as Redis prints it: {@code 10.0.0.1:6379} or {@code [2001:db8::1]:6379}. */
+    private static String text(@Nullable SocketAddress end) {
+        return end instanceof InetSocketAddress inet ? NetUtil.toSocketAddressString(inet) : String.valueOf(end);
     }
 
     public long id() {
