@@ -115,6 +115,34 @@ class RestIT {
         }
     }
 
+    /** The API server itself patches the claims, and orphans the pods. */
+    @Test
+    void largerSizeReachesClaimsAndStatefulSetsAndLeavesThePods() throws IOException {
+        try (Stand stand = new Stand(directory, recorder);
+                StandOperator operator = stand.operator("first")) {
+            operator.start();
+            stand.demo().ask(THREE);
+            await().atMost(PATIENCE).until(() -> isAtRest(stand.demo()));
+            List<String> pods = values(stand, "pods", "/metadata/uid");
+            List<String> grown = List.of("2Gi", "2Gi", "2Gi");
+            String size = "/spec/volumeClaimTemplates/0/spec/resources/requests/storage";
+
+            stand.demo().ask(THREE.replace("1Gi", "2Gi"));
+
+            await().atMost(PATIENCE).until(() -> values(stand, "statefulsets.apps", size), grown::equals);
+            await().atMost(PATIENCE).until(() -> isAtRest(stand.demo()));
+            assertThat(values(stand, "persistentvolumeclaims", "/status/capacity/storage"))
+                    .isEqualTo(grown);
+            assertThat(values(stand, "pods", "/metadata/uid")).isEqualTo(pods);
+        }
+    }
+
+    private static List<String> values(Stand stand, String resource, String pointer) {
+        return stand.demo().objects(resource).stream()
+                .map(object -> object.at(pointer).asText())
+                .toList();
+    }
+
     private static List<String> certificates(Stand stand) {
         return stand.demo().objects("secrets").stream()
                 .flatMap(secret -> secret.findValuesAsText("tls.crt").stream())

@@ -12,10 +12,11 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Ends the operator before and after each call of a growth. The pool that grows has two nodes, and a pod template to
@@ -27,12 +28,20 @@ class GrowthCrashPointsTest {
     private static final String RESTARTED = "kubectl.kubernetes.io/restartedAt";
 
     @ParameterizedTest
-    @CsvSource({
-        "BEFORE, 'size: 15Gi'", "AFTER, 'size: 15Gi'",
-        "BEFORE, 'autoGrow: {maxSize: 1Ti}'", "AFTER, 'autoGrow: {maxSize: 1Ti}'"
-    })
-    void crashAtAnyCallLeadsToTheSameEnd(Moment moment, String storage) {
-        Ground calm = asked(storage);
+    @EnumSource(Moment.class)
+    void crashAtAnyCallLeadsToTheSameEnd(Moment moment) {
+        crashesEndTheSame(moment, () -> asked("size: 15Gi"), Integer.MAX_VALUE);
+    }
+
+    /** After the two patches of the claims and the status, the calls are those of a growth by the spec. */
+    @ParameterizedTest
+    @EnumSource(Moment.class)
+    void crashWhileAutoGrowPatchesClaimsGrowsThemOnce(Moment moment) {
+        crashesEndTheSame(moment, () -> asked("autoGrow: {maxSize: 1Ti}").runUntilIdle(), 3);
+    }
+
+    private static void crashesEndTheSame(Moment moment, Supplier<Ground> start, int mostCalls) {
+        Ground calm = start.get();
         List<String> pods = Sizes.podUids(calm);
         int first = calm.calls().count();
         List<Object> end = ending(calm);
@@ -41,8 +50,8 @@ class GrowthCrashPointsTest {
         assertThat(Sizes.podUids(calm)).isEqualTo(pods);
         assertThat(end.toString()).contains(RESTARTED, "AllNodesServe").doesNotContain(NodeConfigMap.FORMER_SET);
 
-        IntStream.range(first, calm.calls().count()).parallel().forEach(call -> {
-            Ground ground = asked(storage);
+        IntStream.range(first, calm.calls().count()).limit(mostCalls).parallel().forEach(call -> {
+            Ground ground = start.get();
             ground.plan(new Trouble(call, moment, Crash::new));
             assertThat(ending(ground)).as("call %d", call).isEqualTo(end);
         });
