@@ -75,7 +75,7 @@ class DiskFullIT {
         }
     }
 
-    /** The vote goes into the space that RocksDB has allocated ahead for its log. */
+    /** The vote is too large for the rest of the log's last page, so it has to wait for room. */
     @Test
     void aVolumeThatIsFullToTheLastByteTakesWritesOnceItHasGrown() throws Exception {
         try (NodeStorage storage = open(new Volume(mounted), RESERVE)) {
@@ -83,9 +83,9 @@ class DiskFullIT {
             fill(64);
             await(() -> storage.full() && storage.metrics().freeBytes() == 0);
             assertThat(storage.submit(write(21))).isEqualTo(Submitted.DISK_FULL);
-            for (int votes = 0; votes < 500; votes++) {
-                assertThat(vote(storage).failed()).isEmpty();
-            }
+            assertThat(storage.group(1).store(new Order(1, answers), new byte[100_000], 1, List.of()))
+                    .isEqualTo(Submitted.ACCEPTED);
+            Volume.assertHolds(storage, 1, 20);
 
             assertThat(run("mount", "-o", "remount,size=2g", mounted.toString()))
                     .isZero();
@@ -93,6 +93,8 @@ class DiskFullIT {
 
             Volume.write(storage, 21, 40, Durability.FSYNC);
             Volume.assertHolds(storage, 1, 40);
+            answers.await(1);
+            assertThat(answers.failed()).isEmpty();
             assertThat(storage.metrics().volumeBytes()).isEqualTo(2048L * MIB);
             assertThat(storage.broken()).isEmpty();
         }

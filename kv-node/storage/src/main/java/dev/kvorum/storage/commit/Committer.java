@@ -183,8 +183,12 @@ public final class Committer implements AutoCloseable {
     }
 
     private void turn() throws IOException {
-        WriteOp op = queue.poll();
-        if (op != null) {
+        boolean mustWait = !stopping && broken.isEmpty() && space.isExhausted();
+        WriteOp op = mustWait ? null : queue.poll();
+        if (mustWait) {
+            // A write would fail and end the node. This way it serves reads, and goes on once the volume has grown.
+            LockSupport.parkNanos(this, IDLE_LOOK_NANOS);
+        } else if (op != null) {
             letOthersQueue();
             commitFrom(op);
         } else {

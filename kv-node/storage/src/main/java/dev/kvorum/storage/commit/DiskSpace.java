@@ -20,6 +20,8 @@ public final class DiskSpace {
      */
     private static final long AMPLE_BYTES = 2L << 30;
 
+    private static final long LAST_BYTES = 1 << 20;
+
     private final FileStore volume;
     private final long reserveBytes;
     private final int reservePerMille;
@@ -45,6 +47,11 @@ public final class DiskSpace {
     /** Whether client writes must be refused, because free disk space is below the reserve. */
     public boolean full() {
         return full;
+    }
+
+    /** Whether other files have used up the reserve too. On a full disk this looks anew, so only the committer asks. */
+    boolean isExhausted() throws IOException {
+        return full && volume.getUsableSpace() < LAST_BYTES;
     }
 
     /** The disk space that this process may still use, as of the last refresh. */
