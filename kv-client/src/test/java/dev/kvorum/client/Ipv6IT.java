@@ -49,7 +49,7 @@ class Ipv6IT {
         var peers = new TreeMap<>(Map.of(1, Issuer.peer(List.of(HOST))));
         KeyFiles.write(keys, new Keys(policy, peers, doors, List.of()).files());
         NODES.start(directory, Map.of("KV_NODE_KEYS", keys.toString()));
-        try (KvorumClient first = connect("kvorum")) {
+        try (KvorumClient first = connect("kvorum", Duration.ofSeconds(5))) {
             Awaitility.await("all replicas take writes")
                     .atMost(ThreeNodes.PATIENCE)
                     .ignoreException(KvorumException.class)
@@ -69,7 +69,7 @@ class Ipv6IT {
     @ParameterizedTest
     @ValueSource(strings = {"kvorum", "kvorums"})
     void clientUsesBothDoors(String scheme) {
-        try (KvorumClient client = connect(scheme)) {
+        try (KvorumClient client = connect(scheme, ThreeNodes.PATIENCE)) {
             Bucket orders = client.bucket("orders");
             orders.put(scheme, Value.text("first"), WriteOptions.all()).await();
             String etag = orders.get(scheme).await().orElseThrow().etag();
@@ -93,12 +93,12 @@ class Ipv6IT {
         return new Ports(first, first + 1, first + 3, first + 4, first + 5);
     }
 
-    private static KvorumClient connect(String scheme) {
+    private static KvorumClient connect(String scheme, Duration timeout) {
         ClientSecurity none = ClientSecurity.none();
         return KvorumClient.connect(
                 VERTX,
                 scheme + "://[::1]:" + ports(0).resp(),
-                ThreeNodes.PATIENT.withHttpPort(ports(0).http()),
+                ThreeNodes.PATIENT.withTimeout(timeout).withHttpPort(ports(0).http()),
                 scheme.equals("kvorums") ? none.withTrustedCa(CA.chainPem()) : none);
     }
 
