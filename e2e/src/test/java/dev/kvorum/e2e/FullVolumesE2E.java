@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class FullVolumesE2E {
 
     private static final int VALUE_BYTES = 10_000;
-    private static final int BATCH = 2_000;
+    private static final int BATCH = 500;
 
     private final Ground ground = Grounds.shared();
     private final Hosts hosts = ground.hosts();
@@ -54,7 +54,7 @@ class FullVolumesE2E {
         try (RetryingClient client = new RetryingClient(cluster::doors);
                 OpenLoad load = new OpenLoad(client, "load-", 500, OwnCluster.PER_SECOND, 36)) {
             fillAndGrow(client, load, "{'size':'700Mi'}", "700Mi");
-            fillAndGrow(client, load, "{'autoGrow':{'atPercent':70,'byPercent':50,'maxSize':'1Gi'}}", "1Gi");
+            fillAndGrow(client, load, "{'autoGrow':{'atPercent':50,'byPercent':50,'maxSize':'1Gi'}}", "1Gi");
             load.stop();
             System.out.println("full: " + load.succeeded() + " operations, " + load.refused() + " refused while full, "
                     + load.failedTwice() + " failed; " + written + " large values");
@@ -69,6 +69,8 @@ class FullVolumesE2E {
     private void fillAndGrow(RetryingClient client, OpenLoad load, String storage, String size) {
         long refused = load.refused();
         load.expectFullDisks();
+        // A node keeps 256Mi free. To write all the rest would take minutes.
+        volumes.leaveFree("260Mi");
         cluster.await(
                 "the volumes are full",
                 now -> !takesBatch(client)

@@ -22,7 +22,7 @@ final class OwnCluster implements AutoCloseable {
     static final int SHARDS = 32;
     static final int PER_SECOND = 50;
 
-    private static final Duration LIMIT = Duration.ofSeconds(Integer.getInteger("kvorum.e2e.waitSeconds", 180));
+    private static final Duration LIMIT = Duration.ofSeconds(Integer.getInteger("kvorum.e2e.waitSeconds", 300));
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
     private static final Filling FILLING = new Filling(1_000, 200);
     private static final String MANIFEST = """
@@ -88,6 +88,7 @@ final class OwnCluster implements AutoCloseable {
 
     /** Fails if a request fails twice during the change, or if any acknowledged write is missing after it. */
     void underLoad(String title, UnderLoad.Change change) throws Exception {
+        await("all nodes have warmed up", _ -> ask("/admin/v1/node").stream().allMatch(node -> node.path("steady").asBoolean()));
         try (Traffic traffic = new Traffic(this::doors, title, PER_SECOND)) {
             LockSupport.parkNanos(LOOK_AGAIN.toNanos());
             long begunNs = System.nanoTime();

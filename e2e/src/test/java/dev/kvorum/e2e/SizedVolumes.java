@@ -61,6 +61,10 @@ final class SizedVolumes implements AutoCloseable {
         });
     }
 
+    void leaveFree(String size) {
+        hostByClaim.forEach((claim, host) -> hosts.occupy(host, path(claim), bytes(size)));
+    }
+
     static long bytes(String size) {
         int power = List.of("", "Ki", "Mi", "Gi").indexOf(size.replaceAll("[0-9]", ""));
         assertThat(power).as("the unit of %s", size).isNotNegative();

@@ -1,7 +1,7 @@
 package dev.kvorum.e2e.ground;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
@@ -15,11 +15,13 @@ public final class Hosts implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Machines machines;
-    private final Deque<Runnable> undoing = new ArrayDeque<>();
+    private final Deque<Runnable> undoing = new ConcurrentLinkedDeque<>();
     private final List<String> away = new ArrayList<>();
 
     Hosts(Machines machines) {
         this.machines = machines;
+        // An interrupted run would leave mounts and faults behind.
+        Runtime.getRuntime().addShutdownHook(new Thread(this::undo, "hosts-back"));
     }
 
     public List<String> inZone(String zone) {
@@ -75,13 +77,25 @@ public final class Hosts implements AutoCloseable {
         machines.run(host, "mount", "-o", "remount,size=" + sizeBytes, path);
     }
 
+    /** Adds a file to a mount that leaves only so much of it free. */
+    public void occupy(String host, String path, long freeBytes) {
+        String script = "fallocate -l $(($(stat -f -c '%a * %S' \"$1\") - $2)) \"$(mktemp -p \"$1\")\"";
+        machines.run(host, "sh", "-c", script, "occupy", path, Long.toString(freeBytes));
+    }
+
     private String kubectl(String... arguments) {
         return machines.kubectl().run(arguments).mustSucceed().out();
     }
 
+    private synchronized void undo() {
+        List<Runnable> steps = List.copyOf(undoing);
+undoing.clear();
+Assertions.assertAll(steps.stream().map(step -> step::run));
+    }
+
     @Override
     public void close() {
-        Assertions.assertAll(undoing.stream().map(step -> step::run));
+        undo();
         for (String host : away) {
             Awaitility.await(host + " is back")
                     .atMost(LIMIT)
