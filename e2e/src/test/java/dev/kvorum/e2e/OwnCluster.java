@@ -88,7 +88,10 @@ final class OwnCluster implements AutoCloseable {
 
     /** Fails if a request fails twice during the change, or if any acknowledged write is missing after it. */
     void underLoad(String title, UnderLoad.Change change) throws Exception {
-        await("all nodes have warmed up", _ -> ask("/admin/v1/node").stream().allMatch(node -> node.path("steady").asBoolean()));
+        await(
+                "all nodes have warmed up",
+                _ -> ask("/admin/v1/node").stream()
+                        .allMatch(node -> node.path("steady").asBoolean()));
         try (Traffic traffic = new Traffic(this::doors, title, PER_SECOND)) {
             LockSupport.parkNanos(LOOK_AGAIN.toNanos());
             long begunNs = System.nanoTime();

@@ -1,10 +1,10 @@
 package dev.kvorum.e2e.ground;
 
 import java.time.Duration;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
@@ -89,8 +89,8 @@ public final class Hosts implements AutoCloseable {
 
     private synchronized void undo() {
         List<Runnable> steps = List.copyOf(undoing);
-undoing.clear();
-Assertions.assertAll(steps.stream().map(step -> step::run));
+        undoing.clear();
+        Assertions.assertAll(steps.stream().map(step -> step::run));
     }
 
     @Override
