@@ -1,6 +1,7 @@
 package dev.kvorum.operator.act;
 
-import dev.kvorum.operator.act.Outcome.Deed;
+import static dev.kvorum.operator.act.Deeds.name;
+
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.AdminSecret;
 import dev.kvorum.operator.desired.ClusterRef;
@@ -10,7 +11,6 @@ import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.node.Sessions;
-import dev.kvorum.operator.observe.ClaimSize;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.step.Action;
@@ -29,15 +29,11 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
@@ -79,12 +75,12 @@ public class Actor {
     }
 
     public Outcome perform(List<Action> actions, Observed seen) {
-        Map<Reason, List<String>> done = new EnumMap<>(Reason.class);
+        Deeds done = new Deeds();
         Optional<Finding> failure = Optional.empty();
         for (Action action : actions) {
             try {
                 perform(action, seen);
-                note(action, done);
+                done.note(action);
             } catch (KubernetesClientException e) {
                 if (action instanceof Action.Evict && IN_ITS_TIME.contains(e.getCode())) {
                     continue;
@@ -101,7 +97,7 @@ public class Actor {
                 }
             }
         }
-        return new Outcome(deeds(done), failure);
+        return new Outcome(done.all(), failure);
     }
 
     /**
@@ -119,20 +115,6 @@ public class Actor {
                         && e.isRefusal()
                         && !e.isSuperseded()
                         && !e.isSessionUnknown());
-    }
-
-    private static void note(Action action, Map<Reason, List<String>> done) {
-        Map<Reason, String> news = action instanceof Action.ChangeSecret change
-                ? change.changes()
-                : reason(action).map(reason -> Map.of(reason, name(action))).orElse(Map.of());
-        news.forEach((reason, text) ->
-                done.computeIfAbsent(reason, _ -> new ArrayList<>()).add(text));
-    }
-
-    private static List<Deed> deeds(Map<Reason, List<String>> done) {
-        return done.entrySet().stream()
-                .map(deeds -> new Deed(deeds.getKey(), String.join(", ", deeds.getValue())))
-                .toList();
     }
 
     private Finding refused(Action action, Observed seen, NodeAdminException e) {
@@ -185,14 +167,17 @@ public class Actor {
                 fence.during(() -> nodes.changeSettings(door(change.address(), seen), change.settings()));
             case Action.OpenSession open -> fence.during(() -> open(open, seen));
             case Action.DeclareBucket declare -> fence.during(() -> declare(declare, door(declare.address(), seen)));
-            case Action.Join join ->
-                fence.during(() -> nodes.resizing().join(door(join.memberAddress(), seen), door(join.address(), seen)));
+            case Action.Join join -> fence.during(() -> join(join, seen));
             case Action.Drain drain -> fence.during(() -> nodes.resizing().drain(door(drain.address(), seen)));
             case Action.Order order -> fence.during(() -> order(order.order(), seen));
             case Action.GiveUp giveUp -> fence.during(() -> giveUp(giveUp, seen));
             case Action.NoteClaim(PersistentVolumeClaim patch) -> annotate(patch);
             case Action.Replace replace -> replace(replace, seen);
         }
+    }
+
+    private void join(Action.Join join, Observed seen) {
+        nodes.resizing().join(door(join.memberAddress(), seen), door(join.address(), seen));
     }
 
     /** The observed ring may be some seconds old, and a lost volume cannot be taken back. So it is read once more. */
@@ -299,11 +284,6 @@ public class Actor {
         evict.along().forEach(this::remove);
     }
 
-    private static String names(Action.Evict evict) {
-        return name(evict.pod())
-                + evict.along().stream().map(pod -> ", " + name(pod)).collect(Collectors.joining());
-    }
-
     private void create(Secret secret, ClusterRef cluster) {
         api.create(secret.getMetadata().getName().equals(cluster.adminSecret()) ? withToken(secret) : secret);
     }
@@ -351,85 +331,5 @@ public class Actor {
         HasMetadata copy = Serialization.clone(object);
         copy.getMetadata().setUid(uid);
         return copy;
-    }
-
-    /**
-     * The reason that the Kubernetes Event for this action shows. There is no event for {@code OpenSession}, by which
-     * each new operator process opens its session. That concerns no user, and would show up at each restart of the
-     * operator.
-     */
-    private static Optional<Reason> reason(Action action) {
-        return switch (action) {
-            case Action.Create _, Action.CreateSecret _ -> Optional.of(Reason.CREATED);
-            case Action.Repair repair -> Optional.of(isOurChange(repair) ? Reason.UPDATED : Reason.REPAIRED);
-            case Action.Remove remove -> Optional.of(remove.reason());
-            case Action.Evict _ -> Optional.of(Reason.NODE_RESTARTED);
-            case Action.Grow _ -> Optional.of(Reason.GROWTH_ASKED);
-            case Action.Restore _ -> Optional.of(Reason.UPDATED);
-            case Action.MarkClaim _ -> Optional.of(Reason.CLAIMS_MARKED);
-            case Action.Found _ -> Optional.of(Reason.FOUNDED);
-            case Action.ChangeSettings _ -> Optional.of(Reason.SETTINGS_CHANGED);
-            case Action.OpenSession _, Action.ChangeSecret _, Action.Touch _ -> Optional.empty();
-            case Action.NoteClaim _ -> Optional.empty();
-            case Action.Replace replace -> Optional.of(reason(replace.order()));
-            case Action.Join _ -> Optional.of(Reason.NODE_INVITED);
-            case Action.Drain _ -> Optional.of(Reason.NODE_DRAINED);
-            case Action.Order order -> Optional.of(reason(order.order()));
-            case Action.GiveUp giveUp -> Optional.of(reason(giveUp.order()));
-            case Action.DeclareBucket declare ->
-                Optional.of(declare.isKnown() ? Reason.BUCKET_ALTERED : Reason.BUCKET_DECLARED);
-        };
-    }
-
-    private static Reason reason(RingOrder order) {
-        return switch (order) {
-            case RingOrder.Change _ -> Reason.RING_CHANGE_BEGUN;
-            case RingOrder.Retire _ -> Reason.NODE_RETIRED;
-            case RingOrder.Lose _ -> Reason.NODE_GIVEN_UP;
-            case RingOrder.LoseIfSafe _ -> Reason.NODE_REPLACED;
-            case RingOrder.Split _ -> Reason.SHARDS_SPLIT;
-            case RingOrder.MoveHome _ -> Reason.HOME_MOVED;
-            case RingOrder.Throttle _ -> Reason.SETTINGS_CHANGED;
-        };
-    }
-
-    /**
-     * Whether the object is rewritten because its desired state has changed, and not because somebody edited the live
-     * object. The sign is that the first differing field is an annotation of the operator, such as the hash of the
-     * desired object.
-     */
-    private static boolean isOurChange(Action.Repair repair) {
-        return repair.because().startsWith("metadata.annotations.kvorum.dev/");
-    }
-
-    private static String name(Action action) {
-        return switch (action) {
-            case Action.Create(HasMetadata object) -> name(object);
-            case Action.CreateSecret(Secret secret) -> name(secret);
-            case Action.ChangeSecret change -> name(change.patch());
-            case Action.Touch(Pod patch) -> name(patch);
-            case Action.Repair repair ->
-                name(repair.object()) + (isOurChange(repair) ? "" : " (" + repair.because() + ")");
-            case Action.Remove remove -> name(remove.object()) + " (" + remove.because() + ")";
-            case Action.Evict evict -> names(evict);
-            case Action.Grow grow ->
-                grow.claim().name() + " to " + ClaimSize.text(grow.request().wantedBytes());
-            case Action.Restore restore -> name(restore.patch());
-            case Action.MarkClaim mark -> mark.mark().getMetadata().getName();
-            case Action.Found found -> found.pod();
-            case Action.Join join -> join.pod();
-            case Action.Drain drain -> drain.pod();
-            case Action.Order order -> order.description();
-            case Action.GiveUp giveUp -> giveUp.pod();
-            case Action.NoteClaim(PersistentVolumeClaim patch) -> name(patch);
-            case Action.Replace replace -> replace.pod();
-            case Action.ChangeSettings change -> change.pod();
-            case Action.OpenSession open -> "by " + open.pod();
-            case Action.DeclareBucket declare -> declare.bucket().name();
-        };
-    }
-
-    private static String name(HasMetadata object) {
-        return object.getKind() + " " + object.getMetadata().getName();
     }
 }
