@@ -25,13 +25,6 @@ final class OwnCluster implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(Integer.getInteger("kvorum.e2e.waitSeconds", 300));
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
     private static final Filling FILLING = new Filling(1_000, 200);
-    private static final String MANIFEST = """
-            {'apiVersion':'kvorum.dev/v1alpha1','kind':'KVCluster',
-             'metadata':{'name':'%1$s','labels':{'%2$s':'%1$s'}},
-             'spec':{'replicas':3,'shards':%3$d,'zones':[{'name':'zone-a'},{'name':'zone-b'},{'name':'zone-c'}],
-                     'storage':{'size':'1Gi','whenDeleted':'Delete','whenScaled':'Delete'},
-                     'resources':{'requests':{'cpu':'100m','memory':'384Mi'},'limits':{'memory':'1Gi'}}}}
-            """;
 
     private final Ground ground;
     private final String name;
@@ -45,7 +38,13 @@ final class OwnCluster implements AutoCloseable {
 
     /** Creates three nodes in three zones, unless the spec says otherwise, and writes the data. */
     void found(String spec) throws Exception {
-        JsonNode manifest = json(MANIFEST.formatted(name, ClusterObjects.LABEL, SHARDS));
+        JsonNode manifest = json("""
+            {'apiVersion':'kvorum.dev/v1alpha1','kind':'KVCluster',
+             'metadata':{'name':'%1$s','labels':{'%2$s':'%1$s'}},
+             'spec':{'replicas':3,'shards':%3$d,'zones':[{'name':'zone-a'},{'name':'zone-b'},{'name':'zone-c'}],
+                     'storage':{'size':'1Gi','whenDeleted':'Delete','whenScaled':'Delete'},
+                     'resources':{'requests':{'cpu':'100m','memory':'384Mi'},'limits':{'memory':'1Gi'}}}}
+            """.formatted(name, ClusterObjects.LABEL, SHARDS));
         merge(manifest.withObjectProperty("spec"), json(spec));
         ground.apply(manifest.toString());
         awaitWhole(manifest.at("/spec/replicas").asInt());

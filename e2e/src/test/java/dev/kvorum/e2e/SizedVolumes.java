@@ -15,22 +15,6 @@ import java.util.TreeMap;
  */
 final class SizedVolumes implements AutoCloseable {
 
-    private static final String MANIFEST = """
-            apiVersion: v1
-            kind: PersistentVolume
-            metadata: {name: %1$s}
-            spec:
-              capacity: {storage: %2$s}
-              accessModes: [ReadWriteOnce]
-              storageClassName: local
-              claimRef: {namespace: default, name: %1$s}
-              local: {path: %3$s}
-              nodeAffinity:
-                required:
-                  nodeSelectorTerms:
-                  - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [%4$s]}]
-            """;
-
     private final Ground ground;
     private final Hosts hosts;
     private final Map<String, String> hostByClaim = new TreeMap<>();
@@ -46,7 +30,21 @@ final class SizedVolumes implements AutoCloseable {
             String claim = "data-" + cluster + "-" + zone + "-0";
             String host = hosts.inZone(zone).getFirst();
             hosts.mount(host, path(claim), bytes(size));
-            ground.apply(MANIFEST.formatted(claim, size, path(claim), host));
+            ground.apply("""
+            apiVersion: v1
+            kind: PersistentVolume
+            metadata: {name: %1$s}
+            spec:
+              capacity: {storage: %2$s}
+              accessModes: [ReadWriteOnce]
+              storageClassName: local
+              claimRef: {namespace: default, name: %1$s}
+              local: {path: %3$s}
+              nodeAffinity:
+                required:
+                  nodeSelectorTerms:
+                  - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [%4$s]}]
+            """.formatted(claim, size, path(claim), host));
             hostByClaim.put(claim, host);
             sizeByClaim.put(claim, size);
         }

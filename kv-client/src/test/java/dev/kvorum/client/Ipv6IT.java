@@ -37,15 +37,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Ipv6IT {
 
     private static final String HOST = "::1";
-    private static final Credential CA = Issuer.ca("ours", Instant.now());
     private static final ThreeNodes NODES = new ThreeNodes(_ -> HOST, Ipv6IT::ports);
     private static final Vertx VERTX = Vertx.vertx();
+
+    private static String caPem = "";
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
         Path keys = Files.createDirectory(directory.resolve("keys"));
         Policy policy = new Policy(List.of(1), 1, Policy.Tls.OPTIONAL, true);
-        Credential doors = Issuer.signed(CA, List.of(HOST), Instant.now(), Duration.ofDays(1));
+        Credential ca = Issuer.ca("ours", Instant.now());
+        caPem = ca.chainPem();
+        Credential doors = Issuer.signed(ca, List.of(HOST), Instant.now(), Duration.ofDays(1));
         var peers = new TreeMap<>(Map.of(1, Issuer.peer(List.of(HOST))));
         KeyFiles.write(keys, new Keys(policy, peers, doors, List.of()).files());
         NODES.start(directory, Map.of("KV_NODE_KEYS", keys.toString()));
@@ -99,7 +102,7 @@ class Ipv6IT {
                 VERTX,
                 scheme + "://[::1]:" + ports(0).resp(),
                 ThreeNodes.PATIENT.withTimeout(timeout).withHttpPort(ports(0).http()),
-                scheme.equals("kvorums") ? none.withTrustedCa(CA.chainPem()) : none);
+                scheme.equals("kvorums") ? none.withTrustedCa(caPem) : none);
     }
 
     private static String ask(int port, String command) throws IOException {

@@ -33,6 +33,7 @@ final class Election {
     }
 
     void onTick() {
+        // The first round is sent as soon as the election is won.
         if (leader.rounds.sent() == 0 && retry.fires(leader.here.nowMs())) {
             ask();
         }

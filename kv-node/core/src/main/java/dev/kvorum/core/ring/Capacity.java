@@ -20,7 +20,7 @@ public record Capacity(long nodes, String limitedBy, long bytesPerKey, long data
     private static final int MOST_NODES_OF_LEAST_SHARDS = 60;
 
     /** How many keys there are, and the mean sizes of a key and a value. */
-    public record Data(long keys, long keyBytes, long valueBytes) {}
+    public record Stock(long keys, long keyBytes, long valueBytes) {}
 
     /** Requests a second, and how many of a hundred write. */
     public record Load(long ops, long writePercent) {}
@@ -29,7 +29,7 @@ public record Capacity(long nodes, String limitedBy, long bytesPerKey, long data
     public record Nodes(long volumeBytes, long milliCores, long zones, long factor) {}
 
     /** Throws {@link ArithmeticException} if the data have more bytes than a long holds. */
-    public static Capacity of(Data data, Load load, Nodes each) {
+    public static Capacity of(Stock data, Load load, Nodes each) {
         long bytesPerKey = data.keyBytes() + data.valueBytes() + OVERHEAD_BYTES;
         long dataBytes = Math.multiplyExact(data.keys(), bytesPerKey * each.factor());
         long milliCores = milliCores(load, each);

@@ -26,7 +26,7 @@ class CapacityTest {
             """)
     void theScarcerMeansDecidesInWholeRoundsOfZones(long keys, long reads, int zones, int factor, String expected) {
         Capacity capacity = Capacity.of(
-                new Capacity.Data(keys, 11, 40),
+                new Capacity.Stock(keys, 11, 40),
                 new Capacity.Load(reads, 0),
                 new Capacity.Nodes(1_000_000, 1_000, zones, factor));
 

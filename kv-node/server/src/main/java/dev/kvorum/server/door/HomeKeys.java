@@ -69,7 +69,7 @@ public interface HomeKeys {
          */
         record Counted(long keys, long expiring) implements Answer {}
 
-        record Measured(Capacity.Data data) implements Answer {}
+        record Measured(Capacity.Stock data) implements Answer {}
 
         /** The node could not list or count its keys, because too many scans wait or its store cannot be read. */
         record Refused(Failed failed) implements Answer {}

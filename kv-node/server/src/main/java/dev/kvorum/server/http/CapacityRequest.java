@@ -93,7 +93,7 @@ final class CapacityRequest {
         }
     }
 
-    private void sendWith(Capacity.Data data) {
+    private void sendWith(Capacity.Stock data) {
         figures.putIfAbsent(KEYS, data.keys());
         if (data.keys() == 0 && get(KEYS) > 0) {
             throw Refused.badRequest("there are no keys to measure; give key_bytes and value_bytes");
@@ -118,7 +118,7 @@ final class CapacityRequest {
     private Capacity estimate() {
         try {
             return Capacity.of(
-                    new Capacity.Data(get(KEYS), get(KEY_BYTES), get(VALUE_BYTES)),
+                    new Capacity.Stock(get(KEYS), get(KEY_BYTES), get(VALUE_BYTES)),
                     new Capacity.Load(get(OPS), get(WRITE_PERCENT)),
                     new Capacity.Nodes(get(VOLUME), get(CORES), get(ZONES), get(FACTOR)));
         } catch (ArithmeticException _) {

@@ -112,7 +112,7 @@ public final class HomeScan implements HomeKeys {
     public Future<Answer> measure() {
         return onWorker(() -> slots(isHeld, Slots.COUNT) == 0
                 ? refused(ErrorCode.STARTING, "this node holds no shard that it could measure")
-                : new Answer.Measured(new DataSample(HomeEntries.Source.of(storage), node.clusterMs())
+                : new Answer.Measured(new StockSample(HomeEntries.Source.of(storage), node.clusterMs())
                         .take(isHeld, Objects.requireNonNull(node.founded()).buckets())));
     }
 

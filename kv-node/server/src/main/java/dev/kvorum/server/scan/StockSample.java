@@ -13,7 +13,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Estimates number and sizes of the cluster's keys from whole slots that this node holds. Blocks; used once. */
-final class DataSample {
+final class StockSample {
 
     /** No further slot is begun after so many stored bytes. */
     private static final long SAMPLE_BYTES = 16 << 20;
@@ -24,12 +24,12 @@ final class DataSample {
     private long keyBytes;
     private long valueBytes;
 
-    DataSample(HomeEntries.Source source, long nowMs) {
+    StockSample(HomeEntries.Source source, long nowMs) {
         this.source = source;
         this.nowMs = nowMs;
     }
 
-    Capacity.Data take(IntPredicate isHeld, List<BucketSettings> buckets) throws IOException {
+    Capacity.Stock take(IntPredicate isHeld, List<BucketSettings> buckets) throws IOException {
         // The slot of a bucket that has only one says nothing of other slots.
         BitSet crowded = new BitSet();
         for (int number = 0; number < buckets.size(); number++) {
@@ -38,12 +38,12 @@ final class DataSample {
             }
         }
         long read = Math.max(1, read(isHeld.and(slot -> !crowded.get(slot)), SAMPLE_BYTES));
-        long all = Slots.COUNT - crowded.cardinality();
+        int all = Slots.COUNT - crowded.cardinality();
         keys = keys * all / read;
         keyBytes = keyBytes * all / read;
         valueBytes = valueBytes * all / read;
         var _ = read(isHeld.and(crowded::get), Long.MAX_VALUE);
-        return new Capacity.Data(keys, mean(keyBytes), mean(valueBytes));
+        return new Capacity.Stock(keys, mean(keyBytes), mean(valueBytes));
     }
 
     private long mean(long bytes) {

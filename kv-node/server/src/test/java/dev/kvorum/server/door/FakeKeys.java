@@ -83,7 +83,7 @@ public final class FakeKeys implements HomeKeys {
 
     @Override
     public Future<Answer> measure() {
-        return Future.succeededFuture(new Answer.Measured(new Capacity.Data(0, 0, 0)));
+        return Future.succeededFuture(new Answer.Measured(new Capacity.Stock(0, 0, 0)));
     }
 
     @Override

@@ -113,7 +113,8 @@ public final class VolumeGrowth {
                         say(
                                 ConditionType.DEGRADED,
                                 Reason.VOLUME_CANNOT_GROW,
-                                "volumes cannot grow; mend the cause, take the size back, or add a pool and remove the old one: ",
+                                "volumes cannot grow; mend the cause, take the size back, "
+                                        + "or add a pool and remove the old one: ",
                                 pools.stream().flatMap(pool -> pool.obstacle(now).stream())),
                         say(ConditionType.PROGRESSING, Reason.VOLUMES_GROWING, "volumes grow: ", growing),
                         say(ConditionType.UPDATE_AVAILABLE, Reason.VOLUMES_LARGER, "no volume can shrink: ", larger))

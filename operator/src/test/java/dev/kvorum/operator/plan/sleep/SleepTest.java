@@ -88,8 +88,8 @@ class SleepTest {
     @Test
     void volumesGrowInSleepAndOtherEditsWaitForTheFormerNodes() {
         change(ASLEEP);
-        change(
-                "storage: {size: 20Gi}\nimage: kvorum/kv-node:0.2.0\nzones: [{name: zone-a}, {name: zone-b}, {name: zone-x}]");
+        change("storage: {size: 20Gi}\nimage: kvorum/kv-node:0.2.0\n"
+                + "zones: [{name: zone-a}, {name: zone-b}, {name: zone-x}]");
         assertAsleep();
         assertThat(claims()).map(claim -> ClaimSize.of(claim).gotBytes() >> 30).containsExactly(20L, 20L, 10L);
 
