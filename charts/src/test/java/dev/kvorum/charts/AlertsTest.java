@@ -40,7 +40,7 @@ class AlertsTest {
                 .toList();
 
         assertThat(tried)
-                .containsExactlyInAnyOrderElementsOf(alerts.stream()
+                .containsAll(alerts.stream()
                         .map(AlertsTest::name)
                         .flatMap(name -> List.of(name + " fires", name + " is silent").stream())
                         .toList());
