@@ -35,7 +35,9 @@ class SpecFieldsTest {
                 .importPaths(
                         Tree.root().resolve("crds/target/classes"), Tree.root().resolve("operator/target/classes"));
         assertThat(unread(classes, "spec.KVClusterSpec")).isEmpty();
-        assertThat(unread(classes, "user.KVUserSpec")).isEmpty();
+        assertThat(unread(classes, "user.KVUserSpec"))
+                .as("a right goes to the nodes whole, as JSON")
+                .containsOnly("spec.rights.allow", "spec.rights.prefix");
     }
 
     @Test
