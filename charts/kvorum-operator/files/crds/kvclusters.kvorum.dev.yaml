@@ -156,6 +156,145 @@ spec:
                     \ of spec.autoscaling.targets, such as cpuUtilization: 65"
                   rule: "self.mode != 'Auto' || has(self.targets.opsPerNode) || has(self.targets.cpuUtilization)\
                     \ || has(self.targets.storageUtilization) || has(self.targets.p99Milliseconds)"
+              backup:
+                description: "Where and when the cluster is backed up."
+                properties:
+                  bytesPerSecondPerNode:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    default: "50Mi"
+                    description: "Throttle of each node in bytes per second."
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: "spec.backup.bytesPerSecondPerNode is no rate; use\
+                        \ bytes with Ki, Mi or Gi, such as 50Mi"
+                      rule: "type(self) == int ? self >= 1 && self <= 2147483647 :\
+                        \ self.matches('^[1-9][0-9]{0,8}(Ki|Mi|Gi)?$')"
+                  fullEvery:
+                    default: "24h"
+                    description: "A backup is full if the last full one is older than\
+                      \ this; otherwise incremental."
+                    maxLength: 8
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "spec.backup.fullEvery is no duration; use a number\
+                        \ with s, m, h or d, such as 14d"
+                      rule: "self.matches('^[1-9][0-9]{0,4}[smhd]$')"
+                  keep:
+                    default: "14d"
+                    description: "How long backups are kept. The newest completed\
+                      \ one always stays."
+                    maxLength: 8
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "spec.backup.keep is no duration; use a number with\
+                        \ s, m, h or d, such as 14d"
+                      rule: "self.matches('^[1-9][0-9]{0,4}[smhd]$')"
+                  rehearse:
+                    description: "When to check that the latest backup restores, written\
+                      \ like schedule. Absent: never."
+                    maxLength: 128
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "spec.backup.rehearse is no schedule; use minute, hour,\
+                        \ day, month and weekday, such as \"0 4 * * 0\""
+                      rule: "self.matches('^[-0-9*/,]+( +[-0-9*/,]+){2}( +[-0-9A-Za-z*/,]+){2}$')"
+                  schedule:
+                    description: "When to back up: five fields of cron, in UTC. Absent:\
+                      \ only for a KVBackup."
+                    maxLength: 128
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "spec.backup.schedule is no schedule; use minute, hour,\
+                        \ day, month and weekday, such as \"0 4 * * 0\""
+                      rule: "self.matches('^[-0-9*/,]+( +[-0-9*/,]+){2}( +[-0-9A-Za-z*/,]+){2}$')"
+                  store:
+                    description: "Where backups go."
+                    properties:
+                      claimName:
+                        description: "A PersistentVolumeClaim that all nodes mount\
+                          \ (ReadWriteMany). A change restarts them."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: "string"
+                      encryptionSecret:
+                        description: "Secret with 32 random bytes under current, and\
+                          \ former keys under other names. Absent: no encryption."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: "string"
+                      prefix:
+                        description: "The directory in the bucket or volume, such\
+                          \ as prod/demo. Absent: NAMESPACE/NAME."
+                        maxLength: 256
+                        minLength: 1
+                        pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$"
+                        type: "string"
+                      s3:
+                        description: "A bucket of Amazon S3, or of a server that speaks\
+                          \ its protocol."
+                        properties:
+                          bucket:
+                            description: "Name of the bucket, which must exist."
+                            maxLength: 63
+                            minLength: 3
+                            pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$"
+                            type: "string"
+                          caSecret:
+                            description: "Secret whose ca.crt verifies the server.\
+                              \ Absent: the public CAs."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: "string"
+                          credentialsSecret:
+                            description: "Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: "string"
+                          endpoint:
+                            description: "URL of the server, without a path. Absent:\
+                              \ Amazon's for the region."
+                            maxLength: 256
+                            pattern: "^https?://([-A-Za-z0-9.]+|\\[[0-9a-fA-F:]+\\\
+                              ])(:[0-9]{1,5})?/?$"
+                            type: "string"
+                          pathStyle:
+                            default: false
+                            description: "Whether the bucket is named in the path,\
+                              \ not in the host name."
+                            type: "boolean"
+                          region:
+                            default: "us-east-1"
+                            description: "Region of the bucket."
+                            maxLength: 63
+                            minLength: 1
+                            pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$"
+                            type: "string"
+                          workloadIdentity:
+                            default: false
+                            description: "Whether nodes log in with their pod's identity;\
+                              \ see pod.serviceAccountAnnotations."
+                            type: "boolean"
+                        required:
+                        - "bucket"
+                        type: "object"
+                        x-kubernetes-validations:
+                        - message: "s3 has both credentialsSecret and workloadIdentity:\
+                            \ true, or neither; set one"
+                          rule: "has(self.credentialsSecret) != self.workloadIdentity"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "a store has both s3 and claimName, or neither; set\
+                        \ one"
+                      rule: "has(self.s3) != has(self.claimName)"
+                required:
+                - "store"
+                type: "object"
               buckets:
                 default:
                 - name: "default"
@@ -944,6 +1083,14 @@ spec:
                     - messageExpression: "'spec.pod.priorityClassName is \"' + self\
                         \ + '\"; use lower-case letters, digits, \"-\" and \".\"'"
                       rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
+                  serviceAccountAnnotations:
+                    additionalProperties:
+                      maxLength: 1024
+                      type: "string"
+                    description: "Annotations of the pods' ServiceAccount, such as\
+                      \ a role for workload identity."
+                    maxProperties: 32
+                    type: "object"
                   tolerations:
                     default: []
                     description: "Tolerations of the pods."
@@ -1235,6 +1382,120 @@ spec:
                   rule: "!has(self.requests.memory) || !has(self.limits.memory) ||\
                     \ !isQuantity(string(self.requests.memory)) || !isQuantity(string(self.limits.memory))\
                     \ || !quantity(string(self.requests.memory)).isGreaterThan(quantity(string(self.limits.memory)))"
+              restore:
+                description: "The backup to begin with. Read only when the cluster\
+                  \ is founded."
+                properties:
+                  backup:
+                    default: "latest"
+                    description: "The id of a backup, or latest: the newest completed\
+                      \ one."
+                    maxLength: 64
+                    pattern: "^(latest|[0-9]{8}T[0-9]{6}Z-[0-9a-f]+)$"
+                    type: "string"
+                  before:
+                    description: "With latest: only a backup that began before this\
+                      \ time, such as 2027-01-05T09:00:00Z."
+                    maxLength: 20
+                    pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z$"
+                    type: "string"
+                  ifNone:
+                    default: "Fail"
+                    description: "If the store has no backup: Fail founds no cluster,\
+                      \ Empty an empty one."
+                    enum:
+                    - "Empty"
+                    - "Fail"
+                    type: "string"
+                  store:
+                    description: "Where the backup is, with the fields of backup.store.\
+                      \ Absent: that store."
+                    properties:
+                      claimName:
+                        description: "A PersistentVolumeClaim that all nodes mount\
+                          \ (ReadWriteMany). A change restarts them."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: "string"
+                      encryptionSecret:
+                        description: "Secret with 32 random bytes under current, and\
+                          \ former keys under other names. Absent: no encryption."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: "string"
+                      prefix:
+                        description: "The directory in the bucket or volume, such\
+                          \ as prod/demo. Absent: NAMESPACE/NAME."
+                        maxLength: 256
+                        minLength: 1
+                        pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$"
+                        type: "string"
+                      s3:
+                        description: "A bucket of Amazon S3, or of a server that speaks\
+                          \ its protocol."
+                        properties:
+                          bucket:
+                            description: "Name of the bucket, which must exist."
+                            maxLength: 63
+                            minLength: 3
+                            pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$"
+                            type: "string"
+                          caSecret:
+                            description: "Secret whose ca.crt verifies the server.\
+                              \ Absent: the public CAs."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: "string"
+                          credentialsSecret:
+                            description: "Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: "string"
+                          endpoint:
+                            description: "URL of the server, without a path. Absent:\
+                              \ Amazon's for the region."
+                            maxLength: 256
+                            pattern: "^https?://([-A-Za-z0-9.]+|\\[[0-9a-fA-F:]+\\\
+                              ])(:[0-9]{1,5})?/?$"
+                            type: "string"
+                          pathStyle:
+                            default: false
+                            description: "Whether the bucket is named in the path,\
+                              \ not in the host name."
+                            type: "boolean"
+                          region:
+                            default: "us-east-1"
+                            description: "Region of the bucket."
+                            maxLength: 63
+                            minLength: 1
+                            pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$"
+                            type: "string"
+                          workloadIdentity:
+                            default: false
+                            description: "Whether nodes log in with their pod's identity;\
+                              \ see pod.serviceAccountAnnotations."
+                            type: "boolean"
+                        required:
+                        - "bucket"
+                        type: "object"
+                        x-kubernetes-validations:
+                        - message: "s3 has both credentialsSecret and workloadIdentity:\
+                            \ true, or neither; set one"
+                          rule: "has(self.credentialsSecret) != self.workloadIdentity"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "a store has both s3 and claimName, or neither; set\
+                        \ one"
+                      rule: "has(self.s3) != has(self.claimName)"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "before is set beside the id of a backup; remove one of\
+                    \ them"
+                  rule: "!has(self.before) || self.backup == 'latest'"
               rolling:
                 default:
                   maxUnavailable: 1
@@ -1806,6 +2067,9 @@ spec:
                 \ to Required and spec.security.anonymous to false, or remove spec.external"
               rule: "!has(self.external) || (has(self.security) && self.security.tls\
                 \ == 'Required' && !self.security.anonymous)"
+            - fieldPath: ".restore"
+              message: "spec.restore has no store; set spec.restore.store or spec.backup.store"
+              rule: "!has(self.restore) || has(self.restore.store) || has(self.backup)"
           status:
             description: "What is there. Only the operator writes it."
             properties:
@@ -1823,6 +2087,34 @@ spec:
                   targetReplicas:
                     description: "The size it wants."
                     type: "integer"
+                type: "object"
+              backup:
+                description: "Backups and rehearsals; absent without spec.backup."
+                properties:
+                  lastCompleted:
+                    description: "When the newest completed backup began."
+                    maxLength: 40
+                    type: "string"
+                  lastCompletedId:
+                    description: "The id of that backup."
+                    maxLength: 64
+                    type: "string"
+                  lastRehearsed:
+                    description: "When the last rehearsal that passed began."
+                    maxLength: 40
+                    type: "string"
+                  rehearsalFailure:
+                    description: "Why the last rehearsal failed; absent once one passes."
+                    maxLength: 1024
+                    type: "string"
+                  rehearsalsUntil:
+                    description: "The same for the times of rehearse."
+                    maxLength: 40
+                    type: "string"
+                  scheduledUntil:
+                    description: "Times of the schedule up to this one are dealt with."
+                    maxLength: 40
+                    type: "string"
                 type: "object"
               clusterId:
                 description: "Identity of the data, kept for good."

@@ -1,5 +1,6 @@
 /**
- * The custom resources KVCluster and KVUser: what is asked for ({@code spec}) and what is there ({@code status}).
+ * The custom resources KVCluster, KVUser, KVBackup and KVRestore: what is asked for ({@code spec}) and what is there
+ * ({@code status}).
  *
  * <p>Each CustomResourceDefinition in the resource directory {@code crds} is generated from these Java types and
  * committed. A test fails if the two differ. Rules that a schema cannot express are written in CEL. The message of each

@@ -31,7 +31,6 @@ import java.util.Map;
 final class CrdYaml {
 
     static final Path COMMITTED = Path.of("src/main/resources" + KVCluster.CRD_RESOURCE);
-    static final Path USERS = Path.of("src/main/resources" + KVUser.CRD_RESOURCE);
     private static final Map<String, String> KEYED_LISTS =
             Map.of("/spec/zones", "name", "/spec/buckets", "name", "/status/conditions", "type");
 
@@ -44,7 +43,9 @@ final class CrdYaml {
 
     static void main() throws IOException {
         Files.writeString(COMMITTED, generated());
-        Files.writeString(USERS, generatedForUsers());
+        for (SmallKind kind : SmallKind.all()) {
+            Files.writeString(kind.definition(), generated(kind));
+        }
     }
 
     static String generated() {
@@ -60,12 +61,12 @@ final class CrdYaml {
         return yaml(crd, COLUMNS);
     }
 
-    static String generatedForUsers() {
-        JsonNode crd = definition(KVUser.class);
+    static String generated(SmallKind kind) {
+        JsonNode crd = definition(kind.type());
         var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
-        schema.put("description", "A user of a KVCluster, for which the operator writes a Secret with credentials.");
+        schema.put("description", kind.description());
         keyList((ObjectNode) schema.at("/properties/status/properties/conditions"), "type");
-        return yaml(crd, List.of("Ready", "Reason", "Cluster", "Bucket", "Secret", "Age"));
+        return yaml(crd, kind.columns());
     }
 
     private static JsonNode definition(Class<? extends HasMetadata> kind) {

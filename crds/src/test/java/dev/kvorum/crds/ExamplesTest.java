@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,8 +33,13 @@ class ExamplesTest {
         for (String document : Files.readString(example).split("(?m)^---\n", -1)) {
             JsonNode object = Serialization.unmarshal(document, JsonNode.class);
             JsonNode spec = object.get("spec");
-            if (object.path("kind").asText().equals("KVUser")) {
-                assertThat(unknownFields(spec, KVUser.CRD_RESOURCE)).isEmpty();
+            Optional<SmallKind> small = SmallKind.all().stream()
+                    .filter(kind -> kind.type()
+                            .getSimpleName()
+                            .equals(object.path("kind").asText()))
+                    .findAny();
+            if (small.isPresent()) {
+                assertThat(unknownFields(spec, small.get().resource())).isEmpty();
             } else if (object.path("kind").asText().equals("HorizontalPodAutoscaler")) {
                 assertThat(spec.at("/scaleTargetRef/apiVersion").asText()).isEqualTo(new KVCluster().getApiVersion());
             } else {

@@ -13,13 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Generates the reference pages of KVCluster and KVUser from their CRDs; {@link #main} writes them into {@code
+ * Generates the reference pages of the custom resources from their CRDs; {@link #main} writes them into {@code
  * docs/reference}.
  */
 final class ReferencePages {
 
     static final Path COMMITTED = Path.of("../docs/reference/kvcluster.md");
-    static final Path USERS = Path.of("../docs/reference/kvuser.md");
 
     /** The remedy at the end of a message. One that begins with "use" names the allowed values, and so stays. */
     private static final Pattern REMEDY = Pattern.compile("; (?!use ).*");
@@ -44,7 +43,9 @@ final class ReferencePages {
 
     static void main() throws IOException {
         Files.writeString(COMMITTED, generated());
-        Files.writeString(USERS, generatedForUsers());
+        for (SmallKind kind : SmallKind.all()) {
+            Files.writeString(kind.page(), generated(kind));
+        }
     }
 
     static String generated() {
@@ -64,17 +65,19 @@ final class ReferencePages {
         return reference.page.toString();
     }
 
-    static String generatedForUsers() {
+    static String generated(SmallKind kind) {
         var reference = new ReferencePages();
-        JsonNode version = CrdYaml.committed(KVUser.CRD_RESOURCE).at("/spec/versions/0");
+        JsonNode definition = CrdYaml.committed(kind.resource());
+        String shortName = definition.at("/spec/names/shortNames/0").asText();
+        JsonNode version = definition.at("/spec/versions/0");
         reference.page.append("""
-                # KVUser
+                # %s
 
-                Group `kvorum.dev`, version `v1alpha1`, short name `kvu`. Generated from the definition.
-                [Bindings](bindings.md) describes the user's Secret, its password and the condition `Ready`.
+                Group `kvorum.dev`, version `v1alpha1`, short name `%s`. Generated from the definition.
+                %s
 
-                """);
-        reference.describe("kvu", version);
+                """.formatted(kind.type().getSimpleName(), shortName, kind.seeAlso()));
+        reference.describe(shortName, version);
         reference.page.append("\n## Rules\n\n");
         version.findValues("x-kubernetes-validations").stream()
                 .flatMap(JsonNode::valueStream)
@@ -116,7 +119,7 @@ final class ReferencePages {
                             name,
                             values.of(property, schema),
                             field.path("description").asText()));
-            if (!name.equals(CrdYaml.AFFINITY)) {
+            if (!name.equals(CrdYaml.AFFINITY) && !name.equals("restore.store")) {
                 rows(name + ".", field, values);
             }
             items(name, field.path("items"), values);

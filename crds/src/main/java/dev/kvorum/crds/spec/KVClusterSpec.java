@@ -2,6 +2,9 @@ package dev.kvorum.crds.spec;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.kvorum.crds.backup.Backup;
+import dev.kvorum.crds.backup.BackupRules;
+import dev.kvorum.crds.backup.Restore;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -107,6 +110,10 @@ import org.jspecify.annotations.Nullable;
                 + " || (has(self.security) && self.security.tls == 'Required' && !self.security.anonymous)",
         fieldPath = ".external",
         message = ServiceRules.EXTERNAL_BUT_OPEN)
+@ValidationRule(
+        value = "!has(self.restore) || has(self.restore.store) || has(self.backup)",
+        fieldPath = ".restore",
+        message = BackupRules.NO_STORE)
 public record KVClusterSpec(
         @JsonPropertyDescription("Nodes in all zones together. In mode Auto only the size at creation.")
         @Required
@@ -214,7 +221,13 @@ public record KVClusterSpec(
 
         @JsonPropertyDescription("No node runs while this is true; the volumes are kept. Absent: false.")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        Boolean asleep) {
+        Boolean asleep,
+
+        @JsonPropertyDescription("Where and when the cluster is backed up.") @Nullable
+        Backup backup,
+
+        @JsonPropertyDescription("The backup to begin with. Read only when the cluster is founded.") @Nullable
+        Restore restore) {
 
     /** CEL for the number of failure domains: it counts the pools that come first by name in theirs. */
     static final String DOMAINS = "size(self.zones.filter(z, self.zones.all(o, o.name >= z.name"
@@ -241,6 +254,57 @@ public record KVClusterSpec(
         pod = Objects.requireNonNullElse(pod, PodSettings.DEFAULT);
         paused = Objects.requireNonNullElse(paused, false);
         asleep = Objects.requireNonNullElse(asleep, false);
+    }
+
+    /** A spec without backups. */
+    public KVClusterSpec(
+            Integer replicas,
+            List<Zone> zones,
+            Replication replication,
+            Integer shards,
+            Storage storage,
+            Resources resources,
+            Autoscaling autoscaling,
+            Rebalance rebalance,
+            IntOrString replaceAfter,
+            @Nullable ReplaceWhen replaceWhen,
+            Rolling rolling,
+            List<Bucket> buckets,
+            Map<String, IntOrString> config,
+            Clients clients,
+            @Nullable Security security,
+            Monitoring monitoring,
+            ServiceSettings service,
+            @Nullable External external,
+            PodSettings pod,
+            @Nullable String image,
+            Boolean paused,
+            Boolean asleep) {
+        this(
+                replicas,
+                zones,
+                replication,
+                shards,
+                storage,
+                resources,
+                autoscaling,
+                rebalance,
+                replaceAfter,
+                replaceWhen,
+                rolling,
+                buckets,
+                config,
+                clients,
+                security,
+                monitoring,
+                service,
+                external,
+                pod,
+                image,
+                paused,
+                asleep,
+                null,
+                null);
     }
 
     /** The failure domains of the pools, each once, in the order of {@code zones}. */

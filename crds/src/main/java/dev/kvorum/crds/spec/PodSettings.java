@@ -58,7 +58,12 @@ public record PodSettings(
         Map<String, @Size(max = 63) String> labels,
 
         @JsonPropertyDescription("Annotations added to the pods.") @Default("{}") @Size(max = 32)
-        Map<String, @Size(max = 1024) String> annotations) {
+        Map<String, @Size(max = 1024) String> annotations,
+
+        @JsonPropertyDescription("Annotations of the pods' ServiceAccount, such as a role for workload identity.")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @Size(max = 32)
+        Map<String, @Size(max = 1024) String> serviceAccountAnnotations) {
 
     static final PodSettings DEFAULT = new PodSettings(List.of(), null, null, List.of(), Map.of(), Map.of());
 
@@ -67,6 +72,18 @@ public record PodSettings(
         imagePullSecrets = List.copyOf(Objects.requireNonNullElse(imagePullSecrets, List.of()));
         labels = Objects.requireNonNullElse(labels, Map.of());
         annotations = Objects.requireNonNullElse(annotations, Map.of());
+        serviceAccountAnnotations = Objects.requireNonNullElse(serviceAccountAnnotations, Map.of());
+    }
+
+    /** Settings without annotations for the ServiceAccount. */
+    public PodSettings(
+            List<Toleration> tolerations,
+            @Nullable Map<String, Object> affinity,
+            @Nullable String priorityClassName,
+            List<String> imagePullSecrets,
+            Map<String, String> labels,
+            Map<String, String> annotations) {
+        this(tolerations, affinity, priorityClassName, imagePullSecrets, labels, annotations, Map.of());
     }
 
     /** A toleration, with the same fields as in a pod's spec. */

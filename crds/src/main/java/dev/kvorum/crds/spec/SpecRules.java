@@ -1,5 +1,6 @@
 package dev.kvorum.crds.spec;
 
+import dev.kvorum.crds.backup.BackupRules;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
@@ -52,6 +53,7 @@ public final class SpecRules {
         rules.judgePods();
         rules.judgeSecurity();
         rules.broken.addAll(ServiceRules.broken(spec));
+        rules.broken.addAll(BackupRules.broken(spec.backup(), spec.restore()));
         rules.broken.addAll(SchemaLimits.broken(spec));
         return rules.broken;
     }

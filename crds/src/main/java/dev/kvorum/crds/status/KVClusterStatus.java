@@ -71,11 +71,50 @@ public record KVClusterStatus(
         List<Condition> conditions,
 
         @JsonPropertyDescription("The last 20 decisions, oldest first.") @Size(max = 20)
-        List<@Size(max = 256) String> journal) {
+        List<@Size(max = 256) String> journal,
+
+        @JsonPropertyDescription("Backups and rehearsals; absent without spec.backup.") @Nullable
+        BackupStatus backup) {
 
     public KVClusterStatus {
         rebuilds = List.copyOf(Objects.requireNonNullElse(rebuilds, List.of()));
         conditions = List.copyOf(Objects.requireNonNullElse(conditions, List.of()));
         journal = List.copyOf(Objects.requireNonNullElse(journal, List.of()));
+    }
+
+    /** The status of a cluster without backups. */
+    public KVClusterStatus(
+            @Nullable Long observedGeneration,
+            @Nullable String phase,
+            @Nullable String clusterId,
+            @Nullable Integer replicas,
+            @Nullable Integer readyReplicas,
+            @Nullable String nodes,
+            @Nullable Integer zones,
+            @Nullable String version,
+            @Nullable String selector,
+            @Nullable RingStatus ring,
+            List<RebuildStatus> rebuilds,
+            @Nullable AutoscalerStatus autoscaler,
+            @Nullable Endpoints endpoints,
+            List<Condition> conditions,
+            List<String> journal) {
+        this(
+                observedGeneration,
+                phase,
+                clusterId,
+                replicas,
+                readyReplicas,
+                nodes,
+                zones,
+                version,
+                selector,
+                ring,
+                rebuilds,
+                autoscaler,
+                endpoints,
+                conditions,
+                journal,
+                null);
     }
 }

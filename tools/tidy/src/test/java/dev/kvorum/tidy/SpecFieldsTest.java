@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Fails if a user can set a field of a KVCluster or a KVUser that the operator never reads. Reading it only to validate
+ * Fails if a user can set a field of a custom resource that the operator never reads. Reading it only to validate
  * it does not count.
  */
 class SpecFieldsTest {
 
     private static final String CRDS = "dev.kvorum.crds.";
-    private static final List<String> VALIDATORS = List.of("SpecRules", "SpecCheck");
+    private static final List<String> VALIDATORS = List.of("SpecRules", "BackupRules", "SpecCheck");
 
     /** These touch every field of a record. */
     private static final List<String> BLIND = List.of("<init>", "equals", "hashCode", "toString");
@@ -35,6 +35,8 @@ class SpecFieldsTest {
                 .importPaths(
                         Tree.root().resolve("crds/target/classes"), Tree.root().resolve("operator/target/classes"));
         assertThat(unread(classes, "spec.KVClusterSpec")).isEmpty();
+        assertThat(unread(classes, "backup.KVBackupSpec")).isEmpty();
+        assertThat(unread(classes, "backup.KVRestoreSpec")).isEmpty();
         assertThat(unread(classes, "user.KVUserSpec"))
                 .as("a right goes to the nodes whole, as JSON")
                 .containsOnly("spec.rights.allow", "spec.rights.prefix");

@@ -1,0 +1,60 @@
+package dev.kvorum.crds.backup;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Where and when a cluster is backed up, and for how long its backups are kept. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Backup(
+        @JsonPropertyDescription("Where backups go.") @Required
+        Store store,
+
+        @JsonPropertyDescription("When to back up: five fields of cron, in UTC. Absent: only for a KVBackup.")
+        @Size(max = 128)
+        @ValidationRule(value = BackupRules.CRON_RULE, message = "spec.backup.schedule" + BackupRules.NO_CRON)
+        @Nullable
+        String schedule,
+
+        @JsonPropertyDescription("A backup is full if the last full one is older than this; otherwise incremental.")
+        @Default(FULL_EVERY)
+        @Size(max = 8)
+        @ValidationRule(value = BackupRules.SPAN_RULE, message = "spec.backup.fullEvery" + BackupRules.NO_SPAN)
+        String fullEvery,
+
+        @JsonPropertyDescription("How long backups are kept. The newest completed one always stays.")
+        @Default(KEEP)
+        @Size(max = 8)
+        @ValidationRule(value = BackupRules.SPAN_RULE, message = "spec.backup.keep" + BackupRules.NO_SPAN)
+        String keep,
+
+        @JsonPropertyDescription("When to check that the latest backup restores, written like schedule. Absent: never.")
+        @Size(max = 128)
+        @ValidationRule(value = BackupRules.CRON_RULE, message = "spec.backup.rehearse" + BackupRules.NO_CRON)
+        @Nullable
+        String rehearse,
+
+        @JsonPropertyDescription("Throttle of each node in bytes per second.")
+        @Default(RATE)
+        @ValidationRule(
+                value = "type(self) == int ? self >= 1 && self <= 2147483647 : self.matches('" + BackupRules.RATE
+                        + "')",
+                message = BackupRules.NO_RATE)
+        IntOrString bytesPerSecondPerNode) {
+
+    private static final String FULL_EVERY = "24h";
+    private static final String KEEP = "14d";
+    private static final String RATE = "50Mi";
+
+    public Backup {
+        fullEvery = Objects.requireNonNullElse(fullEvery, FULL_EVERY);
+        keep = Objects.requireNonNullElse(keep, KEEP);
+        bytesPerSecondPerNode = Objects.requireNonNullElse(bytesPerSecondPerNode, new IntOrString(RATE));
+    }
+}

@@ -1,0 +1,110 @@
+package dev.kvorum.crds.backup;
+
+import io.fabric8.kubernetes.api.model.IntOrString;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The rules for {@code spec.backup} and {@code spec.restore}, as constants for the CRD and as Java for the operator. */
+public final class BackupRules {
+
+    public static final String NO_STORE = "spec.restore has no store; set spec.restore.store or spec.backup.store";
+
+    static final String NAME = "^[a-z0-9-]+$";
+    static final String OBJECT = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$";
+    static final String WORD = "^[A-Za-z0-9][-A-Za-z0-9_.]*$";
+    static final String PREFIX = "^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$";
+    static final String ENDPOINT = "^https?://([-A-Za-z0-9.]+|\\[[0-9a-fA-F:]+\\])(:[0-9]{1,5})?/?$";
+    static final String ID = "^(latest|[0-9]{8}T[0-9]{6}Z-[0-9a-f]+)$";
+    static final String TIME =
+            "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z$";
+    static final String RATE = "^[1-9][0-9]{0,8}(Ki|Mi|Gi)?$";
+    private static final String CRON = "^[-0-9*/,]+( +[-0-9*/,]+){2}( +[-0-9A-Za-z*/,]+){2}$";
+    private static final String SPAN = "^[1-9][0-9]{0,4}[smhd]$";
+
+    static final String CRON_RULE = "self.matches('" + CRON + "')";
+    static final String SPAN_RULE = "self.matches('" + SPAN + "')";
+    static final String BEFORE_RULE = "!has(self.before) || self.backup == 'latest'";
+
+    static final String NO_CRON = " is no schedule; use minute, hour, day, month and weekday, such as \"0 4 * * 0\"";
+    static final String NO_SPAN = " is no duration; use a number with s, m, h or d, such as 14d";
+    static final String NO_RATE =
+            "spec.backup.bytesPerSecondPerNode is no rate; use bytes with Ki, Mi or Gi, such as 50Mi";
+    static final String ONE_PLACE = "a store has both s3 and claimName, or neither; set one";
+    static final String ONE_LOGIN = "s3 has both credentialsSecret and workloadIdentity: true, or neither; set one";
+    static final String BEFORE_AN_ID = "before is set beside the id of a backup; remove one of them";
+
+    private final List<String> broken = new ArrayList<>();
+
+    private BackupRules() {}
+
+    /** One message for each rule that these two sections of a spec break. */
+    public static List<String> broken(@Nullable Backup backup, @Nullable Restore restore) {
+        var rules = new BackupRules();
+        if (backup != null) {
+            rules.judgeBackup(backup);
+        }
+        if (restore != null) {
+            rules.judgeRestore(restore);
+            rules.unless(backup != null || restore.store() != null, NO_STORE);
+        }
+        return rules.broken;
+    }
+
+    private void judgeBackup(Backup backup) {
+        judgeStore("spec.backup.store", backup.store());
+        unless(fits(backup.schedule(), CRON), "spec.backup.schedule" + NO_CRON);
+        unless(fits(backup.rehearse(), CRON), "spec.backup.rehearse" + NO_CRON);
+        unless(fits(backup.fullEvery(), SPAN), "spec.backup.fullEvery" + NO_SPAN);
+        unless(fits(backup.keep(), SPAN), "spec.backup.keep" + NO_SPAN);
+        IntOrString rate = backup.bytesPerSecondPerNode();
+        unless(rate.getIntVal() == null ? fits(rate.getStrVal(), RATE) : rate.getIntVal() >= 1, NO_RATE);
+    }
+
+    private void judgeRestore(Restore restore) {
+        judgeForm("spec.restore.backup", restore.backup(), ID);
+        unless(
+                restore.before() == null || isTime(restore.before()),
+                "spec.restore.before is " + restore.before() + "; use a time such as 2027-01-05T09:00:00Z");
+        unless(restore.before() == null || restore.backup().equals(Restore.LATEST), BEFORE_AN_ID);
+        if (restore.store() != null) {
+            judgeStore("spec.restore.store", restore.store());
+        }
+    }
+
+    private void judgeStore(String path, Store store) {
+        Store.S3 s3 = store.s3();
+        unless((s3 == null) != (store.claimName() == null), path + ": " + ONE_PLACE);
+        judgeForm(path + ".claimName", store.claimName(), OBJECT);
+        judgeForm(path + ".prefix", store.prefix(), PREFIX);
+        judgeForm(path + ".encryptionSecret", store.encryptionSecret(), OBJECT);
+        if (s3 != null) {
+            unless((s3.credentialsSecret() != null) != s3.workloadIdentity(), path + "." + ONE_LOGIN);
+            judgeForm(path + ".s3.bucket", s3.bucket(), WORD);
+            judgeForm(path + ".s3.region", s3.region(), WORD);
+            judgeForm(path + ".s3.endpoint", s3.endpoint(), ENDPOINT);
+            judgeForm(path + ".s3.caSecret", s3.caSecret(), OBJECT);
+            judgeForm(path + ".s3.credentialsSecret", s3.credentialsSecret(), OBJECT);
+        }
+    }
+
+    private void judgeForm(String path, @Nullable String value, String form) {
+        unless(fits(value, form), path + " must match " + form);
+    }
+
+    private static boolean fits(@Nullable String value, String form) {
+        return value == null || value.matches(form);
+    }
+
+    private static boolean isTime(String text) {
+        return text.matches(TIME)
+                && YearMonth.parse(text.substring(0, 7)).isValidDay(Integer.parseInt(text.substring(8, 10)));
+    }
+
+    private void unless(boolean holds, String message) {
+        if (!holds) {
+            broken.add(message);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package dev.kvorum.crds.backup;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.kvorum.crds.status.Condition;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** How far a KVBackup or a KVRestore has come. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record JobStatus(
+        @JsonPropertyDescription("Waiting, Running, or one of the final Completed, Partial and Failed.") @Required
+        Phase phase,
+
+        @JsonPropertyDescription("The id under which the cluster runs it.") @Size(max = 64) @Nullable
+        String id,
+
+        @JsonPropertyDescription("The id of the backup that is written or read.") @Size(max = 64) @Nullable
+        String backup,
+
+        @JsonPropertyDescription("Keys so far.") @Nullable Long keys,
+        @JsonPropertyDescription("Bytes so far.") @Nullable Long bytes,
+
+        @JsonPropertyDescription("Estimated time to the end, while it runs.") @Nullable
+        Long secondsLeft,
+
+        @JsonPropertyDescription("The condition Complete.") @Size(max = 4)
+        List<Condition> conditions) {
+
+    public JobStatus {
+        conditions = List.copyOf(Objects.requireNonNullElse(conditions, List.of()));
+    }
+
+    /** The steps in the life of a job. */
+    public enum Phase {
+        @JsonProperty("Waiting")
+        WAITING,
+        @JsonProperty("Running")
+        RUNNING,
+        @JsonProperty("Completed")
+        COMPLETED,
+        @JsonProperty("Partial")
+        PARTIAL,
+        @JsonProperty("Failed")
+        FAILED;
+
+        public boolean isFinal() {
+            return this != WAITING && this != RUNNING;
+        }
+    }
+}

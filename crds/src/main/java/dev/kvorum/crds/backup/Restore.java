@@ -1,0 +1,51 @@
+package dev.kvorum.crds.backup;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The backup from which a new cluster is founded. It has no effect on volumes that hold data. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(value = BackupRules.BEFORE_RULE, message = BackupRules.BEFORE_AN_ID)
+public record Restore(
+        @JsonPropertyDescription("The id of a backup, or latest: the newest completed one.")
+        @Default(Restore.LATEST)
+        @Size(max = 64)
+        @Pattern(BackupRules.ID)
+        String backup,
+
+        @JsonPropertyDescription(
+                "With latest: only a backup that began before this time, such as 2027-01-05T09:00:00Z.")
+        @Size(max = 20)
+        @Pattern(BackupRules.TIME)
+        @Nullable
+        String before,
+
+        @JsonPropertyDescription("If the store has no backup: Fail founds no cluster, Empty an empty one.")
+        @Default("Fail")
+        IfNone ifNone,
+
+        @JsonPropertyDescription("Where the backup is, with the fields of backup.store. Absent: that store.") @Nullable
+        Store store) {
+
+    public static final String LATEST = "latest";
+
+    public Restore {
+        backup = Objects.requireNonNullElse(backup, LATEST);
+        ifNone = Objects.requireNonNullElse(ifNone, IfNone.FAIL);
+    }
+
+    /** What happens if the store can be listed, and has no backup. */
+    public enum IfNone {
+        @JsonProperty("Fail")
+        FAIL,
+        @JsonProperty("Empty")
+        EMPTY
+    }
+}
