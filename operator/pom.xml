@@ -23,6 +23,7 @@
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-crds</artifactId></dependency>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-keys</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
+    <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId></dependency>
     <dependency><groupId>io.quarkiverse.operatorsdk</groupId><artifactId>quarkus-operator-sdk</artifactId><exclusions><exclusion><groupId>io.quarkiverse.operatorsdk</groupId><artifactId>quarkus-operator-sdk-helm</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-smallrye-health</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-micrometer-registry-prometheus</artifactId></dependency>

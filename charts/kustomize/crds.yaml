@@ -10,6 +10,163 @@ metadata:
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
+  name: "kvbackups.kvorum.dev"
+spec:
+  group: "kvorum.dev"
+  names:
+    kind: "KVBackup"
+    plural: "kvbackups"
+    shortNames:
+    - "kvb"
+    singular: "kvbackup"
+  scope: "Namespaced"
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: ".spec.cluster"
+      name: "Cluster"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.phase"
+      name: "Phase"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Complete\")].reason"
+      name: "Reason"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.backup"
+      name: "Backup"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.keys"
+      name: "Keys"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".status.bytes"
+      name: "Bytes"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "Age"
+      priority: 0
+      type: "date"
+    name: "v1alpha1"
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            description: "What is asked for. Only people and their tools write it."
+            properties:
+              cluster:
+                description: "The KVCluster, in the same namespace."
+                maxLength: 63
+                minLength: 1
+                pattern: "^[a-z0-9-]+$"
+                type: "string"
+              full:
+                default: false
+                description: "Whether the backup is full even if an incremental one\
+                  \ would do."
+                type: "boolean"
+            required:
+            - "cluster"
+            type: "object"
+            x-kubernetes-validations:
+            - message: "spec cannot change; make another KVBackup"
+              rule: "self == oldSelf"
+          status:
+            description: "What is there. Only the operator writes it."
+            properties:
+              backup:
+                description: "The id of the backup that is written or read."
+                maxLength: 64
+                type: "string"
+              bytes:
+                description: "Bytes so far."
+                type: "integer"
+              conditions:
+                description: "The condition Complete."
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: "When the status last changed."
+                      maxLength: 40
+                      type: "string"
+                    message:
+                      description: "Why, for people, with what to do next."
+                      maxLength: 1024
+                      type: "string"
+                    observedGeneration:
+                      description: "Generation of the spec that was judged."
+                      type: "integer"
+                    reason:
+                      description: "Why, as one word from a closed list."
+                      maxLength: 64
+                      minLength: 1
+                      type: "string"
+                    status:
+                      description: "True, False or Unknown."
+                      maxLength: 8
+                      type: "string"
+                    type:
+                      description: "What the statement is about."
+                      maxLength: 64
+                      minLength: 1
+                      type: "string"
+                  required:
+                  - "lastTransitionTime"
+                  - "message"
+                  - "reason"
+                  - "status"
+                  - "type"
+                  type: "object"
+                maxItems: 4
+                type: "array"
+                x-kubernetes-list-type: "map"
+                x-kubernetes-list-map-keys:
+                - "type"
+              id:
+                description: "The id under which the cluster runs it."
+                maxLength: 64
+                type: "string"
+              keys:
+                description: "Keys so far."
+                type: "integer"
+              phase:
+                description: "Waiting, Running, or one of the final Completed, Partial\
+                  \ and Failed."
+                enum:
+                - "Completed"
+                - "Failed"
+                - "Partial"
+                - "Running"
+                - "Waiting"
+                type: "string"
+              secondsLeft:
+                description: "Estimated time to the end, while it runs."
+                type: "integer"
+            required:
+            - "phase"
+            type: "object"
+        required:
+        - "spec"
+        type: "object"
+        description: "One backup of a KVCluster. Deleting this object deletes no file."
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+# Made from the Java types of crds; change those, then run dev.kvorum.crds.CrdYaml.
+apiVersion: "apiextensions.k8s.io/v1"
+kind: "CustomResourceDefinition"
+metadata:
+  labels:
+    app.kubernetes.io/name: kvorum-operator
+    app.kubernetes.io/instance: kvorum-operator
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/part-of: kvorum
   name: "kvclusters.kvorum.dev"
 spec:
   group: "kvorum.dev"
@@ -164,6 +321,145 @@ spec:
                     \ of spec.autoscaling.targets, such as cpuUtilization: 65"
                   rule: "self.mode != 'Auto' || has(self.targets.opsPerNode) || has(self.targets.cpuUtilization)\
                     \ || has(self.targets.storageUtilization) || has(self.targets.p99Milliseconds)"
+              backup:
+                description: "Where and when the cluster is backed up."
+                properties:
+                  bytesPerSecondPerNode:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    default: "50Mi"
+                    description: "Throttle of each node in bytes per second."
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: "spec.backup.bytesPerSecondPerNode is no rate; use\
+                        \ bytes with Ki, Mi or Gi, such as 50Mi"
+                      rule: "type(self) == int ? self >= 1 && self <= 2147483647 :\
+                        \ self.matches('^[1-9][0-9]{0,8}(Ki|Mi|Gi)?$')"
+                  fullEvery:
+                    default: "24h"
+                    description: "A backup is full if the last full one is older than\
+                      \ this; otherwise incremental."
+                    maxLength: 8
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "spec.backup.fullEvery is no duration; use a number\
+                        \ with s, m, h or d, such as 14d"
+                      rule: "self.matches('^[1-9][0-9]{0,4}[smhd]$')"
+                  keep:
+                    default: "14d"
+                    description: "How long backups are kept. The newest completed\
+                      \ one always stays."
+                    maxLength: 8
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "spec.backup.keep is no duration; use a number with\
+                        \ s, m, h or d, such as 14d"
+                      rule: "self.matches('^[1-9][0-9]{0,4}[smhd]$')"
+                  rehearse:
+                    description: "When to check that the latest backup restores, written\
+                      \ like schedule. Absent: never."
+                    maxLength: 128
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "spec.backup.rehearse is no schedule; use minute, hour,\
+                        \ day, month and weekday, such as \"0 4 * * 0\""
+                      rule: "self.matches('^[-0-9*/,]+( +[-0-9*/,]+){2}( +[-0-9A-Za-z*/,]+){2}$')"
+                  schedule:
+                    description: "When to back up: five fields of cron, in UTC. Absent:\
+                      \ only for a KVBackup."
+                    maxLength: 128
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "spec.backup.schedule is no schedule; use minute, hour,\
+                        \ day, month and weekday, such as \"0 4 * * 0\""
+                      rule: "self.matches('^[-0-9*/,]+( +[-0-9*/,]+){2}( +[-0-9A-Za-z*/,]+){2}$')"
+                  store:
+                    description: "Where backups go."
+                    properties:
+                      claimName:
+                        description: "A PersistentVolumeClaim that all nodes mount\
+                          \ (ReadWriteMany). A change restarts them."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: "string"
+                      encryptionSecret:
+                        description: "Secret with 32 random bytes under current, and\
+                          \ former keys under other names. Absent: no encryption."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: "string"
+                      prefix:
+                        description: "The directory in the bucket or volume, such\
+                          \ as prod/demo. Absent: NAMESPACE/NAME."
+                        maxLength: 256
+                        minLength: 1
+                        pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$"
+                        type: "string"
+                      s3:
+                        description: "A bucket of Amazon S3, or of a server that speaks\
+                          \ its protocol."
+                        properties:
+                          bucket:
+                            description: "Name of the bucket, which must exist."
+                            maxLength: 63
+                            minLength: 3
+                            pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$"
+                            type: "string"
+                          caSecret:
+                            description: "Secret whose ca.crt verifies the server.\
+                              \ Absent: the public CAs."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: "string"
+                          credentialsSecret:
+                            description: "Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: "string"
+                          endpoint:
+                            description: "URL of the server, without a path. Absent:\
+                              \ Amazon's for the region."
+                            maxLength: 256
+                            pattern: "^https?://([-A-Za-z0-9.]+|\\[[0-9a-fA-F:]+\\\
+                              ])(:[0-9]{1,5})?/?$"
+                            type: "string"
+                          pathStyle:
+                            default: false
+                            description: "Whether the bucket is named in the path,\
+                              \ not in the host name."
+                            type: "boolean"
+                          region:
+                            default: "us-east-1"
+                            description: "Region of the bucket."
+                            maxLength: 63
+                            minLength: 1
+                            pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$"
+                            type: "string"
+                          workloadIdentity:
+                            default: false
+                            description: "Whether nodes log in with their pod's identity;\
+                              \ see pod.serviceAccountAnnotations."
+                            type: "boolean"
+                        required:
+                        - "bucket"
+                        type: "object"
+                        x-kubernetes-validations:
+                        - message: "s3 has both credentialsSecret and workloadIdentity:\
+                            \ true, or neither; set one"
+                          rule: "has(self.credentialsSecret) != self.workloadIdentity"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "a store has both s3 and claimName, or neither; set\
+                        \ one"
+                      rule: "has(self.s3) != has(self.claimName)"
+                required:
+                - "store"
+                type: "object"
               buckets:
                 default:
                 - name: "default"
@@ -952,6 +1248,14 @@ spec:
                     - messageExpression: "'spec.pod.priorityClassName is \"' + self\
                         \ + '\"; use lower-case letters, digits, \"-\" and \".\"'"
                       rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
+                  serviceAccountAnnotations:
+                    additionalProperties:
+                      maxLength: 1024
+                      type: "string"
+                    description: "Annotations of the pods' ServiceAccount, such as\
+                      \ a role for workload identity."
+                    maxProperties: 32
+                    type: "object"
                   tolerations:
                     default: []
                     description: "Tolerations of the pods."
@@ -1243,6 +1547,120 @@ spec:
                   rule: "!has(self.requests.memory) || !has(self.limits.memory) ||\
                     \ !isQuantity(string(self.requests.memory)) || !isQuantity(string(self.limits.memory))\
                     \ || !quantity(string(self.requests.memory)).isGreaterThan(quantity(string(self.limits.memory)))"
+              restore:
+                description: "The backup to begin with. Read only when the cluster\
+                  \ is founded."
+                properties:
+                  backup:
+                    default: "latest"
+                    description: "The id of a backup, or latest: the newest completed\
+                      \ one."
+                    maxLength: 64
+                    pattern: "^(latest|[0-9]{8}T[0-9]{6}Z-[0-9a-f]+)$"
+                    type: "string"
+                  before:
+                    description: "With latest: only a backup that began before this\
+                      \ time, such as 2027-01-05T09:00:00Z."
+                    maxLength: 20
+                    pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z$"
+                    type: "string"
+                  ifNone:
+                    default: "Fail"
+                    description: "If the store has no backup: Fail founds no cluster,\
+                      \ Empty an empty one."
+                    enum:
+                    - "Empty"
+                    - "Fail"
+                    type: "string"
+                  store:
+                    description: "Where the backup is, with the fields of backup.store.\
+                      \ Absent: that store."
+                    properties:
+                      claimName:
+                        description: "A PersistentVolumeClaim that all nodes mount\
+                          \ (ReadWriteMany). A change restarts them."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: "string"
+                      encryptionSecret:
+                        description: "Secret with 32 random bytes under current, and\
+                          \ former keys under other names. Absent: no encryption."
+                        maxLength: 253
+                        minLength: 1
+                        pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                        type: "string"
+                      prefix:
+                        description: "The directory in the bucket or volume, such\
+                          \ as prod/demo. Absent: NAMESPACE/NAME."
+                        maxLength: 256
+                        minLength: 1
+                        pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$"
+                        type: "string"
+                      s3:
+                        description: "A bucket of Amazon S3, or of a server that speaks\
+                          \ its protocol."
+                        properties:
+                          bucket:
+                            description: "Name of the bucket, which must exist."
+                            maxLength: 63
+                            minLength: 3
+                            pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$"
+                            type: "string"
+                          caSecret:
+                            description: "Secret whose ca.crt verifies the server.\
+                              \ Absent: the public CAs."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: "string"
+                          credentialsSecret:
+                            description: "Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
+                            maxLength: 253
+                            minLength: 1
+                            pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+                            type: "string"
+                          endpoint:
+                            description: "URL of the server, without a path. Absent:\
+                              \ Amazon's for the region."
+                            maxLength: 256
+                            pattern: "^https?://([-A-Za-z0-9.]+|\\[[0-9a-fA-F:]+\\\
+                              ])(:[0-9]{1,5})?/?$"
+                            type: "string"
+                          pathStyle:
+                            default: false
+                            description: "Whether the bucket is named in the path,\
+                              \ not in the host name."
+                            type: "boolean"
+                          region:
+                            default: "us-east-1"
+                            description: "Region of the bucket."
+                            maxLength: 63
+                            minLength: 1
+                            pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*$"
+                            type: "string"
+                          workloadIdentity:
+                            default: false
+                            description: "Whether nodes log in with their pod's identity;\
+                              \ see pod.serviceAccountAnnotations."
+                            type: "boolean"
+                        required:
+                        - "bucket"
+                        type: "object"
+                        x-kubernetes-validations:
+                        - message: "s3 has both credentialsSecret and workloadIdentity:\
+                            \ true, or neither; set one"
+                          rule: "has(self.credentialsSecret) != self.workloadIdentity"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "a store has both s3 and claimName, or neither; set\
+                        \ one"
+                      rule: "has(self.s3) != has(self.claimName)"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "before is set beside the id of a backup; remove one of\
+                    \ them"
+                  rule: "!has(self.before) || self.backup == 'latest'"
               rolling:
                 default:
                   maxUnavailable: 1
@@ -1814,6 +2232,9 @@ spec:
                 \ to Required and spec.security.anonymous to false, or remove spec.external"
               rule: "!has(self.external) || (has(self.security) && self.security.tls\
                 \ == 'Required' && !self.security.anonymous)"
+            - fieldPath: ".restore"
+              message: "spec.restore has no store; set spec.restore.store or spec.backup.store"
+              rule: "!has(self.restore) || has(self.restore.store) || has(self.backup)"
           status:
             description: "What is there. Only the operator writes it."
             properties:
@@ -1831,6 +2252,39 @@ spec:
                   targetReplicas:
                     description: "The size it wants."
                     type: "integer"
+                type: "object"
+              backup:
+                description: "Backups and rehearsals; absent without spec.backup."
+                properties:
+                  lastCompleted:
+                    description: "When the newest completed backup began."
+                    maxLength: 40
+                    type: "string"
+                  lastCompletedId:
+                    description: "The id of that backup."
+                    maxLength: 64
+                    type: "string"
+                  lastRehearsed:
+                    description: "When the last rehearsal that passed began."
+                    maxLength: 40
+                    type: "string"
+                  overdueAt:
+                    description: "From when a newer backup is overdue: the second\
+                      \ time of the schedule after it."
+                    maxLength: 40
+                    type: "string"
+                  rehearsalFailure:
+                    description: "Why the last rehearsal failed; absent once one passes."
+                    maxLength: 1024
+                    type: "string"
+                  rehearsalsUntil:
+                    description: "The same for the times of rehearse."
+                    maxLength: 40
+                    type: "string"
+                  scheduledUntil:
+                    description: "Times of the schedule up to this one are dealt with."
+                    maxLength: 40
+                    type: "string"
                 type: "object"
               clusterId:
                 description: "Identity of the data, kept for good."
@@ -2071,6 +2525,198 @@ spec:
         labelSelectorPath: ".status.selector"
         specReplicasPath: ".spec.replicas"
         statusReplicasPath: ".status.replicas"
+      status: {}
+---
+# Made from the Java types of crds; change those, then run dev.kvorum.crds.CrdYaml.
+apiVersion: "apiextensions.k8s.io/v1"
+kind: "CustomResourceDefinition"
+metadata:
+  labels:
+    app.kubernetes.io/name: kvorum-operator
+    app.kubernetes.io/instance: kvorum-operator
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/part-of: kvorum
+  name: "kvrestores.kvorum.dev"
+spec:
+  group: "kvorum.dev"
+  names:
+    kind: "KVRestore"
+    plural: "kvrestores"
+    shortNames:
+    - "kvr"
+    singular: "kvrestore"
+  scope: "Namespaced"
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: ".spec.cluster"
+      name: "Cluster"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.phase"
+      name: "Phase"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Complete\")].reason"
+      name: "Reason"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.backup"
+      name: "Backup"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.keys"
+      name: "Keys"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".status.bytes"
+      name: "Bytes"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "Age"
+      priority: 0
+      type: "date"
+    name: "v1alpha1"
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            description: "What is asked for. Only people and their tools write it."
+            properties:
+              backup:
+                default: "latest"
+                description: "The id of a backup, or latest: the newest completed\
+                  \ one."
+                maxLength: 64
+                pattern: "^(latest|[0-9]{8}T[0-9]{6}Z-[0-9a-f]+)$"
+                type: "string"
+              before:
+                description: "With latest: only a backup that began before this time,\
+                  \ such as 2027-01-05T09:00:00Z."
+                maxLength: 20
+                pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z$"
+                type: "string"
+              bucket:
+                description: "The bucket in the backup."
+                maxLength: 63
+                minLength: 1
+                pattern: "^[a-z0-9-]+$"
+                type: "string"
+              cluster:
+                description: "The KVCluster, in the same namespace."
+                maxLength: 63
+                minLength: 1
+                pattern: "^[a-z0-9-]+$"
+                type: "string"
+              existing:
+                default: "Keep"
+                description: "Keep writes only absent keys. Overwrite writes all."
+                enum:
+                - "Keep"
+                - "Overwrite"
+                type: "string"
+              into:
+                description: "The bucket that gets the keys, which must exist. Absent:\
+                  \ the same as bucket."
+                maxLength: 63
+                minLength: 1
+                pattern: "^[a-z0-9-]+$"
+                type: "string"
+              prefix:
+                description: "Only keys that begin with this text. Absent: all keys."
+                maxLength: 256
+                type: "string"
+            required:
+            - "bucket"
+            - "cluster"
+            type: "object"
+            x-kubernetes-validations:
+            - message: "spec cannot change; make another KVRestore"
+              rule: "self == oldSelf"
+            - message: "before is set beside the id of a backup; remove one of them"
+              rule: "!has(self.before) || self.backup == 'latest'"
+          status:
+            description: "What is there. Only the operator writes it."
+            properties:
+              backup:
+                description: "The id of the backup that is written or read."
+                maxLength: 64
+                type: "string"
+              bytes:
+                description: "Bytes so far."
+                type: "integer"
+              conditions:
+                description: "The condition Complete."
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: "When the status last changed."
+                      maxLength: 40
+                      type: "string"
+                    message:
+                      description: "Why, for people, with what to do next."
+                      maxLength: 1024
+                      type: "string"
+                    observedGeneration:
+                      description: "Generation of the spec that was judged."
+                      type: "integer"
+                    reason:
+                      description: "Why, as one word from a closed list."
+                      maxLength: 64
+                      minLength: 1
+                      type: "string"
+                    status:
+                      description: "True, False or Unknown."
+                      maxLength: 8
+                      type: "string"
+                    type:
+                      description: "What the statement is about."
+                      maxLength: 64
+                      minLength: 1
+                      type: "string"
+                  required:
+                  - "lastTransitionTime"
+                  - "message"
+                  - "reason"
+                  - "status"
+                  - "type"
+                  type: "object"
+                maxItems: 4
+                type: "array"
+                x-kubernetes-list-type: "map"
+                x-kubernetes-list-map-keys:
+                - "type"
+              id:
+                description: "The id under which the cluster runs it."
+                maxLength: 64
+                type: "string"
+              keys:
+                description: "Keys so far."
+                type: "integer"
+              phase:
+                description: "Waiting, Running, or one of the final Completed, Partial\
+                  \ and Failed."
+                enum:
+                - "Completed"
+                - "Failed"
+                - "Partial"
+                - "Running"
+                - "Waiting"
+                type: "string"
+              secondsLeft:
+                description: "Estimated time to the end, while it runs."
+                type: "integer"
+            required:
+            - "phase"
+            type: "object"
+        required:
+        - "spec"
+        type: "object"
+        description: "Writes keys of a backup into a running KVCluster, once."
+    served: true
+    storage: true
+    subresources:
       status: {}
 ---
 # Made from the Java types of crds; change those, then run dev.kvorum.crds.CrdYaml.

@@ -90,10 +90,13 @@ metadata:
     app.kubernetes.io/part-of: kvorum
 rules:
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters, kvusers]
+  resources: [kvclusters, kvusers, kvrestores]
   verbs: [list, watch]
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters/status, kvusers/status]
+  resources: [kvbackups]
+  verbs: [list, watch, create, delete]
+- apiGroups: [kvorum.dev]
+  resources: [kvclusters/status, kvusers/status, kvbackups/status, kvrestores/status]
   verbs: [patch]
 - apiGroups: [apps]
   resources: [statefulsets]

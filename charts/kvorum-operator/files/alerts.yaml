@@ -18,6 +18,22 @@ groups:
     annotations:
       summary: '{{ $labels.namespace }}/{{ $labels.cluster }} needs somebody: the condition Degraded says why'
       runbook_url: RUNBOOKS/KvorumDegraded.md
+  - alert: KvorumBackupOld
+    expr: |-
+      (kvorum_cluster_backup_overdue_timestamp_seconds > 0) < time()
+      unless on (namespace, cluster) kvorum_cluster_condition{condition="Asleep"} == 1
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: scheduled backups do not complete'
+      runbook_url: RUNBOOKS/KvorumBackupOld.md
+  - alert: KvorumRehearsalFailed
+    expr: kvorum_cluster_rehearsal_failed == 1
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: a backup could not be restored in a rehearsal'
+      runbook_url: RUNBOOKS/KvorumRehearsalFailed.md
   - alert: KvorumNotReady
     expr: |-
       kvorum_cluster_condition{condition="Ready"} == 0

@@ -4,10 +4,13 @@ An apply that makes an object needs create beside patch.
 */}}
 {{- define "kvorum.rules" -}}
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters, kvusers]
+  resources: [kvclusters, kvusers, kvrestores]
   verbs: [list, watch]
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters/status, kvusers/status]
+  resources: [kvbackups]
+  verbs: [list, watch, create, delete]
+- apiGroups: [kvorum.dev]
+  resources: [kvclusters/status, kvusers/status, kvbackups/status, kvrestores/status]
   verbs: [patch]
 - apiGroups: [apps]
   resources: [statefulsets]

@@ -449,3 +449,46 @@ tests:
   - alertname: KvorumCertificateEnds
     eval_time: 30m
     exp_alerts: []
+- name: KvorumBackupOld fires
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_cluster_backup_overdue_timestamp_seconds{namespace="shop", cluster="demo"}', values: '600x60'}
+  alert_rule_test:
+  - alertname: KvorumBackupOld
+    eval_time: 30m
+    exp_alerts:
+    - exp_labels: {namespace: 'shop', cluster: 'demo', severity: 'warning'}
+      exp_annotations:
+        summary: 'shop/demo: scheduled backups do not complete'
+        runbook_url: RUNBOOKS/KvorumBackupOld.md
+- name: KvorumBackupOld is silent
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_cluster_backup_overdue_timestamp_seconds{namespace="shop", cluster="demo"}', values: '7200x60'}
+  - {series: 'kvorum_cluster_backup_overdue_timestamp_seconds{namespace="shop", cluster="unscheduled"}', values: '0x60'}
+  - {series: 'kvorum_cluster_backup_overdue_timestamp_seconds{namespace="shop", cluster="asleep"}', values: '600x60'}
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="asleep", condition="Asleep"}', values: '1x60'}
+  alert_rule_test:
+  - alertname: KvorumBackupOld
+    eval_time: 30m
+    exp_alerts: []
+- name: KvorumRehearsalFailed fires
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_cluster_rehearsal_failed{namespace="shop", cluster="demo"}', values: '0x20 1x40'}
+  alert_rule_test:
+  - alertname: KvorumRehearsalFailed
+    eval_time: 30m
+    exp_alerts:
+    - exp_labels: {namespace: 'shop', cluster: 'demo', severity: 'warning'}
+      exp_annotations:
+        summary: 'shop/demo: a backup could not be restored in a rehearsal'
+        runbook_url: RUNBOOKS/KvorumRehearsalFailed.md
+- name: KvorumRehearsalFailed is silent
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_cluster_rehearsal_failed{namespace="shop", cluster="demo"}', values: '1x20 0x40'}
+  alert_rule_test:
+  - alertname: KvorumRehearsalFailed
+    eval_time: 30m
+    exp_alerts: []

@@ -107,10 +107,13 @@ metadata:
     helm.sh/chart: kvorum-operator-0.2.0
 rules:
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters, kvusers]
+  resources: [kvclusters, kvusers, kvrestores]
   verbs: [list, watch]
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters/status, kvusers/status]
+  resources: [kvbackups]
+  verbs: [list, watch, create, delete]
+- apiGroups: [kvorum.dev]
+  resources: [kvclusters/status, kvusers/status, kvbackups/status, kvrestores/status]
   verbs: [patch]
 - apiGroups: [apps]
   resources: [statefulsets]
@@ -424,6 +427,22 @@ spec:
       annotations:
         summary: '{{ $labels.namespace }}/{{ $labels.cluster }} needs somebody: the condition Degraded says why'
         runbook_url: https://runbooks.example.org/kvorum/KvorumDegraded.md
+    - alert: KvorumBackupOld
+      expr: |-
+        (kvorum_cluster_backup_overdue_timestamp_seconds > 0) < time()
+        unless on (namespace, cluster) kvorum_cluster_condition{condition="Asleep"} == 1
+      for: 15m
+      labels: {severity: warning}
+      annotations:
+        summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: scheduled backups do not complete'
+        runbook_url: https://runbooks.example.org/kvorum/KvorumBackupOld.md
+    - alert: KvorumRehearsalFailed
+      expr: kvorum_cluster_rehearsal_failed == 1
+      for: 1m
+      labels: {severity: warning}
+      annotations:
+        summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: a backup could not be restored in a rehearsal'
+        runbook_url: https://runbooks.example.org/kvorum/KvorumRehearsalFailed.md
     - alert: KvorumNotReady
       expr: |-
         kvorum_cluster_condition{condition="Ready"} == 0

@@ -31,10 +31,13 @@ metadata:
     helm.sh/chart: kvorum-operator-0.2.0
 rules:
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters, kvusers]
+  resources: [kvclusters, kvusers, kvrestores]
   verbs: [list, watch]
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters/status, kvusers/status]
+  resources: [kvbackups]
+  verbs: [list, watch, create, delete]
+- apiGroups: [kvorum.dev]
+  resources: [kvclusters/status, kvusers/status, kvbackups/status, kvrestores/status]
   verbs: [patch]
 - apiGroups: [apps]
   resources: [statefulsets]
@@ -90,10 +93,13 @@ metadata:
     helm.sh/chart: kvorum-operator-0.2.0
 rules:
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters, kvusers]
+  resources: [kvclusters, kvusers, kvrestores]
   verbs: [list, watch]
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters/status, kvusers/status]
+  resources: [kvbackups]
+  verbs: [list, watch, create, delete]
+- apiGroups: [kvorum.dev]
+  resources: [kvclusters/status, kvusers/status, kvbackups/status, kvrestores/status]
   verbs: [patch]
 - apiGroups: [apps]
   resources: [statefulsets]

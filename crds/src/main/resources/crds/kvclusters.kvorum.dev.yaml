@@ -2103,6 +2103,11 @@ spec:
                     description: "When the last rehearsal that passed began."
                     maxLength: 40
                     type: "string"
+                  overdueAt:
+                    description: "From when a newer backup is overdue: the second\
+                      \ time of the schedule after it."
+                    maxLength: 40
+                    type: "string"
                   rehearsalFailure:
                     description: "Why the last rehearsal failed; absent once one passes."
                     maxLength: 1024

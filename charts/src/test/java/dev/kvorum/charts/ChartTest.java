@@ -59,7 +59,8 @@ class ChartTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kvclusters.kvorum.dev", "kvusers.kvorum.dev"})
+    @ValueSource(
+            strings = {"kvclusters.kvorum.dev", "kvusers.kvorum.dev", "kvbackups.kvorum.dev", "kvrestores.kvorum.dev"})
     void definitionIsTheGeneratedOne(String name) {
         assertThat(Manifests.CHART.resolve("files/crds/" + name + ".yaml"))
                 .as("the definition drifted: copy it from %s", GENERATED)
@@ -67,7 +68,8 @@ class ChartTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kvclusters.kvorum.dev", "kvusers.kvorum.dev"})
+    @ValueSource(
+            strings = {"kvclusters.kvorum.dev", "kvusers.kvorum.dev", "kvbackups.kvorum.dev", "kvrestores.kvorum.dev"})
     void definitionIsRenderedAsItIsAndStaysWhenTheReleaseGoes(String name) {
         ObjectNode rendered = Manifests.ofChart("default")
                 .of(Kind.DEFINITION)

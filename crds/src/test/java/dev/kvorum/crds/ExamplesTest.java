@@ -42,7 +42,7 @@ class ExamplesTest {
                 assertThat(unknownFields(spec, small.get().resource())).isEmpty();
             } else if (object.path("kind").asText().equals("HorizontalPodAutoscaler")) {
                 assertThat(spec.at("/scaleTargetRef/apiVersion").asText()).isEqualTo(new KVCluster().getApiVersion());
-            } else {
+            } else if (!object.path("kind").asText().equals("PersistentVolumeClaim")) {
                 assertThat(unknownFields(spec, KVCluster.CRD_RESOURCE)).isEmpty();
                 assertThat(SpecRules.broken(Serialization.unmarshal(spec.toString(), KVClusterSpec.class)))
                         .isEmpty();

@@ -49,7 +49,13 @@ class ChartE2E {
         set(nodes.get(0), "before");
         ground.helm("uninstall", RELEASE, "-n", NAMESPACE, "--wait").mustSucceed();
         try {
-            ground.kubectl("get", "crd", "kvclusters.kvorum.dev", "kvusers.kvorum.dev")
+            ground.kubectl(
+                            "get",
+                            "crd",
+                            "kvclusters.kvorum.dev",
+                            "kvusers.kvorum.dev",
+                            "kvbackups.kvorum.dev",
+                            "kvrestores.kvorum.dev")
                     .mustSucceed();
             ground.kubectl("get", "kvc/demo", "service/demo-kv").mustSucceed();
             assertThat(ground.nodes("demo")).isEqualTo(nodes);

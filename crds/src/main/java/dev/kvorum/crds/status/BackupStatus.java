@@ -14,6 +14,11 @@ public record BackupStatus(
         @JsonPropertyDescription("The id of that backup.") @Size(max = 64) @Nullable
         String lastCompletedId,
 
+        @JsonPropertyDescription("From when a newer backup is overdue: the second time of the schedule after it.")
+        @Size(max = 40)
+        @Nullable
+        String overdueAt,
+
         @JsonPropertyDescription("When the last rehearsal that passed began.") @Size(max = 40) @Nullable
         String lastRehearsed,
 

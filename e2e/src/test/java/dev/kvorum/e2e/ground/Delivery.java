@@ -62,6 +62,8 @@ sealed interface Delivery {
             for (List<String> wait : List.of(
                     List.of("wait", "--for=condition=Established", "crd/kvclusters.kvorum.dev", "--timeout=30s"),
                     List.of("wait", "--for=condition=Established", "crd/kvusers.kvorum.dev", "--timeout=30s"),
+                    List.of("wait", "--for=condition=Established", "crd/kvbackups.kvorum.dev", "--timeout=30s"),
+                    List.of("wait", "--for=condition=Established", "crd/kvrestores.kvorum.dev", "--timeout=30s"),
                     List.of("rollout", "status", "deployment/" + RELEASE, "-n", NAMESPACE, "--timeout=120s"))) {
                 kubectl.run(wait.toArray(String[]::new)).mustSucceed();
             }

@@ -1,6 +1,7 @@
 package dev.kvorum.operator.act;
 
 import dev.kvorum.crds.KVCluster;
+import dev.kvorum.crds.status.BackupStatus;
 import dev.kvorum.crds.status.Condition;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.operator.autoscale.Cause;
@@ -10,10 +11,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,10 @@ public class ClusterMeter {
     public void show(KVCluster resource, KVClusterStatus status) {
         Place place = new Place(
                 resource.getMetadata().getNamespace(), resource.getMetadata().getName());
+        Shown former = shown.get(place);
+        if (former != null && (former.status.backup() == null) != (status.backup() == null)) {
+            forget(place.namespace(), place.name());
+        }
         shown.computeIfAbsent(place, any -> begin(place, status)).status = status;
     }
 
@@ -55,6 +62,9 @@ public class ClusterMeter {
             begun.gauges.add(gauge("condition", "Whether a condition is True", named, begun, now -> isTrue(now, type)));
         }
         addScaling(begun, tags);
+        if (status.backup() != null) {
+            addBackups(begun, tags);
+        }
         return begun;
     }
 
@@ -79,6 +89,32 @@ public class ClusterMeter {
                     begun,
                     now -> isReason(now, cause)));
         }
+    }
+
+    private void addBackups(Shown begun, Tags tags) {
+        begun.gauges.add(gauge(
+                "backup.timestamp.seconds",
+                "Start of the last backup",
+                tags,
+                begun,
+                time(BackupStatus::lastCompleted)));
+        begun.gauges.add(gauge(
+                "backup.overdue.timestamp.seconds", "When one is overdue", tags, begun, time(BackupStatus::overdueAt)));
+        begun.gauges.add(gauge(
+                "rehearsal.timestamp.seconds", "Last good rehearsal", tags, begun, time(BackupStatus::lastRehearsed)));
+        begun.gauges.add(gauge(
+                "rehearsal.failed",
+                "Whether the last rehearsal failed",
+                tags,
+                begun,
+                now -> now.backup() == null || now.backup().rehearsalFailure() == null ? 0 : 1));
+    }
+
+    private static ToDoubleFunction<KVClusterStatus> time(Function<BackupStatus, @Nullable String> field) {
+        return now -> {
+            String text = now.backup() == null ? null : field.apply(now.backup());
+            return text == null ? 0 : Instant.parse(text).getEpochSecond();
+        };
     }
 
     private static double isReason(KVClusterStatus status, Cause cause) {

@@ -42,9 +42,17 @@ final class NodePod {
                 .withAnnotations(
                         zoneSettings.isFirstRendering() ? Map.of() : Map.of(SCRATCH_IS_NO_DATA, NodeContainer.SCRATCH))
                 .addToAnnotations(pod.annotations())
+                .addToAnnotations(identity(pod))
                 .endMetadata()
                 .withSpec(spec(blueprint, zone))
                 .build();
+    }
+
+    /** A cloud gives a pod its identity when the pod is made, so other annotations of the account need new pods. */
+    private static Map<String, String> identity(PodSettings pod) {
+        return pod.serviceAccountAnnotations().isEmpty()
+                ? Map.of()
+                : Map.of("kvorum.dev/account-hash", Stamp.hash(pod.serviceAccountAnnotations()));
     }
 
     private static PodSpec spec(Blueprint blueprint, Zone zone) {

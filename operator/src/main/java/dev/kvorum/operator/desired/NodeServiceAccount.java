@@ -11,7 +11,9 @@ final class NodeServiceAccount {
     static ServiceAccount of(Blueprint blueprint) {
         ClusterRef cluster = blueprint.cluster();
         return Stamp.on(new ServiceAccountBuilder()
-                .withMetadata(cluster.metadata(cluster.nodesService()).build())
+                .withMetadata(cluster.metadata(cluster.nodesService())
+                        .addToAnnotations(blueprint.spec().pod().serviceAccountAnnotations())
+                        .build())
                 .withAutomountServiceAccountToken(false)
                 .build());
     }

@@ -52,6 +52,7 @@ class MetricsPageIT {
                           replicas: 1
                           zones: [{name: zone-a}]
                           replication: {factor: 1}
+                          backup: {store: {claimName: backups}}
                         """, KVCluster.class)).create();
         String page = Files.readString(PAGE);
 

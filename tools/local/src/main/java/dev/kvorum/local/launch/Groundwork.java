@@ -16,12 +16,15 @@ import java.util.List;
 
 /**
  * Creates the Kubernetes objects that every local cluster needs: namespaces, service accounts, the storage class, and
- * the CustomResourceDefinitions of KVCluster and KVUser.
+ * the CustomResourceDefinitions of Kvorum.
  */
 public final class Groundwork {
 
-    private static final List<String> DEFINITIONS =
-            List.of("/crds/kvclusters.kvorum.dev.yaml", "/crds/kvusers.kvorum.dev.yaml");
+    private static final List<String> DEFINITIONS = List.of(
+            "/crds/kvclusters.kvorum.dev.yaml",
+            "/crds/kvusers.kvorum.dev.yaml",
+            "/crds/kvbackups.kvorum.dev.yaml",
+            "/crds/kvrestores.kvorum.dev.yaml");
 
     private Groundwork() {}
 

@@ -40,9 +40,12 @@ record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
         for (ObjectNode object : objects) {
             String kind = Json.text(object, "kind");
             String namespace = object.at("/metadata/namespace").asText("default");
-            String path = "/apis/kvorum.dev/v1alpha1/namespaces/" + namespace + '/' + kind.toLowerCase(Locale.ROOT)
-                    + "s/" + Meta.name(object);
-            String wrong = kind.matches("KVCluster|KVUser") ? api.apply(path, object) : "a " + kind + " needs kubectl";
+            String group = kind.startsWith("KV") ? "/apis/kvorum.dev/v1alpha1" : "/api/v1";
+            String path =
+                    group + "/namespaces/" + namespace + '/' + kind.toLowerCase(Locale.ROOT) + "s/" + Meta.name(object);
+            String wrong = kind.matches("KV(Cluster|User|Backup|Restore)|PersistentVolumeClaim|Secret")
+                    ? api.apply(path, object)
+                    : "a " + kind + " needs kubectl";
             if (!wrong.isEmpty()) {
                 throw new FailedException(file + " is refused: " + wrong);
             }

@@ -1,0 +1,37 @@
+# A cluster that is backed up every hour, and checks every Sunday that its latest backup restores. If the cluster and
+# its nodes' volumes are deleted, applying this file again brings the data back. See docs/operating/backup.md.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: backups
+spec:
+  accessModes: [ReadWriteMany]
+  resources:
+    requests: {storage: 20Gi}
+---
+apiVersion: kvorum.dev/v1alpha1
+kind: KVCluster
+metadata:
+  name: demo
+spec:
+  replicas: 3
+  zones:
+  - name: zone-a
+  - name: zone-b
+  - name: zone-c
+  storage: {size: 1Gi}
+  resources:
+    requests: {cpu: 100m, memory: 512Mi}
+    limits: {memory: 1Gi}
+  backup:
+    store:
+      # A claim is deleted with its namespace. In production, use a bucket in its place:
+      #   s3: {bucket: backups, region: eu-central-1, credentialsSecret: s3-keys}
+      #   encryptionSecret: backup-key
+      claimName: backups
+    schedule: "0 * * * *"
+    rehearse: "0 4 * * 0"
+    keep: 14d
+  restore:
+    backup: latest
+    ifNone: Empty
