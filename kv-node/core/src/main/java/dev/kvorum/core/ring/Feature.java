@@ -26,10 +26,12 @@ public enum Feature {
     /** Leader buckets, database numbers, programs, idempotency keys, explanations, and homes that move by load. */
     LEADERS(9),
     /** Collections, scripts, pub/sub, the other Redis commands that run at the home, and {@link BucketTraits}. */
-    REDIS(10);
+    REDIS(10),
+    /** The authority records backups, rehearsals and restores, and a cluster can be founded from a backup. */
+    BACKUPS(11);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 10;
+    public static final int KNOWN_LEVEL = 11;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;

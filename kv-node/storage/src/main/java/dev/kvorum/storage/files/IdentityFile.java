@@ -27,8 +27,11 @@ public final class IdentityFile {
     /** The format that may hold collections with their pages, and buckets with traits such as one slot. */
     public static final int REDIS = 6;
 
+    /** The format that may hold the authority's record of backups, or a cluster that is founded from one. */
+    public static final int BACKUPS = 7;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = REDIS;
+    public static final int FORMAT = BACKUPS;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;
