@@ -30,11 +30,16 @@ public final class KeyFiles {
 
     /** The files by name. Blocks, and throws {@link InvalidKeys} if one cannot be read. */
     public static SortedMap<String, byte[]> read(Path directory) {
+        return read(directory, USED);
+    }
+
+    /** The same for the files with these names. */
+    public static SortedMap<String, byte[]> read(Path directory, Pattern names) {
         try {
             // A kubelet replaces all files at once by moving this link. Following it once gives files of one version.
             Path version = directory.resolve("..data");
             var files = new TreeMap<String, byte[]>();
-            for (Path file : used(Files.isDirectory(version) ? version.toRealPath() : directory)) {
+            for (Path file : used(Files.isDirectory(version) ? version.toRealPath() : directory, names)) {
                 if (!Files.isRegularFile(file) || Files.size(file) > MOST_BYTES) {
                     throw new InvalidKeys(name(file) + " is no file of at most 1 MiB");
                 }
@@ -62,7 +67,7 @@ public final class KeyFiles {
                         StandardOpenOption.SYNC);
                 Files.move(written, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
             }
-            for (Path file : used(directory)) {
+            for (Path file : used(directory, USED)) {
                 if (!files.containsKey(name(file))) {
                     Files.delete(file);
                 }
@@ -74,10 +79,15 @@ public final class KeyFiles {
 
     /** What a node reports once it has loaded these files: 16 hexadecimal digits. */
     public static String hash(Map<String, byte[]> files) {
+        return hash(files, USED);
+    }
+
+    /** The same for the files with these names. */
+    public static String hash(Map<String, byte[]> files, Pattern names) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             new TreeMap<>(files).forEach((name, content) -> {
-                if (USED.matcher(name).matches()) {
+                if (names.matcher(name).matches()) {
                     digest.update((name + " " + content.length + "\n").getBytes(StandardCharsets.UTF_8));
                     digest.update(content);
                 }
@@ -88,9 +98,9 @@ public final class KeyFiles {
         }
     }
 
-    private static List<Path> used(Path directory) throws IOException {
+    private static List<Path> used(Path directory, Pattern names) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> USED.matcher(name(file)).matches()).toList();
+            return files.filter(file -> names.matcher(name(file)).matches()).toList();
         }
     }
 

@@ -76,6 +76,10 @@ final class NodeDocuments {
         json.field("linksBehind", keyring.linksBehind());
         keys.certificateEnd().ifPresent(end -> json.field("certificateEndsMs", end.toEpochMilli()));
         Optional.ofNullable(keyring.problem()).ifPresent(problem -> json.field("problem", problem));
+        if (!keyring.backupFiles().files().isEmpty()) {
+            json.field("backupHash", keyring.backupFiles().hash());
+        }
+        Optional.ofNullable(keyring.backupProblem()).ifPresent(problem -> json.field("backupProblem", problem));
         json.endObject();
     }
 

@@ -5,6 +5,7 @@ import dev.kvorum.keys.InvalidKeys;
 import dev.kvorum.keys.KeyFiles;
 import dev.kvorum.keys.Keys;
 import dev.kvorum.keys.Policy;
+import dev.kvorum.keys.backup.BackupFiles;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslProvider;
@@ -35,6 +36,8 @@ public final class Keyring {
     private volatile LoadedKeys now = LoadedKeys.NONE;
     private volatile Policy policy = Policy.OPEN;
     private volatile @Nullable String problem;
+    private volatile BackupFiles backupFiles = BackupFiles.NONE;
+    private volatile @Nullable String backupProblem;
 
     private Keyring(@Nullable Path directory, SslProvider provider) {
         this.directory = directory;
@@ -99,6 +102,16 @@ public final class Keyring {
         return problem;
     }
 
+    /** The backup files that were read last. Their content is checked when it is asked for. */
+    public BackupFiles backupFiles() {
+        return backupFiles;
+    }
+
+    /** Why the present backup files cannot be used; null if they can. */
+    public @Nullable String backupProblem() {
+        return backupProblem;
+    }
+
     public FailureLog peerFailures() {
         return peerFailures;
     }
@@ -126,7 +139,25 @@ public final class Keyring {
         });
     }
 
+    private void loadBackupFiles(Path from) {
+        try {
+            BackupFiles read = BackupFiles.read(from);
+            if (backupProblem != null || !read.hash().equals(backupFiles.hash())) {
+                backupFiles = read;
+                var _ = read.backup();
+                var _ = read.restore();
+                backupProblem = null;
+            }
+        } catch (InvalidKeys invalid) {
+            if (!Objects.equals(invalid.getMessage(), backupProblem)) {
+                LOG.warn("the backup files in {} cannot be used: {}", from, invalid.getMessage());
+            }
+            backupProblem = invalid.getMessage();
+        }
+    }
+
     private void load(Path from) {
+        loadBackupFiles(from);
         Map<String, byte[]> files = KeyFiles.read(from);
         String hash = KeyFiles.hash(files);
         if (hash.equals(now.hash())) {

@@ -1,0 +1,62 @@
+package dev.kvorum.core.backup.catalogue;
+
+import java.util.Locale;
+
+/** Work with a backup store has failed. The message is one line that names the cause and the file, and no secret. */
+public final class BackupFailure extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+    private static final int MOST_CHARS = 900;
+
+    /** The cause, as a stable code. */
+    public enum Code {
+        STORE_MISCONFIGURED,
+        STORE_DENIED,
+        /** The bucket or directory does not exist. */
+        STORE_MISSING,
+        STORE_FULL,
+        STORE_SLOW,
+        STORE_UNAVAILABLE,
+        FILE_MISSING,
+        FILE_DAMAGED,
+        WRONG_KEY,
+        NEWER_FORMAT,
+        NO_BACKUP,
+        UNRELATED_CLUSTERS,
+        /** This node's own disk is full or has failed. */
+        NODE_DISK,
+        CANCELLED;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        /** Whether the same work may succeed later or on another node, without anybody's help. */
+        public boolean mayPass() {
+            return this == STORE_SLOW || this == STORE_UNAVAILABLE || this == NODE_DISK || this == CANCELLED;
+        }
+    }
+
+    private final Code code;
+
+    public BackupFailure(Code code, String message) {
+        super(message.substring(0, Math.min(message.length(), MOST_CHARS)).replaceAll("[\\p{Cntrl}\\v]+", " "));
+        this.code = code;
+    }
+
+    public static BackupFailure damaged(String file, String how) {
+        return new BackupFailure(Code.FILE_DAMAGED, file + " is damaged: " + how);
+    }
+
+    public static BackupFailure missing(String file) {
+        return new BackupFailure(Code.FILE_MISSING, file + " is missing from the store");
+    }
+
+    public Code code() {
+        return code;
+    }
+
+    public String message() {
+        return String.valueOf(getMessage());
+    }
+}

@@ -1,0 +1,177 @@
+package dev.kvorum.core.backup.catalogue;
+
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * All that a listing of a store's prefix has found.
+ *
+ * @param backups kept by cluster, and oldest first
+ * @param unreadable backups whose manifest is damaged or of a newer format
+ * @param remains directories without a manifest: of backups that run, have failed or were half deleted
+ */
+public record Catalogue(List<Summary> backups, List<Unreadable> unreadable, List<BackupRef> remains) {
+
+    public static final String LATEST = "latest";
+
+    /** A backup whose manifest cannot be used, and why. */
+    public record Unreadable(BackupRef ref, Code code, String message) {}
+
+    public Catalogue {
+        backups = backups.stream()
+                .sorted(Comparator.comparing((Summary each) -> each.ref().clusterId())
+                        .thenComparingLong(each -> each.heading().sequence())
+                        .thenComparing(each -> each.ref().id()))
+                .toList();
+        unreadable = List.copyOf(unreadable);
+        remains = List.copyOf(remains);
+    }
+
+    /** Whether there is no backup of any kind. Only then may a cluster that should be restored start empty. */
+    public boolean isEmpty() {
+        return backups.isEmpty() && unreadable.isEmpty();
+    }
+
+    /** The part that belongs to one cluster. */
+    public Catalogue of(String clusterId) {
+        Predicate<BackupRef> own = ref -> ref.clusterId().equals(clusterId);
+        return new Catalogue(
+                backups.stream().filter(each -> own.test(each.ref())).toList(),
+                unreadable.stream().filter(each -> own.test(each.ref())).toList(),
+                remains.stream().filter(own).toList());
+    }
+
+    /** The backup with this id, or the {@link #LATEST} completed one. Throws {@link BackupFailure}. */
+    public Summary find(String id) {
+        if (id.equals(LATEST)) {
+            return newest(Long.MAX_VALUE, any -> true, "");
+        }
+        refuseUnreadable(id::equals);
+        return backups.stream()
+                .filter(each -> each.ref().id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new BackupFailure(Code.NO_BACKUP, "the store has no backup " + id));
+    }
+
+    /** The newest completed backup that began before this time of day. Throws {@link BackupFailure}. */
+    public Summary before(long wallMs) {
+        String lastId = BackupRef.idAt(wallMs - 1, -1);
+        return newest(wallMs, id -> id.compareTo(lastId) <= 0, " from before " + Instant.ofEpochMilli(wallMs));
+    }
+
+    private Summary newest(long beforeMs, Predicate<String> isEarlyId, String when) {
+        var newest = new TreeMap<String, Summary>();
+        completed()
+                .filter(each -> each.heading().beganMs() < beforeMs)
+                .forEach(each -> newest.put(each.ref().clusterId(), each));
+        newest.values().forEach(one -> newest.values().forEach(other -> requireKin(one.heading(), other.heading())));
+        Optional<Summary> found = newest.values().stream()
+                .max(Comparator.comparingLong(each -> each.heading().beganMs()));
+        // Otherwise a damaged manifest would silently bring older data back. Ids tell only the second.
+        String firstId =
+                found.map(each -> BackupRef.idAt(each.heading().beganMs(), 0)).orElse("");
+        refuseUnreadable(isEarlyId.and(id -> id.compareTo(firstId) >= 0));
+        return found.orElseThrow(() -> new BackupFailure(Code.NO_BACKUP, "the store has no completed backup" + when));
+    }
+
+    private static void requireKin(Heading one, Heading other) {
+        String first = one.ref().clusterId();
+        String second = other.ref().clusterId();
+        if (!first.equals(second)
+                && !one.ancestors().contains(second)
+                && !other.ancestors().contains(first)) {
+            throw new BackupFailure(
+                    Code.UNRELATED_CLUSTERS,
+                    "the backups " + one.ref() + " and " + other.ref()
+                            + " are of clusters that do not descend from one another; name a backup by its id");
+        }
+    }
+
+    private void refuseUnreadable(Predicate<String> ids) {
+        for (Unreadable each : unreadable) {
+            if (ids.test(each.ref().id())) {
+                throw new BackupFailure(each.code(), each.message());
+            }
+        }
+    }
+
+    private Stream<Summary> completed() {
+        return backups.stream().filter(each -> !each.heading().partial());
+    }
+
+    /** The {@link Heading#sequence} for this cluster's next manifest. */
+    public long nextSequence(String clusterId) {
+        List<Summary> own = of(clusterId).backups;
+        return own.isEmpty() ? 1 : own.getLast().heading().sequence() + 1;
+    }
+
+    /** The backups that build directly on this one, which must therefore stay. */
+    public List<Summary> children(BackupRef parent) {
+        return backups.stream()
+                .filter(each -> each.heading().parentRef().equals(Optional.of(parent)))
+                .toList();
+    }
+
+    /**
+     * What the cluster's next backup may build on; empty if it must be full. A new key begins a new chain, so that the
+     * former one can be given up some day.
+     */
+    public Optional<Summary> parent(String clusterId, long wallMs, long fullEveryMs, String keyId) {
+        Catalogue own = of(clusterId);
+        return own.completed().reduce((older, newer) -> newer).filter(last -> {
+            Heading root = own.roots().apply(last);
+            return root.parent() == null
+                    && Math.abs(wallMs - root.beganMs()) < fullEveryMs
+                    && last.keyIds().equals(List.of(keyId));
+        });
+    }
+
+    /**
+     * What the cluster's leader deletes while no backup runs, children before their parents: remains, and whole chains
+     * whose newest backup is older than {@code keepMs}. The newest completed backup stays, and so does the newest one
+     * whose chain is unbroken.
+     */
+    public List<BackupRef> expired(String clusterId, long wallMs, long keepMs) {
+        Catalogue own = of(clusterId);
+        Function<Summary, Heading> root = own.roots();
+        Set<Heading> kept = new LinkedHashSet<>();
+        own.backups.stream()
+                .filter(each -> wallMs - each.heading().beganMs() <= keepMs)
+                .map(root)
+                .forEach(kept::add);
+        for (Summary each : own.completed().toList().reversed()) {
+            kept.add(root.apply(each));
+            if (root.apply(each).parent() == null) {
+                break;
+            }
+        }
+        own.unreadable.forEach(each -> own.likelyParent(each.ref()).map(root).ifPresent(kept::add));
+        Stream<Summary> old = own.backups.reversed().stream().filter(each -> !kept.contains(root.apply(each)));
+        return Stream.concat(old.map(Summary::ref), own.remains.stream()).toList();
+    }
+
+    private Optional<Summary> likelyParent(BackupRef child) {
+        return completed()
+                .filter(each -> each.ref().id().compareTo(child.id()) < 0)
+                .reduce((older, newer) -> newer);
+    }
+
+    /** For each backup of one cluster, the oldest backup to which its parents lead. */
+    private Function<Summary, Heading> roots() {
+        var roots = new TreeMap<String, Heading>();
+        for (Summary each : backups) {
+            String parent = each.heading().parent();
+            roots.put(each.ref().id(), parent == null ? each.heading() : roots.getOrDefault(parent, each.heading()));
+        }
+        return each -> roots.getOrDefault(each.ref().id(), each.heading());
+    }
+}

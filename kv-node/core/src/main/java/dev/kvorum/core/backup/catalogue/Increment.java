@@ -1,0 +1,52 @@
+package dev.kvorum.core.backup.catalogue;
+
+import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.lane.HashTree;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+
+/** Decides which objects of a range a backup must upload, and makes the range's hash list. */
+public final class Increment {
+
+    private final LiveHashes parent;
+    private final long wallMs;
+    private final HashChanges list;
+    private Contents contents = Contents.NONE;
+
+    /**
+     * @param parent what the parent's chain holds in the range's slots; empty for a full backup
+     * @param wallMs keys that are dead at this time of the cluster's clock are left out
+     */
+    public Increment(LiveHashes parent, long wallMs, HashChanges list) {
+        this.parent = parent;
+        this.wallMs = wallMs;
+        this.list = list;
+    }
+
+    /** Takes each object of the range once, and says whether it goes into a piece. */
+    public boolean offer(Key key, KvObject object) {
+        // Without an expired value that has links, nothing would ever delete its pages.
+        if (object.isAbsent()
+                || (object.deadSinceMs() <= wallMs && Orphans.linksOf(object).isEmpty())) {
+            contents = contents.plus(new Contents(0, 0, 0, object.highestHlc()));
+            return false;
+        }
+        long hash = HashTree.hashOf(key, object);
+        contents = contents.with(key, object, hash);
+        boolean isNew = !parent.take(key.slot(), hash);
+        if (isNew) {
+            list.change(key.slot(), hash, 1);
+        }
+        return isNew;
+    }
+
+    /** Lists the parent's hashes that no object had as gone. */
+    public Contents finish() {
+        parent.forEach((slot, hash, count) -> {
+            for (int i = 0; i < count; i++) {
+                list.change(slot, hash, -1);
+            }
+        });
+        return contents;
+    }
+}

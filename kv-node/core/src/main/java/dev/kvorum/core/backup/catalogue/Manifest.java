@@ -1,0 +1,37 @@
+package dev.kvorum.core.backup.catalogue;
+
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Checks;
+import dev.kvorum.core.ring.Slots;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Describes a backup. It is written last; without it, a backup does not exist.
+ *
+ * @param buckets by number
+ * @param ranges they cover each slot once, and are kept in order
+ */
+public record Manifest(Heading heading, List<BucketSettings> buckets, List<StoredRange> ranges) {
+
+    public Manifest {
+        buckets = List.copyOf(buckets);
+        ranges = ranges.stream()
+                .sorted(Comparator.comparingInt(range -> range.slots().first()))
+                .toList();
+        int next = 0;
+        for (StoredRange range : ranges) {
+            Checks.require(range.slots().first() == next, "a range", range.slots(), "it must begin at " + next);
+            next = range.slots().end();
+        }
+        Checks.require(next == Slots.COUNT, "the end of the ranges", next, "they must cover all slots");
+    }
+
+    public Summary summary() {
+        return new Summary(
+                heading,
+                ranges.stream().map(StoredRange::contents).reduce(Contents.NONE, Contents::plus),
+                ranges.stream().mapToLong(StoredRange::storedBytes).sum(),
+                ranges.stream().map(StoredRange::keyId).distinct().toList());
+    }
+}
