@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where backups are kept, and with which keys they are encrypted. */
@@ -36,6 +37,14 @@ public record Store(
         @Pattern(BackupRules.OBJECT)
         @Nullable
         String encryptionSecret) {
+
+    /** The names of the Secrets that the store needs. */
+    public Stream<String> secrets() {
+        Stream<String> ofServer = s3 == null
+                ? Stream.empty()
+                : Stream.concat(Stream.ofNullable(s3.credentialsSecret()), Stream.ofNullable(s3.caSecret()));
+        return Stream.concat(ofServer, Stream.ofNullable(encryptionSecret));
+    }
 
     /** A bucket, and how nodes log in to it. */
     @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -2,6 +2,7 @@ package dev.kvorum.operator.desired;
 
 import dev.kvorum.crds.spec.Resources;
 import dev.kvorum.crds.spec.Zone;
+import dev.kvorum.operator.desired.store.StoreVolume;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -53,13 +54,11 @@ final class NodeContainer {
                 .withImagePullPolicy("IfNotPresent")
                 .withEnv(environment(blueprint.cluster(), zone))
                 .addAllToEnv(zoneSettings.mountsKeys() ? List.of(variable(KEYS_VARIABLE, KEYS_PATH)) : List.of())
+                .addAllToEnv(zoneSettings.ofStores(StoreVolume::variable))
                 .withPorts(ports(blueprint, zoneSettings))
-                .withVolumeMounts(
-                        mount(CONFIG, CONFIG_PATH),
-                        mount(ADMIN, ADMIN_PATH),
-                        mount(DATA, DATA_PATH),
-                        mount(SCRATCH, "/tmp"))
+                .withVolumeMounts(mounts())
                 .addAllToVolumeMounts(zoneSettings.mountsKeys() ? List.of(mount(KEYS, KEYS_PATH)) : List.of())
+                .addAllToVolumeMounts(zoneSettings.ofStores(StoreVolume::mount))
                 .withResources(resources(zone.resourcesOr(zoneSettings.resources())))
                 // The admin API answers even before the store is open, so 600 s of silence mean a hung process.
                 .withStartupProbe(probe("/health/started", 1, 600))
@@ -69,6 +68,11 @@ final class NodeContainer {
                 .withSecurityContext(locked())
                 .withTerminationMessagePolicy(zoneSettings.keepsLastWords() ? "FallbackToLogsOnError" : null)
                 .build();
+    }
+
+    private static List<VolumeMount> mounts() {
+        return List.of(
+                mount(CONFIG, CONFIG_PATH), mount(ADMIN, ADMIN_PATH), mount(DATA, DATA_PATH), mount(SCRATCH, "/tmp"));
     }
 
     private static List<ContainerPort> ports(Blueprint blueprint, ZoneSettings zoneSettings) {

@@ -2,6 +2,7 @@ package dev.kvorum.operator.desired;
 
 import dev.kvorum.crds.spec.PodSettings;
 import dev.kvorum.crds.spec.Zone;
+import dev.kvorum.operator.desired.store.StoreVolume;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
@@ -74,10 +75,8 @@ final class NodePod {
                 .withSecurityContext(restricted(zoneSettings))
                 .withContainers(NodeContainer.of(blueprint, zone))
                 .withVolumes(volumes(cluster, NodeConfigMap.settingsOf(zoneSettings)))
-                .addAllToVolumes(
-                        zoneSettings.mountsKeys()
-                                ? List.of(secret(NodeContainer.KEYS, cluster.keysSecret()))
-                                : List.of())
+                .addAllToVolumes(zoneSettings.ofStores(StoreVolume::volume))
+                .addAllToVolumes(keys(cluster, zoneSettings))
                 .build();
     }
 
@@ -118,6 +117,10 @@ final class NodePod {
                         .withNewEmptyDir()
                         .endEmptyDir()
                         .build());
+    }
+
+    private static List<Volume> keys(ClusterRef cluster, ZoneSettings zoneSettings) {
+        return zoneSettings.mountsKeys() ? List.of(secret(NodeContainer.KEYS, cluster.keysSecret())) : List.of();
     }
 
     private static Volume secret(String volume, String secret) {

@@ -5,6 +5,7 @@ import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.crds.spec.PodSettings;
 import dev.kvorum.crds.spec.Resources;
 import dev.kvorum.crds.spec.Zone;
+import dev.kvorum.operator.desired.store.StoreVolume;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param claims version of the rules for building volume claims, fixed once the StatefulSet exists; null means version
  *     1
  * @param imageNamed true if the spec names the image; null if the operator chose it
+ * @param storeClaims the claims that pods mount for backups
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ZoneSettings(
@@ -47,7 +50,8 @@ public record ZoneSettings(
         List<Zone> zones,
         @Nullable Users users,
         @Nullable Integer claims,
-        @Nullable Boolean imageNamed) {
+        @Nullable Boolean imageNamed,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> storeClaims) {
 
     /**
      * Annotation in which a StatefulSet carries its zone's pod settings, such as image and resources, as JSON. It is a
@@ -72,6 +76,7 @@ public record ZoneSettings(
     public ZoneSettings {
         config = new TreeMap<>(config);
         zones = List.copyOf(zones);
+        storeClaims = List.copyOf(Objects.requireNonNullElse(storeClaims, List.of()));
     }
 
     public static ZoneSettings of(KVClusterSpec spec, String standardImage, Users users) {
@@ -95,7 +100,8 @@ public record ZoneSettings(
                 spec.zones(),
                 users == Users.OURS ? null : users,
                 CLAIMS,
-                spec.image() == null ? null : Boolean.TRUE);
+                spec.image() == null ? null : Boolean.TRUE,
+                StoreVolume.claims(spec));
     }
 
     /**
@@ -108,6 +114,10 @@ public record ZoneSettings(
         } catch (RuntimeException e) {
             return Optional.empty();
         }
+    }
+
+    <T> List<T> ofStores(Function<StoreVolume, T> part) {
+        return storeClaims.stream().map(StoreVolume::new).map(part).toList();
     }
 
     public String json() {
@@ -144,7 +154,8 @@ public record ZoneSettings(
                 zonesAfter(other),
                 users,
                 other.claims,
-                imageNamed);
+                imageNamed,
+                storeClaims);
     }
 
     /** A {@code nodeWeight} that the spec has dropped is stored as 1, so that the nodes return to that. */
@@ -168,7 +179,18 @@ public record ZoneSettings(
 
     public ZoneSettings withVolume(String size, @Nullable String className) {
         return new ZoneSettings(
-                rendering, image, resources, config, pod, size, className, zones, users, claims, imageNamed);
+                rendering,
+                image,
+                resources,
+                config,
+                pod,
+                size,
+                className,
+                zones,
+                users,
+                claims,
+                imageNamed,
+                storeClaims);
     }
 
     /**
@@ -188,7 +210,8 @@ public record ZoneSettings(
                 zones,
                 other.users,
                 other.claims,
-                imageNamed);
+                imageNamed,
+                storeClaims);
     }
 
     /**
@@ -218,7 +241,8 @@ public record ZoneSettings(
                 List.of(new Zone(zone, 1, zone(zone).nodeSelector())),
                 users,
                 null,
-                null);
+                null,
+                storeClaims);
         return Stamp.hash(pods);
     }
 
@@ -271,6 +295,7 @@ public record ZoneSettings(
                 "zones[].resources");
         addIf(names, !config.equals(wanted.config), "config");
         addIf(names, !pod.equals(wanted.pod), "pod");
+        addIf(names, !storeClaims.equals(wanted.storeClaims), "store.claimName");
         addIf(names, !selectors().equals(wanted.selectors()) && sameZones(wanted), "zones[].nodeSelector");
         addIf(names, users != wanted.users, "the user of pods");
         IntStream.range(Math.min(rendering, wanted.rendering), Math.max(rendering, wanted.rendering))

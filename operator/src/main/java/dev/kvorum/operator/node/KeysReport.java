@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param accept the numbers of the peer keys that it accepts, and {@code plain} if it accepts peers without one
  * @param linksBehind how many of its links and streams do not have the key in use yet
  * @param problem why it has refused newer files; null if it has not
+ * @param backupHash of its backup files; null if it has none, or is too old for them
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record KeysReport(
@@ -19,7 +20,8 @@ public record KeysReport(
         String tls,
         boolean anonymous,
         int linksBehind,
-        @Nullable String problem) {
+        @Nullable String problem,
+        @Nullable String backupHash) {
 
     public KeysReport {
         accept = List.copyOf(accept);

@@ -11,7 +11,7 @@ import java.util.Optional;
  * The keys of a cluster as they are stored, and what its user supplies or asks for.
  *
  * @param stored empty if neither of the two Secrets holds them
- * @param supplied the Secrets that {@code spec.security} names, by name
+ * @param supplied the Secrets that the spec names, by name
  * @param annotations those of the KVCluster
  */
 public record KeysSeen(Optional<KeySet> stored, Map<String, Supplied> supplied, Map<String, String> annotations) {

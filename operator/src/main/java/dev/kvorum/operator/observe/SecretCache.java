@@ -1,10 +1,12 @@
 package dev.kvorum.operator.observe;
 
 import dev.kvorum.crds.KVCluster;
+import dev.kvorum.crds.backup.Store;
 import dev.kvorum.crds.spec.Security;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.ClusterSecrets;
 import dev.kvorum.operator.desired.KeySet;
+import dev.kvorum.operator.desired.store.StoreVolume;
 import dev.kvorum.operator.observe.KeysSeen.Supplied;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -56,6 +58,9 @@ final class SecretCache {
         Stream.concat(Stream.ofNullable(security.certificateSecret()), Stream.ofNullable(security.clientCaSecret()))
                 .distinct()
                 .forEach(name -> supplied.put(name, supplied(cluster, name, view)));
+        StoreVolume.stores(resource.getSpec())
+                .flatMap(Store::secrets)
+                .forEach(name -> supplied.computeIfAbsent(name, _ -> supplied(cluster, name, view)));
         var keys = new KeysSeen(stored, supplied, annotations(resource));
         return new Reading(secrets, keys, resource.getMetadata().getGeneration(), now);
     }

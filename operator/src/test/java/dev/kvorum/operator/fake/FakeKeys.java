@@ -3,6 +3,7 @@ package dev.kvorum.operator.fake;
 import dev.kvorum.keys.KeyFiles;
 import dev.kvorum.keys.Pem;
 import dev.kvorum.keys.Policy;
+import dev.kvorum.keys.backup.BackupFiles;
 import dev.kvorum.operator.desired.ClusterSecrets;
 import dev.kvorum.operator.node.KeysReport;
 import dev.kvorum.operator.node.NodeAdmin;
@@ -122,7 +123,8 @@ public final class FakeKeys {
         return plainCalls;
     }
 
-    private record Loaded(String hash, Policy policy, SortedMap<Integer, X509Certificate> peers) {
+    private record Loaded(
+            String hash, @Nullable String backupHash, Policy policy, SortedMap<Integer, X509Certificate> peers) {
 
         static Loaded of(Map<String, byte[]> files) {
             Policy policy = Policy.parse(Objects.requireNonNull(files.get("policy.yaml")));
@@ -133,7 +135,8 @@ public final class FakeKeys {
                             key,
                             Pem.certificates(Objects.requireNonNull(files.get("peer-" + key + ".crt")))
                                     .getFirst()));
-            return new Loaded(KeyFiles.hash(files), policy, peers);
+            var backup = new BackupFiles(files);
+            return new Loaded(KeyFiles.hash(files), backup.files().isEmpty() ? null : backup.hash(), policy, peers);
         }
 
         Optional<X509Certificate> certificate(int key) {
@@ -154,7 +157,7 @@ public final class FakeKeys {
             List<String> accept = policy.accept().stream()
                     .map(key -> key == Policy.PLAIN ? "plain" : key.toString())
                     .toList();
-            return new KeysReport(hash, accept, policy.tls().word(), policy.anonymous(), linksBehind, null);
+            return new KeysReport(hash, accept, policy.tls().word(), policy.anonymous(), linksBehind, null, backupHash);
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.kvorum.operator.desired.ClusterSecrets;
 import dev.kvorum.operator.desired.KeySet;
 import dev.kvorum.operator.desired.ZoneSettings;
 import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.plan.backup.Stores;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.Reason;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Function;
 
 /**
@@ -26,14 +28,18 @@ import java.util.function.Function;
  */
 final class SecretWrites {
 
+    private static final Map<Reason, String> NEW_STORES = Map.of(Reason.UPDATED, "the nodes' files for backups");
+
     private final Observed seen;
     private final ClusterRef cluster;
     private final KeySet next;
+    private final Stores stores;
 
     SecretWrites(Observed seen, KeySet next) {
         this.seen = seen;
         this.cluster = seen.cluster();
         this.next = next;
+        this.stores = new Stores(seen);
     }
 
     List<Action> actions() {
@@ -47,12 +53,18 @@ final class SecretWrites {
                 name -> isRepair ? Map.of(Reason.REPAIRED, "Secret " + name + " (data)") : Map.of();
         write(cluster.adminSecret(), AdminSecret.content(admin, next), news.apply(cluster.adminSecret()))
                 .ifPresent(actions::add);
-        write(cluster.keysSecret(), ClusterSecrets.encoded(next.mounted()), news.apply(cluster.keysSecret()))
+        write(cluster.keysSecret(), mounted(), stores.areStored() ? news.apply(cluster.keysSecret()) : NEW_STORES)
                 .ifPresent(write -> {
                     actions.add(write);
                     actions.addAll(touches());
                 });
         return actions;
+    }
+
+    private Map<String, String> mounted() {
+        SortedMap<String, byte[]> files = next.mounted();
+        files.putAll(stores.files());
+        return ClusterSecrets.encoded(files);
     }
 
     private Optional<Action> write(String name, Map<String, String> content, Map<Reason, String> changes) {
@@ -67,7 +79,7 @@ final class SecretWrites {
     }
 
     private List<Action> touches() {
-        String hash = next.hash();
+        String hash = next.hash() + (stores.files().isEmpty() ? "" : "-" + stores.hash());
         return seen.pods().stream()
                 .filter(pod -> !pod.terminating()
                         && seen.zoneSettings(pod.place().zone())
