@@ -58,6 +58,22 @@ public interface Leading {
         void onTermEnded(int shard);
     }
 
+    /** What a cut needs of one term: a store that holds whole rounds for a moment. Clients are served meanwhile. */
+    interface Publisher {
+        /** Keeps the objects of all further rounds in the journal, until {@link #resume}. */
+        void pause();
+
+        /** Whether all rounds from before the pause are published, and so are in this node's store. */
+        boolean isIdle();
+
+        /** Does nothing without a pause, or after the end of the term. */
+        void resume();
+    }
+
+    /** The same object throughout a term; null unless this node leads the shard, and has got a round decided. */
+    @Nullable
+    Publisher publisher(int shard);
+
     /** Whether this node leads the shard, or stands for election. Another node may have won a later term. */
     boolean leads(int shard);
 

@@ -1,5 +1,6 @@
 package dev.kvorum.core.lane;
 
+import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
@@ -62,14 +63,17 @@ public sealed interface ReplicationEffect {
      */
     record Rehash(long id, SlotRange slots) implements ReplicationEffect {}
 
+    /** An access to the notes, answered by a {@link ReplicationInput.OfNotes}. */
+    sealed interface OfNotes extends ReplicationEffect {}
+
     /** Write or delete these notes, and sync them and all earlier writes to the disk. */
-    record WriteNotes(long id, List<Note> notes) implements ReplicationEffect {}
+    record WriteNotes(long id, List<Note> notes) implements OfNotes {}
 
     /**
      * Like {@link WriteNotes}, for notes of the kind {@link Note#JOURNAL}. They are written in order,
      * and also on a nearly full disk, because without an election a shard could not even be read.
      */
-    record WriteJournals(long id, List<Note> notes) implements ReplicationEffect {}
+    record WriteJournals(long id, List<Note> notes) implements OfNotes {}
 
     /** Answer with {@link ReplicationInput.Resumed} after the inputs that are waiting now. */
     record Resume(long id) implements ReplicationEffect {}
@@ -85,8 +89,20 @@ public sealed interface ReplicationEffect {
     /** A step of a stream, by which a shard is copied. */
     sealed interface OfStream extends ReplicationEffect permits StreamEffect {}
 
+    /** A step of the cut that came with {@link ReplicationInput.CutAsked} and the same id. */
+    sealed interface OfCut extends ReplicationEffect {}
+
+    /**
+     * Take a snapshot of these slots, and then answer with {@link ReplicationInput.Pinned}. It must reflect every
+     * {@link Store} that was already reported durable, or that the hash tree has shown.
+     */
+    record Pin(long id, int shard, SlotRange slots) implements OfCut {}
+
+    /** A refusal may come while the snapshot is still being taken. */
+    record CutEnded(long id, CutResult result) implements OfCut {}
+
     /** Read from the disk one page of the notes whose names are in this range. */
-    record ReadNotes(long id, Note.Range range) implements ReplicationEffect {}
+    record ReadNotes(long id, Note.Range range) implements OfNotes {}
 
     /**
      * Another node knows a newer epoch of this shard, so this node's ring is outdated. The server may fetch the newer

@@ -1,5 +1,6 @@
 package dev.kvorum.core.lane;
 
+import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Explanation;
 import dev.kvorum.core.ring.BucketSettings;
@@ -88,6 +89,25 @@ public sealed interface ReplicationInput {
     /** News of a stream, by which a shard is copied. */
     sealed interface OfStream extends ReplicationInput permits StreamInput {}
 
+    /** Work that the rest of the node asks of a lane's repair. */
+    sealed interface ForRepair extends ReplicationInput {}
+
+    /** What the shell tells the lane of a shard about a cut. The shell chooses the id. */
+    sealed interface OfCut extends ForRepair {
+        int shard();
+    }
+
+    /** Answered by exactly one {@link ReplicationEffect.CutEnded}. Interrupts an earlier cut of the same shard. */
+    record CutAsked(long id, CutOrder order) implements OfCut {
+        @Override
+        public int shard() {
+            return order.shard();
+        }
+    }
+
+    /** The answer to {@link ReplicationEffect.Pin}. */
+    record Pinned(long id, int shard) implements OfCut {}
+
     /** The store's answer to {@link ReplicationEffect.ReadNotes} or {@link ReplicationEffect.WriteNotes}. */
     sealed interface OfNotes extends ReplicationInput {
         long id();
@@ -111,7 +131,7 @@ public sealed interface ReplicationInput {
      * Asks for the node's hash tree to be recomputed from all objects on the disk, because the tree is missing or an
      * administrator requested a check.
      */
-    record CheckAsked() implements ReplicationInput {}
+    record CheckAsked() implements ForRepair {}
 
     /**
      * The node uses a new ring: the first one, one with a higher epoch, or the present one with other buckets or states

@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Leader mode in one lane. It begins a term for each shard whose home this node is, ends it, and passes each input to
@@ -73,6 +74,12 @@ public final class Leaders implements Leading {
     public boolean serves(int shard) {
         Leader leader = byShard.get(shard);
         return leader != null && leader.serves();
+    }
+
+    @Override
+    public @Nullable Publisher publisher(int shard) {
+        Leader leader = byShard.get(shard);
+        return leader != null && leader.serves() ? leader.publishing : null;
     }
 
     /** How many shards this lane leads, or stands for. May be called from any thread. */

@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayDeque;
@@ -10,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** The decided objects that one leader is publishing, one at a time for each key, and the flushes that wait. */
-final class Publishing {
+final class Publishing implements Leading.Publisher {
     private static final int FLUSH_MS = 5_000;
 
     private static final class Flush {
@@ -29,12 +30,26 @@ final class Publishing {
     private final Map<Key, Publication> running = new LinkedHashMap<>();
     private final ArrayDeque<Flush> flushes = new ArrayDeque<>(0);
 
+    /** What was decided during the pause. */
+    private final Map<Key, Publication> withheld = new LinkedHashMap<>();
+
+    private boolean isPaused;
+
     Publishing(Leader leader) {
         this.leader = leader;
     }
 
     void publish(StoredObject stored) {
         long round = leader.rounds.decided();
+        if (isPaused) {
+            Publication former = withheld.get(stored.key());
+            withheld.put(stored.key(), new Publication(leader, stored, former == null ? round : former.round));
+        } else {
+            publish(stored, round);
+        }
+    }
+
+    private void publish(StoredObject stored, long round) {
         Publication former = running.get(stored.key());
         if (former == null) {
             begin(new Publication(leader, stored, round));
@@ -58,6 +73,23 @@ final class Publishing {
         if (!flushes.isEmpty() || leader.hasQueued()) {
             leader.becomeDue();
         }
+    }
+
+    @Override
+    public void pause() {
+        isPaused = true;
+    }
+
+    @Override
+    public boolean isIdle() {
+        return running.isEmpty();
+    }
+
+    @Override
+    public void resume() {
+        isPaused = false;
+        withheld.values().forEach(one -> publish(one.stored, one.round));
+        withheld.clear();
     }
 
     /** Rule 10. */
@@ -85,7 +117,9 @@ final class Publishing {
     }
 
     private boolean isPublished(long round) {
-        return round <= leader.rounds.decided() && running.values().stream().allMatch(one -> one.round > round);
+        return round <= leader.rounds.decided()
+                && running.values().stream().allMatch(one -> one.round > round)
+                && withheld.values().stream().allMatch(one -> one.round > round);
     }
 
     void onTick() {
@@ -97,6 +131,7 @@ final class Publishing {
 
     void end() {
         running.values().forEach(Publication::end);
+        withheld.clear();
         failFlushes(Long.MAX_VALUE);
     }
 

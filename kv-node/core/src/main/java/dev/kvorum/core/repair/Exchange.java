@@ -4,10 +4,10 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LaneState;
 
 /**
- * One phase of anti-entropy with another replica: comparing hashes, or fetching objects. It waits for one answer at a
- * time, from that replica or from the local store.
+ * One phase of anti-entropy or of a cut with another replica: comparing hashes, or fetching objects. It waits for one
+ * answer at a time, from that replica or from the local store.
  */
-abstract sealed class Exchange permits Descent, Fetch {
+abstract sealed class Exchange permits Descent, Fetch, Sifting {
 
     /** The timeout for an answer. Without it, a request lost on a broken connection would stall anti-entropy. */
     static final int PATIENCE_MS = 10_000;

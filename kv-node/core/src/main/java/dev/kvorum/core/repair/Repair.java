@@ -2,6 +2,7 @@ package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
@@ -23,7 +24,8 @@ import dev.kvorum.core.shard.Replica;
 import java.util.function.IntPredicate;
 
 /**
- * All repair work of one lane, under one rate limit: copying whole shards, anti-entropy, and recomputing the hash tree.
+ * All repair work of one lane, under one rate limit: copying whole shards, anti-entropy, recomputing the hash tree, and
+ * catching up for a backup.
  */
 public final class Repair implements Fetching {
 
@@ -38,6 +40,7 @@ public final class Repair implements Fetching {
     private final Rehashes rehashes;
     private final AntiEntropy antiEntropy;
     private final Answers answers;
+    private final Cuts cuts;
     private volatile RepairProgress progress = RepairProgress.NONE;
     private long nextProgressMs = Long.MIN_VALUE;
 
@@ -51,6 +54,7 @@ public final class Repair implements Fetching {
         rehashes = new Rehashes(here, here.throttle);
         antiEntropy = new AntiEntropy(here, objects, lane, rehashes);
         answers = new Answers(here, replica, rehashes);
+        cuts = new Cuts(here, objects, rehashes, leading);
     }
 
     public Staging staging() {
@@ -79,6 +83,7 @@ public final class Repair implements Fetching {
     @Override
     public void forgetAnswers(int shard) {
         antiEntropy.forgetAnswers(shard);
+        cuts.tell(catchUp -> catchUp.forgetAnswers(shard));
     }
 
     public void onHintsDropped(int shard) {
@@ -104,11 +109,20 @@ public final class Repair implements Fetching {
         }
     }
 
+    public void onWork(ReplicationInput.ForRepair work) {
+        switch (work) {
+            case ReplicationInput.CheckAsked() -> onCheckAsked();
+            case ReplicationInput.CutAsked asked -> cuts.onAsked(asked);
+            case ReplicationInput.Pinned(long id, int shard) -> cuts.onPinned(id, shard);
+        }
+    }
+
     public void onTick() {
         if (!here.hasRing()) {
             return;
         }
         staging.goOn();
+        cuts.tell(CatchUp::onTick);
         missingShards.copies.onTick();
         missingShards.report();
         antiEntropy.onTick();
@@ -123,7 +137,7 @@ public final class Repair implements Fetching {
         progress = new RepairProgress(missingShards.copies.progress(), antiEntropy.progress());
     }
 
-    public void onCheckAsked() {
+    private void onCheckAsked() {
         for (int shard = lane.number(); here.hasRing() && shard < here.ring().shards(); shard += lane.lanes()) {
             rehashes.add(SlotRange.of(here.ring(), shard));
         }
@@ -134,6 +148,7 @@ public final class Repair implements Fetching {
         staging.onEntryChanged(shard);
         missingShards.onEntryChanged(shard);
         antiEntropy.onEntryChanged(shard);
+        cuts.interrupt(shard);
     }
 
     public void onMessage(NodeId from, Comparing message) {
@@ -141,11 +156,15 @@ public final class Repair implements Fetching {
             case HashRequest request -> answers.onHashRequest(from, request);
             case HashAnswer answer -> antiEntropy.onHashAnswer(answer);
             case CopyHashRequest request -> answers.onCopyHashRequest(from, request);
-            case CopyHashAnswer answer -> missingShards.copies.onHashAnswer(from, answer);
+            case CopyHashAnswer answer -> {
+                missingShards.copies.onHashAnswer(from, answer);
+                cuts.tell(catchUp -> catchUp.onHashAnswer(answer));
+            }
             case FetchRequest request -> answers.onFetchRequest(from, request);
             case FetchAnswer answer -> {
                 antiEntropy.onFetchAnswer(answer);
                 missingShards.copies.onAnswer(from, answer);
+                cuts.tell(catchUp -> catchUp.onFetchAnswer(answer));
             }
         }
     }
@@ -154,12 +173,14 @@ public final class Repair implements Fetching {
         answers.onHashesRead(read);
         antiEntropy.onHashesRead(read);
         missingShards.copies.onHashesRead(read);
+        cuts.tell(catchUp -> catchUp.onHashesRead(read));
     }
 
     public void onScanned(Scanned page) {
         answers.onScanned(page);
         antiEntropy.onScanned(page);
         missingShards.copies.onOwnPage(page);
+        cuts.tell(catchUp -> catchUp.onScanned(page));
     }
 
     public void onRehashed(Rehashed done) {
@@ -168,6 +189,7 @@ public final class Repair implements Fetching {
 
     public void onFetchedMerged(long id) {
         antiEntropy.onMerged(id);
+        cuts.tell(catchUp -> catchUp.onMerged(id));
     }
 
     /**
@@ -179,5 +201,6 @@ public final class Repair implements Fetching {
         rehashes.onFailed(id);
         missingShards.onFailed(id);
         antiEntropy.onFailed(id);
+        cuts.tell(catchUp -> catchUp.onFailed(id));
     }
 }

@@ -340,11 +340,11 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         }
     }
 
+    /** A client's reply needs nothing here: {@link LaneLoop} delivers it by calling {@link #answer}. */
     @Override
     public void perform(ReplicationEffect effect) {
         switch (effect) {
             case ReplicationEffect.Send(NodeId to, ReplicationMessage message) -> outbox.send(to, message);
-            // Nothing to do: LaneLoop delivers a client's reply separately, by calling answer().
             case ReplicationEffect.Reply _, ReplicationEffect.Overwritten _ -> {}
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store write -> store().submit(write);
@@ -358,6 +358,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             case ReplicationEffect.ReadHashes read -> step(store().hashes(read));
             case ReplicationEffect.Rehash rehash -> store().rehash(rehash, this::step);
             case StreamEffect stream -> node.streams().perform(stream);
+            case ReplicationEffect.OfCut cut -> store().pins.perform(cut);
             case ReplicationEffect.RingBehind behind -> LOG.debug("a peer acts under a newer ring: {}", behind);
             case ReplicationEffect.Settled(int lane, long epoch) -> node.onSettled(lane, epoch);
             case ReplicationEffect.Merged() -> node.onMerged();
@@ -478,7 +479,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         }
     }
 
-    private StoreAccess store() {
+    StoreAccess store() {
         return Objects.requireNonNull(store, "no store yet");
     }
 

@@ -55,6 +55,7 @@ final class StoreAccess {
     private final ObjectSize sizes;
     private final LookUps lookUps;
     final NoteAccess notes;
+    final Pins pins;
     private boolean waking;
 
     /** What is found within {@link #load} was in memory, because the event loop never waits for the disk. */
@@ -74,6 +75,7 @@ final class StoreAccess {
         this.loop = loop;
         this.lookUps = new LookUps(new LookUpThreads(loop.context(), storage), this::onRead);
         this.notes = new NoteAccess(vertx, storage, loop, this::wakeSoon);
+        this.pins = new Pins(vertx, storage, loop);
     }
 
     /**

@@ -39,6 +39,8 @@ import java.util.function.IntFunction;
  */
 public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
+    final Pins pins;
+
     private final Node node;
     private final World world;
     private final int number;
@@ -57,6 +59,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         this.world = world;
         this.number = number;
         this.lanes = lanes;
+        this.pins = new Pins(node, this);
         this.begunMs = node.nowMs();
         this.data = new LaneLoop(number, lanes, machines, this);
         this.frames = new FrameWriter[world.nodes().size()];
@@ -75,6 +78,11 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     ShardOutlook outlook(int lane) {
         return data.outlook(lane);
+    }
+
+    /** The node's event loop that serves the shard. */
+    Loop ofShard(int shard) {
+        return node.loop(lanes.loopOf(lanes.of(shard)));
     }
 
     void begin() {
@@ -207,14 +215,13 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Overwritten(Key key, KvObject object) -> witness(key, object);
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));
-            case ReplicationEffect.WriteNotes write -> node.disk().notes.write(write, this::step);
-            case ReplicationEffect.WriteJournals write -> node.disk().notes.write(write, this::step);
+            case ReplicationEffect.OfNotes access -> accessNotes(access);
             case ReplicationEffect.Resume(long id) -> node.later(50, () -> step(new ReplicationInput.Resumed(id)));
             case ReplicationEffect.Drop drop -> drop(drop);
-            case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
             case ReplicationEffect.ReadHashes read -> readHashes(read);
             case ReplicationEffect.Rehash rehash -> node.later(node.disk().readUs() + 20, () -> rehash(rehash));
             case StreamEffect stream -> node.streams().perform(stream);
+            case ReplicationEffect.OfCut cut -> pins.perform(cut);
             case ReplicationEffect.RingBehind behind -> world.tell(node, behind::toString);
             case ReplicationEffect.Settled(int lane, long epoch) -> node.take(new NodeInput.LaneSettled(lane, epoch));
             case ReplicationEffect.Merged() -> node.take(new NodeInput.LaneMerged());
@@ -244,6 +251,14 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     // ---- disk
+
+    private void accessNotes(ReplicationEffect.OfNotes access) {
+        switch (access) {
+            case ReplicationEffect.WriteNotes write -> node.disk().notes.write(write, this::step);
+            case ReplicationEffect.WriteJournals write -> node.disk().notes.write(write, this::step);
+            case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
+        }
+    }
 
     private void drop(ReplicationEffect.Drop drop) {
         node.requireNoIngestion(drop.slots());

@@ -206,10 +206,9 @@ public final class LaneLoop {
             case ReplicationInput.Resumed(long id) -> step(laneOf(id), input);
             case ReplicationInput.AskLeader ask -> step(ask.lane(), input);
             case StreamInput news -> step(laneOf(news.id()), input);
+            case ReplicationInput.OfCut news -> step(lanes.of(news.shard()), input);
             case CheckAsked _, Tick _, RingChanged _ -> stepAll(input);
-            case ReplicationInput.MembersChanged ignored -> stepAll(input);
-            case ReplicationInput.LinkOpened ignored -> stepAll(input);
-            case ReplicationInput.LinkClosed ignored -> stepAll(input);
+            case ReplicationInput.OfPeers ignored -> stepAll(input);
             case ReplicationInput.StandingChanged ignored -> stepAll(input);
             case ReplicationInput.WasAway ignored -> stepAll(input);
             case ReplicationInput.OfRoom ignored -> stepAll(input);

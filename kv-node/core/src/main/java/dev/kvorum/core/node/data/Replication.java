@@ -9,7 +9,6 @@ import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
-import dev.kvorum.core.lane.ReplicationInput.CheckAsked;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.LinkClosed;
 import dev.kvorum.core.lane.ReplicationInput.LinkOpened;
@@ -246,7 +245,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case OfNotes answer -> onNotes(answer);
             case StreamInput news -> repair.onStream(news);
             case ReplicationInput.AskLeader ask -> watching.onAsked(ask.requestId(), ask.question());
-            case CheckAsked() -> repair.onCheckAsked();
+            case ReplicationInput.ForRepair work -> repair.onWork(work);
             case RingChanged change -> onRingChanged(change);
             case ReplicationInput.OfPeers change -> onPeersChanged(change);
             case StandingChanged(Standing standing) -> onStandingChanged(standing);

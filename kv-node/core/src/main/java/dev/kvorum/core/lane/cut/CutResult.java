@@ -1,0 +1,22 @@
+package dev.kvorum.core.lane.cut;
+
+/** How a {@link CutOrder} has ended. */
+public sealed interface CutResult {
+
+    /**
+     * The pinned snapshot counts, whatever happens to the shard from now on.
+     *
+     * @param wallMs the cluster's time, by which the export tells which values have expired
+     */
+    record Taken(CutOrder.Extent extent, long wallMs) implements CutResult {}
+
+    /** There is no cut, and a snapshot that was pinned must be released. */
+    enum Refused implements CutResult {
+        /** This node is no voter of the shard, or the cluster has a leader bucket and another node is the home. */
+        NOT_SOURCE,
+        /** Too few replicas answer, or the shard has stopped for a possible loss. A partial cut may succeed. */
+        LACKS_REPLICAS,
+        /** The epoch or the term has changed, or this node's store has failed. Another attempt may succeed. */
+        INTERRUPTED
+    }
+}

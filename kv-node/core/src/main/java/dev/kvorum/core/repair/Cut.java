@@ -1,0 +1,131 @@
+package dev.kvorum.core.repair;
+
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput.CutAsked;
+import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.lane.cut.CutOrder.Extent;
+import dev.kvorum.core.lane.cut.CutResult;
+import dev.kvorum.core.lane.cut.CutResult.Refused;
+import dev.kvorum.core.shard.LaneState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One cut of a shard, under one epoch: it catches up, and has the shell pin a snapshot.
+ *
+ * <p>Leaders publish the objects of a round one by one, so a store usually holds parts of transactions. In a cluster
+ * with a leader bucket the leader therefore cuts, within one term. It catches up with what earlier terms have
+ * published, pauses publication between two rounds, and pins. A round that is decided afterwards proves that no later
+ * term has written into the snapshot.
+ */
+final class Cut {
+    /** The longest pause of publication. Writes wait once it has filled the journal. */
+    private static final int PAUSE_MS = 2_000;
+
+    private static final int PIN_MS = 10_000;
+
+    private enum Stage {
+        CATCHING_UP,
+        PAUSING,
+        PINNING,
+        CONFIRMING,
+        ENDED
+    }
+
+    final long id;
+    final CatchUp catchUp;
+
+    private final LaneState here;
+    private final Leading leading;
+    private final CutOrder order;
+    private final Leading.@Nullable Publisher publisher;
+    private Stage stage = Stage.CATCHING_UP;
+    private Extent extent = Extent.WHOLE;
+    private long deadlineMs = Long.MAX_VALUE;
+    private long wallMs;
+
+    Cut(LaneState here, Leading leading, CutAsked asked, CatchUp catchUp) {
+        this.here = here;
+        this.leading = leading;
+        this.id = asked.id();
+        this.order = asked.order();
+        this.catchUp = catchUp;
+        this.publisher = leading.publisher(order.shard());
+    }
+
+    boolean hasEnded() {
+        return stage == Stage.ENDED;
+    }
+
+    void begin() {
+        boolean lacksLeader = here.table().hasLeaderBucket() && publisher == null;
+        if (lacksLeader || !here.votes() || here.hasStopped(order.shard())) {
+            onLack();
+        }
+        if (!hasEnded()) {
+            catchUp.next();
+        }
+    }
+
+    private void onLack() {
+        extent = Extent.PARTIAL;
+        if (order.least() == Extent.WHOLE) {
+            end(Refused.LACKS_REPLICAS);
+        }
+    }
+
+    /** Moves on as far as it can. Called at each tick, and after each input of the catch-up. */
+    void goOn() {
+        if (isInterrupted() || here.nowMs() > deadlineMs) {
+            end(Refused.INTERRUPTED);
+        }
+        if (stage == Stage.CATCHING_UP && catchUp.isOver() && !catchUp.hasEnough()) {
+            onLack();
+        }
+        if (stage == Stage.CATCHING_UP && catchUp.isOver()) {
+            pause();
+        }
+        if (stage == Stage.PAUSING && (publisher == null || publisher.isIdle())) {
+            stage = Stage.PINNING;
+            wallMs = here.wallMs();
+            here.emit(new ReplicationEffect.Pin(id, order.shard(), order.slots()));
+        }
+    }
+
+    private boolean isInterrupted() {
+        return !here.serves() || (publisher != null && !publisher.equals(leading.publisher(order.shard())));
+    }
+
+    private void pause() {
+        stage = Stage.PAUSING;
+        deadlineMs = here.nowMs() + (publisher == null ? PIN_MS : PAUSE_MS);
+        if (publisher != null) {
+            publisher.pause();
+        }
+    }
+
+    void onPinned() {
+        CutResult taken = new CutResult.Taken(extent, wallMs);
+        if (isInterrupted()) {
+            end(Refused.INTERRUPTED);
+        } else if (publisher == null) {
+            end(taken);
+        } else {
+            stage = Stage.CONFIRMING;
+            deadlineMs = Long.MAX_VALUE;
+            publisher.resume();
+            leading.flush(order.shard(), time -> end(time.isPresent() ? taken : Refused.INTERRUPTED));
+        }
+    }
+
+    /** Only the first call counts. */
+    void end(CutResult result) {
+        if (!hasEnded()) {
+            stage = Stage.ENDED;
+            if (publisher != null) {
+                publisher.resume();
+            }
+            here.emit(new ReplicationEffect.CutEnded(id, result));
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.kvorum.sim.world;
+
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.lane.cut.CutResult;
+import dev.kvorum.core.ring.Key;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The cuts of one simulated event loop. A snapshot is taken a while after the lane has asked for it. */
+public final class Pins {
+    /** Hears how a cut has ended, unless the process ends first. */
+    public interface Asker {
+        void onCut(CutResult result, SortedMap<Key, byte[]> snapshot);
+    }
+
+    private record Asked(Asker asker, long pinUs, SortedMap<Key, byte[]> snapshot) {}
+
+    private final Node node;
+    private final Loop loop;
+    private final TreeMap<Long, Asked> cuts = new TreeMap<>();
+    private long lastId;
+
+    Pins(Node node, Loop loop) {
+        this.node = node;
+        this.loop = loop;
+    }
+
+    /** Passes the order to its lane. The snapshot will take {@code pinUs}. */
+    public static void ask(Node node, CutOrder order, long pinUs, Asker asker) {
+        node.later(node.handUs(), () -> {
+            Pins pins = node.loop(0).ofShard(order.shard()).pins;
+            pins.cuts.put(++pins.lastId, new Asked(asker, pinUs, new TreeMap<>(Key.STORE_ORDER)));
+            pins.loop.step(new ReplicationInput.CutAsked(pins.lastId, order));
+        });
+    }
+
+    void perform(ReplicationEffect.OfCut effect) {
+        node.world().tell(node, () -> "-> " + effect);
+        switch (effect) {
+            case ReplicationEffect.Pin pin -> pin(pin, Objects.requireNonNull(cuts.get(pin.id())));
+            case ReplicationEffect.CutEnded(long id, CutResult result) -> {
+                Asked asked = Objects.requireNonNull(cuts.remove(id), "a cut ends twice");
+                node.later(node.handUs(), () -> asked.asker.onCut(result, asked.snapshot));
+            }
+        }
+    }
+
+    private void pin(ReplicationEffect.Pin pin, Asked asked) {
+        node.later(asked.pinUs, () -> {
+            asked.snapshot.putAll(node.disk().visible().of(pin.slots()));
+            node.later(node.handUs(), () -> loop.step(new ReplicationInput.Pinned(pin.id(), pin.shard())));
+        });
+    }
+}
