@@ -42,7 +42,8 @@ final class Layers {
      * features together, may use them all.
      */
     private static final Set<String> FOUNDATION = Set.of(
-            "access", "step", "wire", "ring", "version", "redis", "request", "command", "lane", "explain", "shard");
+            "access", "backup", "step", "wire", "ring", "version", "redis", "request", "command", "lane", "explain",
+            "shard");
 
     /** The methods and constructors that open a socket, or make something that will, as {@code type#name}. */
     private static final Pattern OPENS_SOCKETS = Pattern.compile(String.join(

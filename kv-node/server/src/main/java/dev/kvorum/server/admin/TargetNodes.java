@@ -107,6 +107,7 @@ record TargetNodes(AuthorityState state, Weights weights, Set<NodeId> imagined) 
                 state.featureLevel(),
                 state.recents(),
                 state.history(),
-                state.users());
+                state.users(),
+                state.jobs());
     }
 }

@@ -1,6 +1,7 @@
 package dev.kvorum.core.authority.command;
 
 import dev.kvorum.core.access.User;
+import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Checks;
@@ -47,6 +48,7 @@ public sealed interface Command {
             case MoveHome ignored -> true;
             case PutUser ignored -> true;
             case DeleteUser ignored -> true;
+            case ChangeJobs(JobChange change) -> change instanceof JobChange.Ask;
         };
     }
 
@@ -165,6 +167,9 @@ public sealed interface Command {
 
     /** Removes a user, if there is one of this name. Needs feature level 8. */
     record DeleteUser(String name) implements Command {}
+
+    /** Changes the record of backups and other jobs. Needs feature level 11. */
+    record ChangeJobs(JobChange change) implements Command {}
 
     /** Sets a number that applies to the whole cluster. */
     record SetSetting(ClusterSetting setting, long value) implements Command {}

@@ -21,6 +21,7 @@ import dev.kvorum.core.authority.command.Command.Register;
 import dev.kvorum.core.authority.command.Command.Retire;
 import dev.kvorum.core.authority.command.Command.SetSetting;
 import dev.kvorum.core.authority.command.Command.SplitShards;
+import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
@@ -54,6 +55,7 @@ final class CommandCodec {
     private static final int PUT_USER = 18;
     private static final int DELETE_USER = 19;
     private static final int MOVE_HOME = 20;
+    private static final int CHANGE_JOBS = 21;
 
     private static final int NO_PROOF = 0;
     private static final int COUNTER = 1;
@@ -77,16 +79,20 @@ final class CommandCodec {
             case DeclareBucket(BucketSettings settings) -> settings.write(out.putByte(DECLARE_BUCKET));
             case AlterBucket(BucketSettings settings) -> settings.write(out.putByte(ALTER_BUCKET));
             case SetSetting set -> write(set, out);
-            case RaiseFeatureLevel(int level) ->
-                out.putByte(RAISE_FEATURE_LEVEL).putVar(level);
+            case RaiseFeatureLevel raise -> write(raise, out);
             case ChooseVoters choice -> write(choice.voters(), write(choice.from(), out.putByte(CHOOSE_VOTERS)));
             case Recover recovery -> write(recovery, out);
             case ChangeRing change -> write(change, out);
             case SplitShards(int shards) -> out.putByte(SPLIT_SHARDS).putVar(shards);
             case MoveHome move -> write(move, out);
+            case Command.ChangeJobs(JobChange change) -> change.write(out.putByte(CHANGE_JOBS));
             case PutUser put -> write(put, out);
             case DeleteUser(String name) -> out.putByte(DELETE_USER).putText(name);
         }
+    }
+
+    private static void write(RaiseFeatureLevel raise, WireWriter out) {
+        out.putByte(RAISE_FEATURE_LEVEL).putVar(raise.level());
     }
 
     private static void write(DeclareLost lost, WireWriter out) {
@@ -152,6 +158,7 @@ final class CommandCodec {
             case MOVE_HOME -> new MoveHome(Texts.smallNumber(in), in.getVar(), NodeId.read(in));
             case PUT_USER -> new PutUser(User.read(in), in.getLong(), overlap(in.getLong()));
             case DELETE_USER -> new DeleteUser(in.getText());
+            case CHANGE_JOBS -> new Command.ChangeJobs(JobChange.read(in));
             case RECOVER -> new Recover(in.getVar(), readNodes(in));
             default -> throw new MalformedException("unknown command kind " + kind);
         };

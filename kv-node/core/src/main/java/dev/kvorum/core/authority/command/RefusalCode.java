@@ -76,7 +76,9 @@ public enum RefusalCode {
     /** The users would exceed their greatest number or size. */
     TOO_MANY_USERS,
     /** A volume was to be declared lost only if that is safe, and it is not. */
-    NOT_SAFE;
+    NOT_SAFE,
+    /** Too many backups, rehearsals and restores wait already. */
+    TOO_MANY_JOBS;
 
     public String word() {
         return name().toLowerCase(Locale.ROOT);

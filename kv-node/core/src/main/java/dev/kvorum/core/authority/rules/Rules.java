@@ -163,7 +163,8 @@ public final class Rules {
             case AcceptLoss(int shard, long epoch) -> shards.accept(draft, shard, epoch);
             case Retire(NodeId node, VolumeId volume) -> shards.retire(draft, node, volume);
             case ChangeRing change -> RingChanges.change(draft, change);
-            case SplitShards(int number) -> RingChanges.split(draft, number);
+            case SplitShards(int number) -> Backups.split(draft, number);
+            case Command.ChangeJobs(var change) -> Backups.change(draft, change);
             case MoveHome move -> RingChanges.moveHome(draft, move);
             case OpenSession(String operator) -> open(draft, operator);
             case DeclareBucket(BucketSettings settings) -> buckets.declare(draft, settings);
@@ -287,6 +288,7 @@ public final class Rules {
         draft.voters = voters;
         draft.session = new OperatorSession(block(draft.session.number()), draft.session.operator());
         draft.epoch = block(draft.epoch);
+        draft.jobs = draft.jobs.afterRecovery();
         shards.renewAll(draft);
         return draft.done();
     }

@@ -5,6 +5,7 @@ import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.command.VolumeStart;
+import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
@@ -49,7 +50,8 @@ public record AuthorityState(
         int featureLevel,
         Recents recents,
         RingHistory history,
-        Users users) {
+        Users users,
+        Jobs jobs) {
 
     /** The state before the first log entry. */
     public static final AuthorityState EMPTY = new AuthorityState(
@@ -65,7 +67,8 @@ public record AuthorityState(
             0,
             Recents.NONE,
             RingHistory.NONE,
-            Users.NONE);
+            Users.NONE,
+            Jobs.NONE);
 
     public static final int MOST_NODES = 1_024;
     public static final int MOST_BUCKETS = 1_024;
@@ -200,7 +203,7 @@ public record AuthorityState(
 
     /**
      * Whether both states are equal in everything that a node needs to serve requests. Only the stored results of
-     * recent commands, which serve to detect retries, may differ.
+     * recent commands, which serve to detect retries, and the jobs may differ.
      */
     public boolean isEqualForNodes(AuthorityState other) {
         return epoch == other.epoch

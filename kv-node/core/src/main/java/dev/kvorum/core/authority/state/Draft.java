@@ -5,6 +5,7 @@ import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.VolumeId;
+import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
@@ -35,6 +36,7 @@ public final class Draft {
     public Recents recents;
     public RingHistory history;
     public Users users;
+    public Jobs jobs;
 
     private final long formerEpoch;
 
@@ -53,6 +55,7 @@ public final class Draft {
         recents = state.recents();
         history = state.history();
         users = state.users();
+        jobs = state.jobs();
     }
 
     public AuthorityState toState() {
@@ -69,7 +72,8 @@ public final class Draft {
                 featureLevel,
                 recents,
                 history,
-                users);
+                users,
+                jobs);
     }
 
     /**

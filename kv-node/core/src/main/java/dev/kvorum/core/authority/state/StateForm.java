@@ -3,6 +3,7 @@ package dev.kvorum.core.authority.state;
 import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Texts;
+import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
@@ -31,6 +32,7 @@ import java.util.zip.CRC32C;
  * key 3    nodes
  * key 4    ring changes and shard splits; absent until the first one
  * key 5    users; absent until the first one
+ * key 6    jobs; absent until the first one
  * key 16+k shards 64k to 64k+63
  * </pre>
  */
@@ -48,6 +50,7 @@ public final class StateForm {
     private static final int NODES = 3;
     private static final int HISTORY = 4;
     private static final int USERS = 5;
+    private static final int JOBS = 6;
     private static final int FIRST_SHARDS = 16;
     private static final int SHARDS_EACH = 64;
     private static final int MOST_SHARDS = 16_384;
@@ -155,14 +158,21 @@ public final class StateForm {
         nodes.putVar(state.nodes().size());
         state.nodes().values().forEach(node -> node.write(nodes));
         sections.put(NODES, nodes.toBytes());
+        putOptional(before, state, sections);
+        putShards(before.shards(), state.shards(), sections);
+        return sections;
+    }
+
+    private static void putOptional(AuthorityState before, AuthorityState state, Map<Integer, byte[]> sections) {
         if (!Objects.equals(state.history(), before.history())) {
             sections.put(HISTORY, state.history().encode());
         }
         if (!state.users().equals(before.users())) {
             sections.put(USERS, state.users().encode());
         }
-        putShards(before.shards(), state.shards(), sections);
-        return sections;
+        if (!state.jobs().equals(before.jobs())) {
+            sections.put(JOBS, state.jobs().encode());
+        }
     }
 
     private static void putShards(List<ShardState> before, List<ShardState> shards, Map<Integer, byte[]> sections) {
@@ -209,6 +219,7 @@ public final class StateForm {
                     .forEach(draft::put);
             draft.history = left.containsKey(HISTORY) ? whole(take(left, HISTORY), RingHistory::read) : draft.history;
             draft.users = left.containsKey(USERS) ? whole(take(left, USERS), Users::read) : draft.users;
+            draft.jobs = left.containsKey(JOBS) ? whole(take(left, JOBS), Jobs::read) : draft.jobs;
             for (int first = 0; first < shards; first += SHARDS_EACH) {
                 readShards(
                         draft, Math.min(shards, first + SHARDS_EACH), take(left, FIRST_SHARDS + first / SHARDS_EACH));

@@ -41,8 +41,8 @@ class RulesPropertyTest {
         System.out.println("authority: " + SEEDS + " logs, " + entries + " entries; " + answers);
         // The random logs must provoke every refusal but these. TOO_LATE needs a longer log than these, and
         // CHANGE_RUNNING needs a running ring change, which RingChangesTest covers. AccountsTest covers those of users,
-        // and SafeLossTest covers NOT_SAFE.
-        var elsewhere = EnumSet.range(RefusalCode.TOO_LATE, RefusalCode.NOT_SAFE);
+        // SafeLossTest covers NOT_SAFE, and JobRunnerTest TOO_MANY_JOBS.
+        var elsewhere = EnumSet.range(RefusalCode.TOO_LATE, RefusalCode.TOO_MANY_JOBS);
         for (RefusalCode code : EnumSet.complementOf(elsewhere)) {
             boolean met = answers.containsKey(code.name()) || SEEDS < 400;
             assertThat(met).as("some log meets %s", code).isTrue();

@@ -1,0 +1,74 @@
+package dev.kvorum.core.authority.rules;
+
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Answer.Refused;
+import dev.kvorum.core.authority.command.RefusalCode;
+import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.backup.job.Job;
+import dev.kvorum.core.backup.job.JobChange;
+import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.SlotRange;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The rules for jobs that depend on the rest of the authority's state. {@link Jobs} has the others. */
+final class Backups {
+    private Backups() {}
+
+    static Answer change(Draft draft, JobChange change) {
+        if (draft.featureLevel < Feature.BACKUPS.level()) {
+            return new Refused(RefusalCode.BUILD_TOO_OLD, "backups need feature level " + Feature.BACKUPS.level());
+        }
+        Answer refusal = change instanceof JobChange.Ask ask ? refusal(draft, ask) : null;
+        if (refusal != null) {
+            return refusal;
+        }
+        draft.jobs = draft.jobs.after(change instanceof JobChange.Open open ? withRanges(draft, open) : change);
+        return draft.done();
+    }
+
+    private static @Nullable Answer refusal(Draft draft, JobChange.Ask ask) {
+        if (draft.jobs.find(ask.order()).isPresent()) {
+            return null;
+        }
+        if (draft.jobs.find(ask.id()).isPresent()) {
+            return new Refused(RefusalCode.STALE, "another job has the id " + ask.id() + "; ask again");
+        }
+        JobOrder.Selection keys = ask.order().selection();
+        if (keys != null
+                && draft.buckets.stream().noneMatch(bucket -> bucket.name().equals(keys.into()))) {
+            return new Refused(RefusalCode.BUCKET_UNKNOWN, "there is no bucket " + keys.into() + "; declare it");
+        }
+        return draft.jobs.unended().size() < Jobs.MOST_UNENDED
+                ? null
+                : new Refused(
+                        RefusalCode.TOO_MANY_JOBS, Jobs.MOST_UNENDED + " jobs have not ended; wait, or cancel one");
+    }
+
+    /** A backup gets the ranges that the shards have now, because a split may have overtaken the command. */
+    private static JobChange withRanges(Draft draft, JobChange.Open open) {
+        if (draft.jobs
+                .find(open.id())
+                .filter(job -> job.kind() == JobOrder.Kind.BACKUP)
+                .isEmpty()) {
+            return open;
+        }
+        Ring ring = draft.toState().ring();
+        List<SlotRange> ranges = IntStream.range(0, ring.shards())
+                .mapToObj(shard -> SlotRange.of(ring, shard))
+                .toList();
+        return new JobChange.Open(open.id(), open.basis(), open.subject(), ranges, open.atMs());
+    }
+
+    /** Splits the shards, unless a backup relies on their ranges. */
+    static Answer split(Draft draft, int wanted) {
+        Job backup = draft.jobs.runningBackup().orElse(null);
+        return backup == null || wanted != 2 * draft.shards.size()
+                ? RingChanges.split(draft, wanted)
+                : new Refused(RefusalCode.CHANGE_RUNNING, "backup " + backup.id() + " runs; wait for it, or cancel it");
+    }
+}

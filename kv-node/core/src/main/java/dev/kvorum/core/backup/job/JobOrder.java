@@ -1,0 +1,88 @@
+package dev.kvorum.core.backup.job;
+
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.ring.Checks;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What somebody has asked for.
+ *
+ * @param name the same kind and name again ask for the same job
+ * @param backup the id of the backup to read or delete, or {@code latest}; empty for a backup
+ * @param beforeMs {@code latest} means only backups that began before this time of day
+ * @param selection null unless it is a restore
+ */
+public record JobOrder(
+        Kind kind,
+        String name,
+        boolean full,
+        String backup,
+        long beforeMs,
+        @Nullable Selection selection) {
+    public static final long ANY_TIME = Long.MAX_VALUE;
+
+    /** Stored by ordinal. */
+    public enum Kind {
+        BACKUP,
+        REHEARSAL,
+        RESTORE,
+        DELETION;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Which keys a restore takes from the backup, and into which bucket it writes them. */
+    public record Selection(String bucket, String prefix, String into, boolean overwrites) {}
+
+    public JobOrder {
+        Checks.require(name.matches("[A-Za-z0-9._:/-]{1,320}"), "name", name, "use 1 to 320 letters, digits and ._:/-");
+        boolean isLatest = backup.equals(Catalogue.LATEST) && kind != Kind.DELETION;
+        Checks.require(
+                kind == Kind.BACKUP || isLatest || BackupRef.isId(backup),
+                "backup",
+                backup,
+                "use an id like 20270105T090000Z-3f9a");
+        Checks.require(isLatest || beforeMs == ANY_TIME, "backup", backup, "use either an id or before");
+    }
+
+    /** A backup that is incremental if it can be. */
+    public static JobOrder backup(String name) {
+        return of(Kind.BACKUP, name, "");
+    }
+
+    public static JobOrder fullBackup(String name) {
+        return new JobOrder(Kind.BACKUP, name, true, "", ANY_TIME, null);
+    }
+
+    /** A rehearsal or deletion. */
+    public static JobOrder of(Kind kind, String name, String backup) {
+        return new JobOrder(kind, name, false, backup, ANY_TIME, null);
+    }
+
+    static JobOrder read(WireReader in) {
+        Kind kind = in.getEnum(Kind.values());
+        return new JobOrder(
+                kind,
+                in.getText(),
+                in.getByte() != 0,
+                in.getText(),
+                in.getLong(),
+                kind == Kind.RESTORE
+                        ? new Selection(in.getText(), in.getText(), in.getText(), in.getByte() != 0)
+                        : null);
+    }
+
+    void write(WireWriter out) {
+        out.putEnum(kind).putText(name).putByte(full ? 1 : 0).putText(backup).putLong(beforeMs);
+        if (selection != null) {
+            out.putText(selection.bucket()).putText(selection.prefix()).putText(selection.into());
+            out.putByte(selection.overwrites() ? 1 : 0);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package dev.kvorum.core.backup.job;
+
+import dev.kvorum.core.backup.job.Job.Phase;
+import dev.kvorum.core.backup.job.JobOrder.Kind;
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/**
+ * The jobs in the authority's state. At most one runs. Immutable.
+ *
+ * @param all in the order in which they were asked for
+ * @param ranges of the running job
+ * @param reports of the running job, by the range's number
+ * @param condemned ids of this cluster's backups that may be deleted, children first. Nothing is deleted before it is
+ *     listed here, and no job uses it afterwards, so a deposed leader that still deletes does no harm
+ * @param needsFull whether the next backup must be full, because the present chain is in doubt
+ * @param ended how many jobs have ended
+ */
+public record Jobs(
+        List<Job> all,
+        List<SlotRange> ranges,
+        SortedMap<Integer, RangeReport> reports,
+        List<String> condemned,
+        boolean needsFull,
+        long ended) {
+    public static final Jobs NONE = new Jobs(List.of(), List.of(), new TreeMap<>(), List.of(), false, 0);
+
+    public static final int MOST_UNENDED = 16;
+
+    /** What does not fit is found again after a later backup. */
+    public static final int MOST_CONDEMNED = 4_096;
+
+    public Jobs {
+        all = List.copyOf(all);
+        ranges = List.copyOf(ranges);
+        reports = Collections.unmodifiableSortedMap(new TreeMap<>(reports));
+        condemned = List.copyOf(condemned);
+    }
+
+    public Jobs after(JobChange change) {
+        return new JobsDraft(this).apply(change);
+    }
+
+    /**
+     * Fails all jobs that have not ended, without condemning them. The lost generation may have completed any of
+     * these backups, so only a later listing can tell what is to be deleted.
+     */
+    public Jobs afterRecovery() {
+        Jobs next = this;
+        Setback why = Setback.cancelled("the authority was recovered by force");
+        for (Job job : unended()) {
+            next = next.after(new JobChange.Fail(job.id(), why, Math.max(job.askedAtMs(), job.beganAtMs())));
+        }
+        return new Jobs(next.all, List.of(), next.reports, condemned, !all.isEmpty(), next.ended);
+    }
+
+    /** The sum of the running job's {@link RangeReport#flaws}. */
+    public long flaws() {
+        return reports.values().stream().mapToLong(RangeReport::flaws).sum();
+    }
+
+    public List<Job> unended() {
+        return all.stream().filter(job -> !job.hasEnded()).toList();
+    }
+
+    /** The job that runs, or else the one that is next. Restores come first, because somebody waits for their data. */
+    public Optional<Job> current() {
+        return first(job -> job.phase() == Phase.RUNNING)
+                .or(() -> first(job -> job.is(Kind.RESTORE, Phase.WAITING)))
+                .or(() -> first(job -> job.phase() == Phase.WAITING));
+    }
+
+    public Optional<Job> find(String id) {
+        return first(job -> job.id().equals(id));
+    }
+
+    /** The job with this order's kind and name. */
+    public Optional<Job> find(JobOrder order) {
+        return first(job -> job.kind() == order.kind() && job.order().name().equals(order.name()));
+    }
+
+    public Optional<Job> runningBackup() {
+        return first(job -> job.is(Kind.BACKUP, Phase.RUNNING));
+    }
+
+    public Optional<Job> lastCompleted() {
+        return last(job -> job.is(Kind.BACKUP, Phase.COMPLETED));
+    }
+
+    /** The last rehearsal that has ended, unless it was cancelled. */
+    public Optional<Job> lastRehearsal() {
+        return last(job ->
+                job.kind() == Kind.REHEARSAL && job.hasEnded() && !job.setback().isCancellation());
+    }
+
+    /** The last rehearsal that has succeeded. */
+    public Optional<Job> lastRehearsed() {
+        return last(job -> job.is(Kind.REHEARSAL, Phase.COMPLETED));
+    }
+
+    private Optional<Job> first(Predicate<Job> wanted) {
+        return all.stream().filter(wanted).findFirst();
+    }
+
+    private Optional<Job> last(Predicate<Job> wanted) {
+        return all.reversed().stream().filter(wanted).findFirst();
+    }
+
+    public byte[] encode() {
+        WireWriter out = new WireWriter();
+        write(reports.values(), RangeReport::write, out);
+        write(all, Job::write, out);
+        write(ranges, SlotRange::write, out);
+        return writeIds(condemned, out).putByte(needsFull ? 1 : 0).putVar(ended).toBytes();
+    }
+
+    public static Jobs read(WireReader in) {
+        var reports = new TreeMap<Integer, RangeReport>();
+        Bootstrap.readList(in, 6, RangeReport::read).forEach(report -> reports.put(report.number(), report));
+        return new Jobs(
+                Bootstrap.readList(in, 16, Job::read),
+                Bootstrap.readList(in, 4, SlotRange::read),
+                reports,
+                readIds(in),
+                in.getByte() != 0,
+                in.getVar());
+    }
+
+    static <T> WireWriter write(Collection<T> elements, BiConsumer<T, WireWriter> form, WireWriter out) {
+        out.putVar(elements.size());
+        elements.forEach(each -> form.accept(each, out));
+        return out;
+    }
+
+    static WireWriter writeIds(List<String> ids, WireWriter out) {
+        return write(ids, (id, to) -> to.putText(id), out);
+    }
+
+    static List<String> readIds(WireReader in) {
+        return Bootstrap.readList(in, 1, WireReader::getText);
+    }
+}

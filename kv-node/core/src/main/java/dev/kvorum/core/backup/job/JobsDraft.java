@@ -1,0 +1,147 @@
+package dev.kvorum.core.backup.job;
+
+import dev.kvorum.core.backup.job.Job.Phase;
+import dev.kvorum.core.backup.job.JobOrder.Kind;
+import dev.kvorum.core.ring.SlotRange;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A working copy of {@link Jobs}, to which one change is applied. */
+final class JobsDraft {
+    private static final int MOST_ENDED = 32;
+
+    private final Jobs before;
+    private final List<Job> all;
+    private final TreeMap<Integer, RangeReport> reports;
+    private final Set<String> condemned;
+    private List<SlotRange> ranges;
+    private boolean needsFull;
+    private long ended;
+
+    JobsDraft(Jobs before) {
+        this.before = before;
+        all = new ArrayList<>(before.all());
+        reports = new TreeMap<>(before.reports());
+        condemned = new LinkedHashSet<>(before.condemned());
+        ranges = before.ranges();
+        needsFull = before.needsFull();
+        ended = before.ended();
+    }
+
+    Jobs apply(JobChange change) {
+        switch (change) {
+            case JobChange.Ask ask -> add(ask);
+            case JobChange.Open open -> current(open.id(), Phase.WAITING).ifPresent(job -> open(job, open));
+            case JobChange.Report(var id, var done) ->
+                current(id, Phase.RUNNING).ifPresent(job -> count(job, done));
+            case JobChange.Complain(var id, var why) -> unended(id).ifPresent(job -> put(job.with(job.tally(), why)));
+            case JobChange.Close close ->
+                current(close.id(), Phase.RUNNING)
+                        .filter(job -> job.tally().isWhole())
+                        .ifPresent(job -> close(job, close));
+            case JobChange.Fail(var id, var why, long atMs) -> unended(id).ifPresent(job -> fail(job, why, atMs));
+            case JobChange.Forget(var ids) -> ids.forEach(condemned::remove);
+        }
+        return new Jobs(all, ranges, reports, new ArrayList<>(condemned), needsFull, ended);
+    }
+
+    private Optional<Job> current(String id, Phase phase) {
+        return before.current().filter(job -> job.id().equals(id) && job.phase() == phase);
+    }
+
+    private Optional<Job> unended(String id) {
+        return before.find(id).filter(job -> !job.hasEnded());
+    }
+
+    private void add(JobChange.Ask ask) {
+        if (before.find(ask.order()).isPresent()) {
+            return;
+        }
+        List<Job> old = new ArrayList<>(all);
+        old.removeIf(job -> !job.hasEnded());
+        old.subList(Math.max(0, old.size() - MOST_ENDED), old.size()).clear();
+        before.lastCompleted().ifPresent(old::remove);
+        before.lastRehearsal().ifPresent(old::remove);
+        before.lastRehearsed().ifPresent(old::remove);
+        all.removeAll(old);
+        all.add(new Job(
+                ask.id(), ask.order(), Phase.WAITING, Subject.NONE, ask.atMs(), 0, 0, Job.Tally.of(0), Setback.NONE));
+    }
+
+    private void open(Job job, JobChange.Open open) {
+        if (open.basis() == ended) {
+            ranges = open.ranges();
+            put(job.opened(open.subject(), ranges.size(), open.atMs()));
+            if (job.kind() == Kind.DELETION) {
+                condemned.add(open.subject().ref().id());
+            }
+        }
+    }
+
+    private void count(Job job, List<RangeReport> done) {
+        long keys = job.tally().keys();
+        long bytes = job.tally().bytes();
+        for (RangeReport report : done) {
+            if (report.number() < ranges.size() && reports.putIfAbsent(report.number(), report) == null) {
+                keys += report.keys();
+                bytes += report.bytes();
+            }
+        }
+        put(job.with(
+                new Job.Tally(
+                        ranges.size(), reports.size(), keys, bytes, job.tally().reports() + 1),
+                Setback.NONE));
+    }
+
+    private void close(Job job, JobChange.Close close) {
+        long flaws = before.flaws();
+        if (flaws > 0) {
+            end(job, job.ended(Phase.PARTIAL, whyPartial(job, flaws), close.atMs()));
+        } else {
+            needsFull &= job.kind() != Kind.BACKUP || !job.subject().parent().isEmpty();
+            end(job, job.ended(Phase.COMPLETED, Setback.NONE, close.atMs()));
+        }
+        // A restore that waits may want just the backup that has expired.
+        if (all.stream().noneMatch(other -> other.is(Kind.RESTORE, Phase.WAITING))) {
+            close.expired().forEach(this::condemn);
+        }
+    }
+
+    private static Setback whyPartial(Job job, long flaws) {
+        return job.kind() == Kind.BACKUP
+                ? new Setback(Setback.REPLICAS_MISSING, flaws + " ranges were taken from too few replicas")
+                : new Setback(Setback.KEYS_UNFIT, flaws + " keys do not fit the bucket; the nodes' logs name some");
+    }
+
+    private void fail(Job job, Setback why, long atMs) {
+        Job failed = job.ended(Phase.FAILED, why, atMs);
+        needsFull |= why.isDamage() || (job.kind() == Kind.REHEARSAL && !why.isCancellation());
+        if (job.is(Kind.BACKUP, Phase.RUNNING) && !failed.mayStillAppear()) {
+            condemn(job.id());
+        }
+        end(job, failed);
+    }
+
+    private void condemn(String id) {
+        if (condemned.size() < Jobs.MOST_CONDEMNED) {
+            condemned.add(id);
+        }
+    }
+
+    private void end(Job job, Job last) {
+        if (job.phase() == Phase.RUNNING) {
+            ranges = List.of();
+            reports.clear();
+        }
+        ended++;
+        put(last);
+    }
+
+    private void put(Job next) {
+        all.replaceAll(job -> job.id().equals(next.id()) ? next : job);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.kvorum.core.backup.job;
+
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.stream.Stream;
+
+/**
+ * What holds a job up, or why it has not completed.
+ *
+ * @param code one of the constants, or the word of a {@link Code}
+ */
+public record Setback(String code, String message) {
+    public static final Setback NONE = new Setback("", "");
+
+    public static final String REPLICAS_MISSING = "replicas_missing";
+    public static final String STALLED = "stalled";
+    public static final String BACKUP_NEEDED = "backup_needed";
+    public static final String BUCKET_UNKNOWN = "bucket_unknown";
+    public static final String KEYS_UNFIT = "keys_unfit";
+
+    public static Setback of(BackupFailure failure) {
+        return new Setback(failure.code().word(), failure.message());
+    }
+
+    public static Setback cancelled(String why) {
+        return new Setback(Code.CANCELLED.word(), why);
+    }
+
+    public boolean isNone() {
+        return code.isEmpty();
+    }
+
+    public boolean isCancellation() {
+        return isAny(Code.CANCELLED);
+    }
+
+    /** Whether the store works, but a backup in it cannot be used. */
+    public boolean isDamage() {
+        return isAny(Code.FILE_MISSING, Code.FILE_DAMAGED, Code.WRONG_KEY, Code.NEWER_FORMAT);
+    }
+
+    /** Whether the store will refuse the work until a person mends it or the settings. */
+    public boolean isRefusal() {
+        return isAny(Code.STORE_MISCONFIGURED, Code.STORE_DENIED, Code.STORE_MISSING, Code.STORE_FULL);
+    }
+
+    private boolean isAny(Code... codes) {
+        return Stream.of(codes).map(Code::word).anyMatch(code::equals);
+    }
+
+    static Setback read(WireReader in) {
+        return new Setback(in.getText(), in.getText());
+    }
+
+    void write(WireWriter out) {
+        out.putText(code).putText(message);
+    }
+}

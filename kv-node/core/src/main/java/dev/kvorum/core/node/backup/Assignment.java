@@ -1,0 +1,79 @@
+package dev.kvorum.core.node.backup;
+
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.job.Job;
+import dev.kvorum.core.backup.job.JobChange;
+import dev.kvorum.core.backup.job.Setback;
+
+/** The current job in one phase: for how long it has been quiet, and what this node tells the authority of failures. */
+final class Assignment {
+    /** A file may have been damaged only on its way. */
+    private static final int MOST_TRIES = 3;
+
+    private final Desk desk;
+    private Job job;
+    private long advancedAtMs;
+    private long complainAtMs;
+    private long complaint = Desk.NO_TASK;
+    private long failing = Desk.NO_TASK;
+
+    Assignment(Desk desk, Job job) {
+        this.desk = desk;
+        this.job = job;
+        advancedAtMs = desk.nowMs();
+        complainAtMs = desk.nowMs();
+    }
+
+    Job job() {
+        return job;
+    }
+
+    /** Takes over a later record. Returns false if that is of another job or phase. */
+    boolean follow(Job next) {
+        if (!next.id().equals(job.id()) || next.phase() != job.phase()) {
+            return false;
+        }
+        if (!next.tally().equals(job.tally())) {
+            onAdvanced();
+        }
+        job = next;
+        return true;
+    }
+
+    void onAdvanced() {
+        advancedAtMs = desk.nowMs();
+    }
+
+    long quietMs() {
+        return desk.nowMs() - advancedAtMs;
+    }
+
+    /** The same work has now failed {@code tries} times. */
+    void onFailed(BackupFailure failure, int tries) {
+        Setback why = Setback.of(failure);
+        if (failure.code().mayPass() || why.isRefusal()) {
+            complain(why);
+        } else if (tries >= MOST_TRIES) {
+            fail(why);
+        }
+    }
+
+    void complain(Setback why) {
+        if (desk.nowMs() >= complainAtMs
+                && !desk.isRunning(complaint)
+                && !why.code().equals(job.setback().code())) {
+            NodeEntry own = desk.state().node(desk.self);
+            var signed = new Setback(
+                    why.code(), (own == null ? desk.self : own.node().name()) + ": " + why.message());
+            complainAtMs = desk.nowMs() + desk.config.helpAfterMs() / 4;
+            complaint = desk.submit(new JobChange.Complain(job.id(), signed), any -> {});
+        }
+    }
+
+    void fail(Setback why) {
+        if (!desk.isRunning(failing)) {
+            failing = desk.submit(new JobChange.Fail(job.id(), why, desk.seen().clusterMs()), any -> {});
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.kvorum.core.node.backup;
+
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Heading;
+import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.backup.job.Subject;
+import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.SlotRange;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What a {@link JobRunner} asks of its shell. No answer may come within the step that asked. */
+public sealed interface JobEffect {
+    /** Work that ends with the named input, or with  {@code Failed}. */
+    sealed interface Task extends JobEffect {
+        long task();
+    }
+
+    /** Submits the command to the authority: {@code Done} or {@code Unanswered}. */
+    record Submit(long task, Command command) implements Task {}
+
+    /** Lists the store: {@code Listed}. */
+    record ListStore(long task) implements Task {}
+
+    /** Reads the manifests of a backup and its parents, and lists their files: {@code Checked}. */
+    record CheckChain(long task, BackupRef backup) implements Task {}
+
+    /** Writes the manifest if all its files are there: {@code Done}. */
+    record WriteManifest(long task, Heading heading, List<BucketSettings> buckets, Map<SlotRange, Long> attempts)
+            implements Task {}
+
+    /** Deletes the manifests of these backups in order, then their other files: {@code Done}. */
+    record Delete(long task, List<BackupRef> backups) implements Task {}
+
+    /**
+     * Asks the lane for a cut of the shard, and uploads it under a new attempt id: {@code Taken} or {@code NotCut}. */
+    record TakeRange(long task, Subject backup, CutOrder cut) implements Task {}
+
+    /** Reads and checks a range, and writes the selected keys, if any, into the cluster: {@code RangeRead}. */
+    record ReadRange(long task, BackupRef backup, SlotRange slots, JobOrder.@Nullable Selection selection)
+            implements Task {}
+
+    /** The task is needless, and may end early. */
+    record Abandon(long task) implements JobEffect {}
+}

@@ -1,0 +1,73 @@
+package dev.kvorum.core.node.backup;
+
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.Manifest;
+import dev.kvorum.core.backup.catalogue.StoredRange;
+import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.lane.cut.CutResult;
+import dev.kvorum.core.ring.NodeId;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.function.IntFunction;
+
+/** What a {@link JobRunner} hears. Each {@link JobEffect.Task} gets one {@link Result}, also if it was abandoned. */
+public sealed interface JobInput {
+    /**
+     * What the node knows. Comes some times a second, and serves as the tick.
+     *
+     * @param state the authority's durable state. Lanes are not told when only its jobs change
+     * @param leads whether this node believes that it leads the authority
+     * @param alive the members that are alive; this node only while it is ready
+     * @param homes the home of each shard of {@code state}
+     */
+    record Observed(
+            AuthorityState state,
+            boolean leads,
+            SortedSet<NodeId> alive,
+            IntFunction<NodeId> homes,
+            long clusterMs,
+            Policy policy)
+            implements JobInput {}
+
+    /**
+     * What the leader needs to know besides the authority's state.
+     *
+     * @param keyId of the key that encrypts; empty if none does
+     * @param ancestors the clusters from whose backups this one descends
+     */
+    record Policy(long fullEveryMs, long keepMs, String keyId, List<String> ancestors) {}
+
+    /** The task of a range still runs, and has handled so many bytes. */
+    record Advanced(long task, long bytes) implements JobInput {}
+
+    /** The end of a task. */
+    sealed interface Result extends JobInput {
+        long task();
+    }
+
+    /** The command was answered, the manifest is written, or the backups are deleted. */
+    record Done(long task) implements Result {}
+
+    /** The store holds this. */
+    record Listed(long task, Catalogue catalogue) implements Result {}
+
+    /** All files of this backup and its parents are there. */
+    record Checked(long task, Manifest manifest) implements Result {}
+
+    /** The range is in the store. */
+    record Taken(long task, StoredRange range, CutOrder.Extent extent) implements Result {}
+
+    /** The lane has given no cut of the range. */
+    record NotCut(long task, CutResult.Refused why) implements Result {}
+
+    /** The range is rehearsed or restored, except for {@code unfit} keys. */
+    record RangeRead(long task, long keys, long bytes, long unfit) implements Result {}
+
+    /** The authority has not answered the command. */
+    record Unanswered(long task) implements Result {}
+
+    /** The work with the store has failed. */
+    record Failed(long task, BackupFailure failure) implements Result {}
+}

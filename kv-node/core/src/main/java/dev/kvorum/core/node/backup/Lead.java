@@ -1,0 +1,243 @@
+package dev.kvorum.core.node.backup;
+
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.Heading;
+import dev.kvorum.core.backup.catalogue.Manifest;
+import dev.kvorum.core.backup.catalogue.StoredRange;
+import dev.kvorum.core.backup.catalogue.Summary;
+import dev.kvorum.core.backup.job.Job;
+import dev.kvorum.core.backup.job.Job.Phase;
+import dev.kvorum.core.backup.job.JobChange;
+import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.backup.job.JobOrder.Kind;
+import dev.kvorum.core.backup.job.Setback;
+import dev.kvorum.core.backup.job.Subject;
+import dev.kvorum.core.ring.SlotRange;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+
+/**
+ * What the authority's leader does for a job: opens it, closes it once all ranges are done, or fails it when it stays
+ * quiet. Each of these ends with a command, and begins anew if that has no effect.
+ */
+final class Lead {
+    private final Desk desk;
+    private final Assignment assignment;
+    private final Purge purge;
+    private long task = Desk.NO_TASK;
+    private long nextAtMs = Long.MIN_VALUE;
+    private int failures;
+    private boolean hasGivenUp;
+
+    Lead(Desk desk, Assignment assignment, Purge purge) {
+        this.desk = desk;
+        this.assignment = assignment;
+        this.purge = purge;
+    }
+
+    boolean isBusy() {
+        return desk.isRunning(task);
+    }
+
+    void abandon() {
+        desk.abandon(task);
+    }
+
+    private Job job() {
+        return assignment.job();
+    }
+
+    void advance() {
+        if (!desk.seen().leads()) {
+            abandon();
+        } else if (purge.isBusy() && job().is(Kind.BACKUP, Phase.WAITING)) {
+            assignment.onAdvanced();
+        } else if (isOverdue() && !hasGivenUp) {
+            giveUp();
+        } else if (!isBusy() && desk.nowMs() >= nextAtMs) {
+            begin();
+        }
+    }
+
+    private boolean isOverdue() {
+        JobConfig config = desk.config;
+        return assignment.quietMs()
+                >= (job().setback().isRefusal() ? config.refusedAfterMs() : config.stalledAfterMs());
+    }
+
+    private void giveUp() {
+        hasGivenUp = true;
+        abandon();
+        String quiet = "no node has made progress for " + assignment.quietMs() / 1_000 + " s";
+        fail(job().setback().isNone() ? new Setback(Setback.STALLED, quiet) : job().setback());
+    }
+
+    private void begin() {
+        hasGivenUp = false;
+        if (isOverdue()) {
+            giveUp();
+        } else if (job().phase() == Phase.WAITING) {
+            AuthorityState before = desk.state();
+            run(JobEffect.ListStore::new, JobInput.Listed.class, listed -> open(before, listed.catalogue()));
+        } else if (job().tally().isWhole()) {
+            finish();
+        }
+    }
+
+    // ---- opening
+
+    private void open(AuthorityState before, Catalogue listed) {
+        Shelf shelf = new Shelf(before, listed);
+        long basis = before.jobs().ended();
+        switch (job().kind()) {
+            case BACKUP ->
+                openBackup(basis, shelf, listed.nextSequence(before.charter().clusterId()));
+            case REHEARSAL, RESTORE -> openReading(basis, shelf);
+            case DELETION -> openDeletion(basis, shelf);
+        }
+    }
+
+    private void openBackup(long basis, Shelf shelf, long sequence) {
+        Consumer<String> buildOn = id -> submitOpen(basis, new Subject(desk.own(job().id()), id, sequence), List.of());
+        Summary parent = shelf.parent(job().order(), desk.seen()).orElse(null);
+        if (parent == null) {
+            buildOn.accept("");
+            return;
+        }
+        task = desk.start(number -> new JobEffect.CheckChain(number, parent.ref()), result -> {
+            if (result instanceof JobInput.Checked) {
+                buildOn.accept(parent.ref().id());
+            } else if (result instanceof JobInput.Failed(var _, var failure)
+                    && Setback.of(failure).isDamage()) {
+                buildOn.accept("");
+            } else {
+                retry(result);
+            }
+        });
+    }
+
+    private void openReading(long basis, Shelf shelf) {
+        try {
+            BackupRef ref = shelf.resolve(job().order()).ref();
+            run(
+                    number -> new JobEffect.CheckChain(number, ref),
+                    JobInput.Checked.class,
+                    checked -> onChecked(basis, checked.manifest()));
+        } catch (BackupFailure none) {
+            fail(Setback.of(none));
+        }
+    }
+
+    private void onChecked(long basis, Manifest manifest) {
+        Heading heading = manifest.heading();
+        JobOrder.Selection keys = job().order().selection();
+        if (keys != null
+                && manifest.buckets().stream().noneMatch(bucket -> bucket.name().equals(keys.bucket()))) {
+            fail(new Setback(
+                    Setback.BUCKET_UNKNOWN, "backup " + heading.ref().id() + " has no bucket " + keys.bucket()));
+            return;
+        }
+        var subject = new Subject(heading.ref(), Objects.requireNonNullElse(heading.parent(), ""), heading.sequence());
+        submitOpen(
+                basis,
+                subject,
+                manifest.ranges().stream().map(StoredRange::slots).toList());
+    }
+
+    private void openDeletion(long basis, Shelf shelf) {
+        String id = job().order().backup();
+        Setback objection = shelf.objection(id);
+        if (objection.isNone()) {
+            submitOpen(basis, new Subject(desk.own(id), "", 0), List.of());
+        } else {
+            fail(objection);
+        }
+    }
+
+    private void submitOpen(long basis, Subject subject, List<SlotRange> ranges) {
+        submit(new JobChange.Open(
+                job().id(), basis, subject, ranges, desk.seen().clusterMs()));
+    }
+
+    // ---- closing
+
+    private void finish() {
+        switch (job().kind()) {
+            case BACKUP -> run(this::writeManifest, JobInput.Done.class, done -> expire());
+            case DELETION ->
+                run(
+                        number -> new JobEffect.Delete(
+                                number, List.of(job().subject().ref())),
+                        JobInput.Done.class,
+                        done -> close(List.of()));
+            case REHEARSAL, RESTORE -> close(List.of());
+        }
+    }
+
+    private JobEffect.Task writeManifest(long number) {
+        Subject backup = job().subject();
+        Map<SlotRange, Long> attempts = new LinkedHashMap<>();
+        desk.jobs()
+                .reports()
+                .forEach((range, report) -> attempts.put(desk.jobs().ranges().get(range), report.attempt()));
+        var heading = new Heading(
+                backup.ref(),
+                job().order().name(),
+                backup.sequence(),
+                job().beganAtMs(),
+                backup.parent().isEmpty() ? null : backup.parent(),
+                desk.seen().policy().ancestors(),
+                desk.state().featureLevel(),
+                desk.jobs().flaws() > 0);
+        return new JobEffect.WriteManifest(number, heading, desk.state().buckets(), attempts);
+    }
+
+    /** The backup exists by now, so a listing that fails only puts the deletion off. */
+    private void expire() {
+        AuthorityState before = desk.state();
+        task = desk.start(
+                JobEffect.ListStore::new,
+                result -> close(
+                        result instanceof JobInput.Listed(var _, var listed)
+                                ? new Shelf(before, listed).expiredAfter(job(), desk.seen())
+                                : List.of()));
+    }
+
+    private void close(List<String> expired) {
+        submit(new JobChange.Close(job().id(), expired, desk.seen().clusterMs()));
+    }
+
+    private void fail(Setback why) {
+        submit(new JobChange.Fail(job().id(), why, desk.seen().clusterMs()));
+    }
+
+    // ---- tasks
+
+    private void submit(JobChange change) {
+        task = desk.submit(change, any -> nextAtMs = desk.retryAtMs(2));
+    }
+
+    private <R> void run(LongFunction<JobEffect.Task> work, Class<R> success, Consumer<R> then) {
+        task = desk.start(work, result -> {
+            if (success.isInstance(result)) {
+                then.accept(success.cast(result));
+            } else {
+                retry(result);
+            }
+        });
+    }
+
+    private void retry(JobInput.Result result) {
+        nextAtMs = desk.retryAtMs(++failures);
+        if (result instanceof JobInput.Failed(var _, var failure)) {
+            assignment.onFailed(failure, failures);
+        }
+    }
+}
