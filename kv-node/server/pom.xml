@@ -22,6 +22,7 @@
   <dependencies>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-core</artifactId></dependency>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-storage</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-backup</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-lua</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-keys</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

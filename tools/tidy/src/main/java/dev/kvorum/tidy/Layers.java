@@ -23,6 +23,7 @@ final class Layers {
 
     private static final String CORE = "dev.kvorum.core..";
     private static final String STORAGE = "dev.kvorum.storage..";
+    private static final String BACKUP = "dev.kvorum.backup..";
     private static final String LUA = "dev.kvorum.lua..";
     private static final String SERVER = "dev.kvorum.server..";
     private static final String SIM = "dev.kvorum.sim..";
@@ -141,8 +142,15 @@ final class Layers {
             .because("native handles have one owner, which closes them in the right order")
             .allowEmptyShould(true);
 
+    static final ArchRule AWS_STAYS_IN_THE_BACKUP_STORE = noClasses()
+            .that(not(resideInAPackage("dev.kvorum.backup.store..")))
+            .should()
+            .dependOnClassesThat(resideInAPackage("software.amazon.."))
+            .because("a node that does not use S3 never loads the SDK")
+            .allowEmptyShould(true);
+
     static final ArchRule STORE_KNOWS_NO_KUBERNETES = noClasses()
-            .that(resideInAnyPackage(CORE, STORAGE, SERVER, SIM))
+            .that(resideInAnyPackage(CORE, STORAGE, BACKUP, SERVER, SIM))
             .should()
             .dependOnClassesThat(resideInAnyPackage(KUBERNETES))
             .because("a node runs anywhere; the operator talks to it through the admin door")
@@ -151,7 +159,7 @@ final class Layers {
     static final ArchRule KUBERNETES_SIDE_KNOWS_NO_STORE = noClasses()
             .that(resideInAnyPackage(CRDS, OPERATOR, LOCAL))
             .should()
-            .dependOnClassesThat(resideInAnyPackage(CORE, STORAGE, SERVER, SIM))
+            .dependOnClassesThat(resideInAnyPackage(CORE, STORAGE, BACKUP, SERVER, SIM))
             .because("they share no class path with a node, only its admin door")
             .allowEmptyShould(true);
 
@@ -189,6 +197,7 @@ final class Layers {
             VERTX_STAYS_IN_ITS_SHELLS,
             ONLY_ENDPOINTS_OPENS_SOCKETS,
             ROCKSDB_STAYS_IN_STORAGE,
+            AWS_STAYS_IN_THE_BACKUP_STORE,
             STORE_KNOWS_NO_KUBERNETES,
             KUBERNETES_SIDE_KNOWS_NO_STORE,
             STORAGE_STANDS_ON_CORE,

@@ -53,6 +53,10 @@ public record SlotRange(int first, int end) {
         return first <= slot && slot < end;
     }
 
+    public boolean overlaps(SlotRange other) {
+        return first < other.end && other.first < end;
+    }
+
     /** Divides this range into at most {@code parts} consecutive ranges, in ascending order. */
     public List<SlotRange> split(int parts) {
         int step = Math.ceilDiv(size(), parts);

@@ -15,10 +15,20 @@ final class Compressing {
     /** In a smaller file, the fixed parts hide what compression saves. */
     private static final long TELLING_BYTES = 256 << 10;
 
+    private final CompressionType tried;
     private long pauseLeftBytes;
 
+    Compressing() {
+        this(CompressionType.LZ4_COMPRESSION);
+    }
+
+    /** For files that are kept long enough for a dearer compression to pay. */
+    Compressing(CompressionType tried) {
+        this.tried = tried;
+    }
+
     synchronized CompressionType next() {
-        return pauseLeftBytes > 0 ? CompressionType.NO_COMPRESSION : CompressionType.LZ4_COMPRESSION;
+        return pauseLeftBytes > 0 ? CompressionType.NO_COMPRESSION : tried;
     }
 
     /** A file of this size was made of keys and objects of {@code givenBytes}. */

@@ -63,8 +63,13 @@ final class ImportedObjects implements StreamReader.Receiver {
 
     @Override
     public void receive(byte[] stored, byte[] object) throws IOException, RocksDBException {
-        Key key = checked(stored);
-        hashes[key.slot() - slots.first()] ^= HashTree.hashOf(key, KvObject.decode(object));
+        add(stored, new Key(StoredKey.bucket(stored), StoredKey.key(stored)), KvObject.decode(object));
+    }
+
+    void add(byte[] stored, Key key, KvObject decoded) throws IOException, RocksDBException {
+        check(stored, key);
+        byte[] object = decoded.encode();
+        hashes[key.slot() - slots.first()] ^= HashTree.hashOf(key, decoded);
         if (keys == 0 && levelZero.wouldGet(slots)) {
             batchMostBytes = SMALL_BYTES;
             files.keepFew();
@@ -80,8 +85,7 @@ final class ImportedObjects implements StreamReader.Receiver {
         }
     }
 
-    private Key checked(byte[] stored) {
-        Key key = new Key(StoredKey.bucket(stored), StoredKey.key(stored));
+    private void check(byte[] stored, Key key) {
         if (key.slot() != StoredKey.slot(stored)) {
             throw new MalformedException("a key of slot " + key.slot() + " is stored under " + StoredKey.slot(stored));
         }
@@ -91,7 +95,6 @@ final class ImportedObjects implements StreamReader.Receiver {
         if (Arrays.compareUnsigned(lastKey, stored) >= 0) {
             throw new MalformedException("a key of slot " + key.slot() + " is out of order");
         }
-        return key;
     }
 
     private void writeHeld() throws IOException, RocksDBException {

@@ -1,5 +1,6 @@
 package dev.kvorum.storage.transfer;
 
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.storage.commit.Family;
@@ -8,6 +9,7 @@ import dev.kvorum.storage.rocks.NativeHandles;
 import dev.kvorum.storage.rocks.RocksErrors;
 import dev.kvorum.storage.rocks.RocksStore;
 import dev.kvorum.storage.rocks.StoredKey;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -76,6 +78,22 @@ public final class SlotExport implements AutoCloseable {
             failure = new ExportStep.Damaged(parts.damages().met(unread));
         }
         return failure == null ? new ExportStep.Chunk() : failure;
+    }
+
+    /** Gives all objects instead of the stream, and returns how that ended. A slow visitor does not hold up a close. */
+    public ExportStep visit(ObjectVisitor visitor) throws IOException {
+        var reader = new StreamReader((stored, object) ->
+                visitor.visit(new Key(StoredKey.bucket(stored), StoredKey.key(stored)), KvObject.decode(object)));
+        ByteBuffer chunk = ByteBuffer.allocate(USUAL_RECORD_BYTES);
+        ExportStep step = next(chunk);
+        try {
+            for (; step instanceof ExportStep.Chunk; step = next(chunk.clear())) {
+                reader.read(chunk.flip());
+            }
+        } catch (RocksDBException failure) {
+            throw new IOException(failure);
+        }
+        return step;
     }
 
     private void fill(ByteBuffer chunk) throws RocksDBException {

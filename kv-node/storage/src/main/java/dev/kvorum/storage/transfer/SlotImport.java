@@ -1,7 +1,10 @@
 package dev.kvorum.storage.transfer;
 
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -55,6 +58,20 @@ public final class SlotImport implements AutoCloseable {
             reader.read(chunk);
             return room();
         });
+    }
+
+    /** Takes the next object in the store's order, instead of a stream. */
+    public synchronized ImportStep add(Key key, KvObject object) {
+        return step(() -> {
+            objects.add(StoredKey.of(key.slot(), key.bucket(), key.bytes()), key, object);
+            return room();
+        });
+    }
+
+    /** Takes the place of {@link #finish} if the objects came one by one. */
+    public synchronized ImportStep finishObjects() {
+        reader.end();
+        return finish();
     }
 
     /** Checks that the stream is whole, and syncs the files. */

@@ -116,6 +116,11 @@ final class StreamReader {
         if (checksum != (int) keysChecksum.getValue()) {
             throw new MalformedException("the keys do not match their checksum");
         }
+        end();
+    }
+
+    /** Expects no more bytes. */
+    void end() {
         await(Part.NOTHING, new byte[1]);
     }
 

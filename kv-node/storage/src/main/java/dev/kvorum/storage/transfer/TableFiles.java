@@ -19,9 +19,9 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileWriter;
 
 /**
- * The table files of one import, in a directory of their own. They get the options that the family {@code data} has at
- * that moment, so they are small on a disk that is getting full. But {@link Compressing} chooses their
- * compression.
+ * The table files of one import or backup, in a directory of their own. Those of an import get the options that the
+ * family {@code data} has at that moment, so they are small on a disk that is getting full. But {@link Compressing}
+ * chooses their compression.
  */
 final class TableFiles implements AutoCloseable {
 
@@ -30,7 +30,7 @@ final class TableFiles implements AutoCloseable {
     /** One sync of a whole file would hold up the syncs of the write-ahead log. */
     private static final long SYNC_EVERY_BYTES = 1 << 20;
 
-    private final RocksStore store;
+    private final Form form;
     private final Compressing compressing;
     private final Path directory;
     private final List<String> paths = new ArrayList<>();
@@ -46,9 +46,19 @@ final class TableFiles implements AutoCloseable {
 
     private boolean doubles;
 
+    /** Makes the options for the next file. */
+    @FunctionalInterface
+    interface Form {
+        ColumnFamilyOptions options() throws RocksDBException;
+    }
+
     TableFiles(RocksStore store, Compressing compressing, Path directory) {
+        this(() -> store.family(Family.DATA).getDescriptor().getOptions(), compressing, directory);
+    }
+
+    TableFiles(Form form, Compressing compressing, Path directory) {
         this.compressing = compressing;
-        this.store = store;
+        this.form = form;
         this.directory = directory;
     }
 
@@ -76,8 +86,7 @@ final class TableFiles implements AutoCloseable {
     }
 
     private SstFileWriter begin() throws IOException, RocksDBException {
-        ColumnFamilyOptions family =
-                handles.own(store.family(Family.DATA).getDescriptor().getOptions());
+        ColumnFamilyOptions family = handles.own(form.options());
         family.setBottommostCompressionType(CompressionType.DISABLE_COMPRESSION_OPTION);
         compression = compressing.next();
         family.setCompressionType(compression);

@@ -50,13 +50,21 @@ public final class Transfers {
 
     /** Begins an import into these slots. */
     public SlotImport begin(SlotRange slots) {
-        Path directory = parts.volume().names().imports().resolve(Long.toString(lastImport.incrementAndGet()));
-        TableFiles files = new TableFiles(parts.store(), compressing, directory);
+        TableFiles files = new TableFiles(parts.store(), compressing, newDirectory());
         SlotImport begun = new SlotImport(parts, levelZero, slots, files, imports::remove);
         if (!whileOpen(() -> imports.add(begun))) {
             begun.close();
         }
         return begun;
+    }
+
+    /** Room for the files of a backup. The caller closes it. */
+    public Scratch scratch() {
+        return new Scratch(newDirectory(), parts.space());
+    }
+
+    private Path newDirectory() {
+        return parts.volume().names().imports().resolve(Long.toString(lastImport.incrementAndGet()));
     }
 
     /** Whether an import into these slots would be accepted now, because they are known to hold no object. */

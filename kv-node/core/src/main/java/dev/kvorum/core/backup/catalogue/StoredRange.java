@@ -1,6 +1,7 @@
 package dev.kvorum.core.backup.catalogue;
 
 import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.Checks;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -18,6 +19,8 @@ public record StoredRange(SlotRange slots, long attempt, Contents contents, Stri
 
     public StoredRange {
         files = List.copyOf(files);
+        Checks.requireRange("keys", contents.keys(), 0, 1L << 40);
+        Checks.requireRange("bytes", contents.bytes(), 0, Long.MAX_VALUE);
     }
 
     public static StoredRange read(WireReader in) {
@@ -38,8 +41,12 @@ public record StoredRange(SlotRange slots, long attempt, Contents contents, Stri
 
     /** The name of the file at this place of {@link #files}. */
     public String fileName(int place) {
-        String stem = String.format(Locale.ROOT, "%04d-%04d.%016x.", slots.first(), slots.end() - 1, attempt);
-        return stem + (place == 0 ? "hashes" : (place - 1) + ".sst");
+        return stem(slots, attempt) + (place == 0 ? "hashes" : (place - 1) + ".sst");
+    }
+
+    /** How the names of an attempt's files begin. */
+    public static String stem(SlotRange slots, long attempt) {
+        return String.format(Locale.ROOT, "%04d-%04d.%016x.", slots.first(), slots.end() - 1, attempt);
     }
 
     public long storedBytes() {

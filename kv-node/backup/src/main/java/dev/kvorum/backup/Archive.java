@@ -1,0 +1,219 @@
+package dev.kvorum.backup;
+
+import dev.kvorum.backup.store.BackupStore;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.Heading;
+import dev.kvorum.core.backup.catalogue.Manifest;
+import dev.kvorum.core.backup.catalogue.StoredRange;
+import dev.kvorum.core.backup.catalogue.Summary;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.keys.backup.EncryptionKey;
+import dev.kvorum.keys.backup.StoreSettings;
+import dev.kvorum.storage.transfer.Transfers;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The backups below one prefix of a store. For any thread. All methods block, and throw {@link BackupFailure}. */
+public final class Archive implements AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    /** How many requests for small files are under way at once. */
+    private static final int AT_ONCE = 4;
+
+    private final BackupStore store;
+    private final Carrier carrier;
+    private final Transfers transfers;
+
+    Archive(BackupStore store, Map<String, EncryptionKey> keys, Transfers transfers) {
+        this.store = store;
+        this.carrier = new Carrier(store, keys);
+        this.transfers = transfers;
+    }
+
+    /**
+     * @param environment gives a directory that the settings name as {@code $NAME}
+     * @param transfers of the storage on whose volume files wait
+     */
+    public static Archive open(StoreSettings settings, Map<String, String> environment, Transfers transfers) {
+        return new Archive(BackupStore.open(settings, environment, PATIENCE), settings.keys(), transfers);
+    }
+
+    /** Names the key that encrypts new files; empty if none does. */
+    public String keyId() {
+        return carrier.keyId;
+    }
+
+    /** Reads the manifests of all clusters. What is not named like a backup is ignored. */
+    public Catalogue catalogue() {
+        List<BackupRef> refs = store.list("").directories().stream()
+                .flatMap(directory -> BackupRef.clusterOf(directory).stream()
+                        .flatMap(cluster -> store.list(directory + "/").directories().stream()
+                                .filter(BackupRef::isId)
+                                .map(id -> new BackupRef(cluster, id))))
+                .toList();
+        List<Catalogue> found = each(refs, this::entry);
+        return new Catalogue(
+                found.stream().flatMap(one -> one.backups().stream()).toList(),
+                found.stream().flatMap(one -> one.unreadable().stream()).toList(),
+                found.stream().flatMap(one -> one.remains().stream()).toList());
+    }
+
+    private Catalogue entry(BackupRef ref) {
+        try {
+            List<Summary> found = find(ref).map(Manifest::summary).stream().toList();
+            return new Catalogue(found, List.of(), found.isEmpty() ? List.of(ref) : List.of());
+        } catch (BackupFailure failure) {
+            if (failure.code() != Code.FILE_DAMAGED && failure.code() != Code.NEWER_FORMAT) {
+                throw failure;
+            }
+            return new Catalogue(
+                    List.of(), List.of(new Catalogue.Unreadable(ref, failure.code(), failure.message())), List.of());
+        }
+    }
+
+    public Manifest manifest(BackupRef ref) {
+        return find(ref).orElseThrow(() -> BackupFailure.missing(ref.manifest()));
+    }
+
+    private Optional<Manifest> find(BackupRef ref) {
+        Optional<Manifest> found =
+                store.get(ref.manifest()).map(file -> SealedJson.read(ref.manifest(), file, ManifestJson::read));
+        if (found.isPresent() && !found.get().heading().ref().equals(ref)) {
+            throw BackupFailure.damaged(
+                    ref.manifest(), "it belongs into " + found.get().heading().ref());
+        }
+        return found;
+    }
+
+    /**
+     * Checks that each file of the backup's chain is listed with its size, and that its key is at hand. Downloads only
+     * the manifests. Returns the size of all those files.
+     */
+    public long check(BackupRef ref) {
+        long bytes = 0;
+        for (Iterator<Manifest> chain = manifests(ref); chain.hasNext(); ) {
+            Manifest manifest = chain.next();
+            files(manifest).forEach(carrier::requireKey);
+            var _ = straysAfterCheck(manifest);
+            bytes += manifest.summary().storedBytes();
+        }
+        return bytes;
+    }
+
+    /** Opens the chain that ends with this backup. Null gives the empty one, on which a full backup is written. */
+    public Chain chain(@Nullable BackupRef ref) {
+        return new Chain(carrier, transfers, ref == null ? Collections.emptyIterator() : manifests(ref));
+    }
+
+    /** Newest first, each read when it is needed. */
+    private Iterator<Manifest> manifests(BackupRef newest) {
+        Set<BackupRef> seen = new HashSet<>();
+        return Stream.iterate(Optional.of(manifest(newest)), Optional::isPresent, child -> {
+                    Heading heading = child.orElseThrow().heading();
+                    if (!seen.add(heading.ref())) {
+                        throw BackupFailure.damaged(heading.ref().manifest(), "it builds on itself");
+                    }
+                    return heading.parentRef().map(this::manifest);
+                })
+                .map(Optional::orElseThrow)
+                .iterator();
+    }
+
+    /**
+     * Writes the manifest from the notes of the attempts that count, if all their files are listed. Then deletes the
+     * notes and other attempts. If there is a manifest already, it stays, so a later leader may repeat the call.
+     */
+    public Manifest complete(Heading heading, List<BucketSettings> buckets, Map<SlotRange, Long> attempts) {
+        BackupRef ref = heading.ref();
+        Manifest manifest;
+        try {
+            manifest = find(ref)
+                    .orElseGet(() ->
+                            new Manifest(heading, buckets, each(attempts.entrySet(), each -> note(ref, each))));
+        } catch (BackupFailure failure) {
+            // A former leader may have finished meanwhile, and deleted the notes.
+            manifest = find(ref).orElseThrow(() -> failure);
+        }
+        Set<String> strays = straysAfterCheck(manifest);
+        if (!strays.remove(ref.manifest())) {
+            carrier.put(ref.manifest(), ManifestJson.write(manifest));
+        }
+        try {
+            deleteFiles(strays);
+        } catch (BackupFailure notDeleted) {
+            // The backup is whole, also in a store that forbids deleting. These files go when it does.
+        }
+        return manifest;
+    }
+
+    private StoredRange note(BackupRef ref, Map.Entry<SlotRange, Long> attempt) {
+        String name = RangeWriting.note(ref, attempt.getKey(), attempt.getValue());
+        return SealedJson.read(
+                name, store.get(name).orElseThrow(() -> BackupFailure.missing(name)), ManifestJson::readRange);
+    }
+
+    /** Requires the manifest's files in the listing of its directory, and returns the names of all others. */
+    private Set<String> straysAfterCheck(Manifest manifest) {
+        Map<String, Long> sizes = sizes(manifest.heading().ref());
+        files(manifest).forEach(file -> {
+            Long size = sizes.remove(file.name());
+            if (size == null) {
+                throw BackupFailure.missing(file.name());
+            } else if (size != file.stored().sizeBytes()) {
+                throw BackupFailure.damaged(
+                        file.name(),
+                        "it has " + size + " bytes instead of " + file.stored().sizeBytes());
+            }
+        });
+        return sizes.keySet();
+    }
+
+    private Map<String, Long> sizes(BackupRef ref) {
+        Map<String, Long> sizes = new TreeMap<>();
+        store.list(ref.file("")).fileSizes().forEach((name, size) -> sizes.put(ref.file(name), size));
+        return sizes;
+    }
+
+    private static Stream<ListedFile> files(Manifest manifest) {
+        return new ChainIndex.Part(manifest.heading().ref(), manifest.ranges()).files();
+    }
+
+    /** Deletes all manifests in this order, and then the other files. So a crash leaves no backup that lacks any. */
+    public void delete(List<BackupRef> refs) {
+        refs.forEach(ref -> store.delete(ref.manifest()));
+        refs.forEach(ref -> deleteFiles(sizes(ref).keySet()));
+    }
+
+    private void deleteFiles(Set<String> names) {
+        var _ = each(names, name -> {
+            store.delete(name);
+            return name;
+        });
+    }
+
+    private static <T, R> List<R> each(Collection<T> inputs, Function<T, R> request) {
+        return inputs.stream().gather(Gatherers.mapConcurrent(AT_ONCE, request)).toList();
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,152 @@
+package dev.kvorum.backup;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Contents;
+import dev.kvorum.core.backup.catalogue.Heading;
+import dev.kvorum.core.backup.catalogue.Manifest;
+import dev.kvorum.core.backup.catalogue.StoredFile;
+import dev.kvorum.core.backup.catalogue.StoredRange;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Level;
+import dev.kvorum.core.ring.SlotRange;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.List;
+
+/** The stored form of a manifest, and of the note of one range. Every later release must read it. */
+final class ManifestJson {
+
+    @FunctionalInterface
+    private interface Element<T> {
+        void write(T value, JsonGenerator out) throws IOException;
+    }
+
+    private ManifestJson() {}
+
+    static byte[] write(Manifest manifest) {
+        return SealedJson.write(out -> {
+            writeHeading(manifest.heading(), out);
+            writeList("buckets", manifest.buckets(), ManifestJson::writeBucket, out);
+            writeList("ranges", manifest.ranges(), ManifestJson::writeRange, out);
+        });
+    }
+
+    static byte[] write(StoredRange range) {
+        return SealedJson.write(out -> writeRange(range, out));
+    }
+
+    static Manifest read(SealedJson in) throws IOException {
+        return new Manifest(
+                readHeading(in),
+                in.list("buckets", ManifestJson::readBucket),
+                in.list("ranges", ManifestJson::readRange));
+    }
+
+    private static void writeHeading(Heading heading, JsonGenerator out) throws IOException {
+        out.writeNumberField("featureLevel", heading.featureLevel());
+        out.writeStringField("clusterId", heading.ref().clusterId());
+        out.writeStringField("id", heading.ref().id());
+        out.writeStringField("name", heading.name());
+        out.writeNumberField("sequence", heading.sequence());
+        out.writeNumberField("beganMs", heading.beganMs());
+        out.writeStringField("parent", heading.parent());
+        writeList("ancestors", heading.ancestors(), (id, to) -> to.writeStringField("clusterId", id), out);
+        out.writeBooleanField("partial", heading.partial());
+    }
+
+    private static Heading readHeading(SealedJson in) throws IOException {
+        int featureLevel = in.known("featureLevel", Feature.KNOWN_LEVEL);
+        return new Heading(
+                new BackupRef(in.text("clusterId"), in.text("id")),
+                in.text("name"),
+                in.number("sequence"),
+                in.number("beganMs"),
+                in.at("parent").getValueAsString(),
+                in.list("ancestors", each -> each.text("clusterId")),
+                featureLevel,
+                in.at("partial").getBooleanValue());
+    }
+
+    private static void writeBucket(BucketSettings bucket, JsonGenerator out) throws IOException {
+        out.writeStringField("name", bucket.name());
+        out.writeStringField("mode", bucket.mode().toString());
+        out.writeStringField("conflict", bucket.conflict().toString());
+        out.writeStringField("read", bucket.read().toString());
+        out.writeStringField("write", bucket.write().toString());
+        out.writeBooleanField("sloppy", bucket.sloppy());
+        out.writeNumberField("database", bucket.database());
+        out.writeBooleanField("oneSlot", bucket.oneSlot());
+        out.writeBooleanField("splitTransactions", bucket.splitTransactions());
+        out.writeNumberField("maxPairBytes", bucket.maxPairBytes());
+        out.writeBooleanField("scripts", bucket.scripts());
+    }
+
+    private static BucketSettings readBucket(SealedJson in) throws IOException {
+        return new BucketSettings(
+                in.text("name"),
+                BucketSettings.Mode.parse(in.text("mode")),
+                BucketSettings.Conflict.parse(in.text("conflict")),
+                Level.parse(in.text("read")),
+                Level.parse(in.text("write")),
+                in.at("sloppy").getBooleanValue(),
+                in.at("database").getIntValue(),
+                new BucketTraits(
+                        in.at("oneSlot").getBooleanValue(),
+                        in.at("splitTransactions").getBooleanValue(),
+                        in.at("maxPairBytes").getIntValue(),
+                        in.at("scripts").getBooleanValue()));
+    }
+
+    private static void writeRange(StoredRange range, JsonGenerator out) throws IOException {
+        writeSlots(range.slots(), out);
+        out.writeStringField("attempt", HexFormat.of().toHexDigits(range.attempt()));
+        out.writeNumberField("keys", range.contents().keys());
+        out.writeStringField("xor", HexFormat.of().toHexDigits(range.contents().hash()));
+        out.writeNumberField("bytes", range.contents().bytes());
+        out.writeNumberField("highestHlc", range.contents().highestHlc());
+        out.writeStringField("keyId", range.keyId());
+        writeList("files", range.files(), ManifestJson::writeFile, out);
+    }
+
+    static StoredRange readRange(SealedJson in) throws IOException {
+        return new StoredRange(
+                readSlots(in),
+                HexFormat.fromHexDigitsToLong(in.text("attempt")),
+                new Contents(
+                        in.number("keys"),
+                        HexFormat.fromHexDigitsToLong(in.text("xor")),
+                        in.number("bytes"),
+                        in.number("highestHlc")),
+                in.text("keyId"),
+                in.list("files", file -> new StoredFile(readSlots(file), file.number("size"), file.text("sha256"))));
+    }
+
+    private static void writeFile(StoredFile file, JsonGenerator out) throws IOException {
+        writeSlots(file.slots(), out);
+        out.writeNumberField("size", file.sizeBytes());
+        out.writeStringField("sha256", file.sha256());
+    }
+
+    private static void writeSlots(SlotRange slots, JsonGenerator out) throws IOException {
+        out.writeNumberField("first", slots.first());
+        out.writeNumberField("last", slots.end() - 1);
+    }
+
+    private static SlotRange readSlots(SealedJson in) throws IOException {
+        return new SlotRange(in.at("first").getIntValue(), in.at("last").getIntValue() + 1);
+    }
+
+    private static <T> void writeList(String field, List<T> values, Element<T> element, JsonGenerator out)
+            throws IOException {
+        out.writeArrayFieldStart(field);
+        for (T value : values) {
+            out.writeStartObject();
+            element.write(value, out);
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+}

@@ -1,0 +1,84 @@
+package dev.kvorum.backup.store;
+
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import java.net.SocketTimeoutException;
+import java.security.cert.CertificateException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.AbortedException;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
+
+/** Names the cause of a failed call to S3. Of an answer it quotes only the code, since its text may hold a token. */
+final class S3Failures {
+
+    private S3Failures() {}
+
+    /** @param work such as {@code read s3://bucket/file} */
+    static BackupFailure of(String work, Exception failure) {
+        if (failure instanceof AwsServiceException answer) {
+            String word = word(answer);
+            Code code = ofAnswer(answer.statusCode(), word);
+            return told(code, work, ("it answers " + answer.statusCode() + " " + word).strip());
+        }
+        List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(10)
+                .toList();
+        Code code = causes.stream()
+                .map(S3Failures::ofCause)
+                .filter(each -> each != Code.STORE_UNAVAILABLE)
+                .findFirst()
+                .orElse(Code.STORE_UNAVAILABLE);
+        return told(code, work, causes.getLast().toString());
+    }
+
+    private static String word(AwsServiceException answer) {
+        String word = answer.awsErrorDetails() == null
+                ? null
+                : answer.awsErrorDetails().errorCode();
+        return word != null && word.matches("[\\w.]{1,64}") ? word : "";
+    }
+
+    private static Code ofAnswer(int status, String word) {
+        if (status == 507 || word.matches(".*(Quota|StorageFull).*")) {
+            return Code.STORE_FULL;
+        }
+        if (status == 401 || status == 403 || word.matches(".*(Token|AccessKey|Signature).*")) {
+            return Code.STORE_DENIED;
+        }
+        if (status == 408 || status == 429 || word.equals("RequestTimeout")) {
+            return Code.STORE_SLOW;
+        }
+        if (status >= 500 || word.matches("BadDigest|IncompleteBody|OperationAborted")) {
+            return Code.STORE_UNAVAILABLE;
+        }
+        return status == 404 ? Code.STORE_MISSING : Code.STORE_MISCONFIGURED;
+    }
+
+    private static Code ofCause(Throwable cause) {
+        return switch (cause) {
+            case SocketTimeoutException _, ApiCallTimeoutException _ -> Code.STORE_SLOW;
+            case CertificateException _ -> Code.STORE_MISCONFIGURED;
+            case AbortedException _ -> Code.CANCELLED;
+            case Throwable _ ->
+                String.valueOf(cause.getMessage()).startsWith("Unable to load credentials")
+                        ? Code.STORE_DENIED
+                        : Code.STORE_UNAVAILABLE;
+        };
+    }
+
+    private static BackupFailure told(Code code, String work, String detail) {
+        String cause = Map.of(
+                        Code.STORE_DENIED, "the store refuses the credentials",
+                        Code.STORE_MISSING, "the bucket does not exist",
+                        Code.STORE_FULL, "the store is full",
+                        Code.STORE_SLOW, "the store is too slow",
+                        Code.STORE_MISCONFIGURED, "check the store's endpoint, region and CA",
+                        Code.CANCELLED, "the work was cancelled")
+                .getOrDefault(code, "the store is unavailable");
+        return new BackupFailure(code, "cannot " + work + ": " + cause + " (" + detail + ")");
+    }
+}
