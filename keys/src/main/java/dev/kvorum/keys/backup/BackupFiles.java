@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BackupFiles {
 
-    public static final BackupFiles NONE = new BackupFiles(Map.of());
-
     private static final String BACKUP = "backup";
     private static final String RESTORE = "restore";
     private static final String SETTINGS = ".yaml";
@@ -35,6 +33,8 @@ public final class BackupFiles {
     private static final String KEY = "-key-";
     private static final Pattern USED = Pattern.compile(
             "(backup|restore)(\\.yaml|-access-key-id|-secret-access-key|-session-token|-ca\\.crt|-key-[\\w.-]+)");
+
+    public static final BackupFiles NONE = new BackupFiles(Map.of());
 
     private final SortedMap<String, byte[]> files;
 
