@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -65,6 +66,13 @@ class RolesIT {
 
     private static final String CHANGED = MENDED + "config: {requestTimeoutMs: 1900}\n";
 
+    private static final String BACKED_UP = CHANGED + """
+            backup:
+              store: {s3: {bucket: backups, endpoint: "http://127.0.0.1:1", workloadIdentity: true}}
+              schedule: "0 0 29 2 *"
+            """;
+    private static final String BACKUPS = "kvbackups.kvorum.dev";
+    private static final String RESTORES = "kvrestores.kvorum.dev";
     private static final List<String> REPAIRED = List.of(
             "statefulsets.apps",
             "services",
@@ -87,6 +95,7 @@ class RolesIT {
                 StandOperator operator = stand.operator("first")) {
             operator.start();
             live(stand.demo());
+            backUp(stand.demo());
         }
 
         assertThat(done).isEqualTo(granted());
@@ -152,7 +161,11 @@ class RolesIT {
                 lacking.remove(name);
             });
             operator.start();
-            live(cluster);
+            if (grant.resource().matches("kv(backups|restores).*")) {
+                backUp(cluster);
+            } else {
+                live(cluster);
+            }
             administrator.join(PATIENCE);
             assertThat(lacking).as("%s was missed, and then granted", grant).isEmpty();
             assertThat(operator.exits()).isZero();
@@ -205,6 +218,19 @@ class RolesIT {
         StandUser app = new StandUser(cluster, "app").create("");
         until(cluster, () -> app.reason().equals("Active"));
         askForReplacement(cluster);
+    }
+
+    /** The schedule makes its first KVBackup at once, and keeps only five. */
+    private static void backUp(StandCluster cluster) {
+        cluster.ask(BACKED_UP);
+        cluster.wish(BACKUPS, "metadata: {name: asked}");
+        cluster.wish(RESTORES, "metadata: {name: undo}\nspec: {bucket: default}");
+        until(cluster, () -> cluster.reasons(RESTORES).equals(List.of("RestoreCompleted")));
+        until(cluster, () -> cluster.reasons(BACKUPS).equals(Collections.nCopies(2, "BackupCompleted")));
+        for (int i = 0; i < 5; i++) {
+            cluster.wish(BACKUPS, "metadata: {name: more-" + i + ", labels: {kvorum.dev/scheduled: 'true'}}");
+        }
+        until(cluster, () -> cluster.reasons(BACKUPS).equals(Collections.nCopies(6, "BackupCompleted")));
     }
 
     /** The operator reads the hosts and the volume, and keeps the only copy. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.charts.stand.Stand;
+import dev.kvorum.charts.stand.StandCluster;
 import dev.kvorum.charts.stand.StandOperator;
 import dev.kvorum.charts.stand.StandUser;
 import dev.kvorum.local.api.Guard;
@@ -14,6 +15,7 @@ import dev.kvorum.local.objects.DeleteOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,15 +87,22 @@ class UsersIT {
         try (Stand stand = new Stand(directory, _ -> true);
                 StandOperator operator = stand.operator("first");
                 var log = new LogLines()) {
-            ObjectNode kind =
-                    stand.user().find(DEFINITIONS, "", "kvusers.kvorum.dev").orElseThrow();
-            stand.user().delete(DEFINITIONS, kind, DeleteOptions.plain());
+            for (String plural : List.of("kvusers", "kvbackups", "kvrestores")) {
+                ObjectNode kind = stand.user()
+                        .find(DEFINITIONS, "", plural + ".kvorum.dev")
+                        .orElseThrow();
+                stand.user().delete(DEFINITIONS, kind, DeleteOptions.plain());
+            }
             operator.start();
             stand.demo().ask(ONE);
             await().atMost(PATIENCE).until(() -> stand.demo().holds("Ready") && operator.isReady());
             await().atMost(PATIENCE).until(() -> !log.about("the kind KVUser").isEmpty());
 
             Groundwork.lay(stand.user().objects());
+            StandCluster absent = stand.alone("absent");
+            absent.wish("kvbackups.kvorum.dev", "metadata: {name: early}");
+            await().atMost(PATIENCE)
+                    .until(() -> absent.reasons("kvbackups.kvorum.dev").contains("ClusterMissing"));
 
             awaitReason(new StandUser(stand.demo(), "app").create(""), "Active");
         }

@@ -45,7 +45,7 @@ public final class Stand implements AutoCloseable {
                 schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
             """;
 
-    private final StandNodes nodes = new StandNodes();
+    private final StandNodes nodes;
     private final ApiServer server;
     private final Agent user;
     private final ControlLoop controllers;
@@ -58,6 +58,7 @@ public final class Stand implements AutoCloseable {
         Groundwork.lay(objects);
         user = new Agent(objects, "user");
         user.create("customresourcedefinitions.apiextensions.k8s.io", Json.parseObject(SERVICE_MONITORS));
+        nodes = new StandNodes(new StandJobs(user));
         controllers = ControlLoop.start(objects, state.resolve("volumes"));
         kubelet = StandKubelet.start(new Agent(objects, "kubelet"), nodes);
         server.start(objects, (pod, run) -> Optional.empty(), guard);

@@ -93,4 +93,19 @@ public record StandCluster(Agent user, String namespace, String name) {
                     return now;
                 }));
     }
+
+    /** Creates a KVBackup or a KVRestore of this cluster, from YAML without {@code spec.cluster}. */
+    public void wish(String resource, String yaml) {
+        ObjectNode wish = Json.parseDocuments(yaml).getFirst();
+        wish.withObject("/metadata").put("namespace", namespace);
+        wish.withObject("/spec").put("cluster", name);
+        user.create(resource, wish);
+    }
+
+    /** The reasons of the first condition of all objects of this type in the namespace. */
+    public List<String> reasons(String resource) {
+        return user.list(resource, namespace).stream()
+                .map(object -> object.at("/status/conditions/0/reason").asText())
+                .toList();
+    }
 }

@@ -32,6 +32,12 @@ final class StandNodes implements NodeAdmin, UserAdmin {
     private final Map<String, BootstrapDocument> documents = new ConcurrentHashMap<>();
     private final Map<String, StandAuthority> authorities = new ConcurrentHashMap<>();
 
+    final StandJobs jobs;
+
+    StandNodes(StandJobs jobs) {
+        this.jobs = jobs;
+    }
+
     void run(String address, String pod) {
         podByAddress.put(address, pod);
     }
@@ -63,7 +69,7 @@ final class StandNodes implements NodeAdmin, UserAdmin {
                 false,
                 Map.of(),
                 0,
-                null);
+                jobs.keys(pod));
     }
 
     @Override

@@ -6,6 +6,8 @@ import dev.kvorum.operator.act.Announcer;
 import dev.kvorum.operator.act.Api;
 import dev.kvorum.operator.act.ClusterMeter;
 import dev.kvorum.operator.act.KubernetesApi;
+import dev.kvorum.operator.backups.BackupWatches;
+import dev.kvorum.operator.backups.JobActor;
 import dev.kvorum.operator.desired.Blueprint;
 import dev.kvorum.operator.lead.Leadership;
 import dev.kvorum.operator.lead.LeaseHealth;
@@ -20,6 +22,7 @@ import dev.kvorum.operator.plan.Site;
 import dev.kvorum.operator.reconcile.ClusterLoop;
 import dev.kvorum.operator.reconcile.KVClusterReconciler;
 import dev.kvorum.operator.reconcile.OperatorMetrics;
+import dev.kvorum.operator.reconcile.OtherKinds;
 import dev.kvorum.operator.reconcile.Wiring;
 import dev.kvorum.operator.users.UserActor;
 import dev.kvorum.operator.users.UserReconciler;
@@ -51,6 +54,7 @@ public final class StandOperator implements AutoCloseable {
     private final NodePoller poller;
     private final LoadPoller load;
     private final UserReconciler users;
+    private final BackupWatches backups;
     private final Sessions sessions = new Sessions();
 
     /**
@@ -68,6 +72,8 @@ public final class StandOperator implements AutoCloseable {
         load = new LoadPoller(nodes);
         var api = new KubernetesApi(client, meters, leadership);
         users = new UserReconciler(client, new UserActor(api, nodes, sessions, leadership), settings);
+        var jobs = new JobActor(api, nodes.jobs, sessions, leadership, new Announcer(api, clusters));
+        backups = new BackupWatches(client, jobs, settings);
         operator = new Operator(overrider -> {
             overrider
                     .withKubernetesClient(client)
@@ -76,8 +82,13 @@ public final class StandOperator implements AutoCloseable {
                     .withCacheSyncTimeout(Duration.ofSeconds(1));
             Wiring.configure(overrider);
         });
+        register(settings, namespace, loop(settings, nodes, api));
+    }
+
+    private void register(StandSettings settings, String namespace, ClusterLoop loop) {
+        var others = new OtherKinds(users, backups);
         operator.register(
-                new KVClusterReconciler(loop(settings, nodes, api), poller, load, leadership, users),
+                new KVClusterReconciler(loop, poller, load, leadership, others),
                 controller -> configure(controller, settings.resync(), namespace));
     }
 
@@ -158,6 +169,7 @@ public final class StandOperator implements AutoCloseable {
     public void close() {
         leadership.onStop(new ShutdownEvent());
         users.stop();
+        backups.stop();
         operator.stop();
         poller.stop();
         load.stop();

@@ -6,6 +6,7 @@ import dev.kvorum.operator.desired.ClusterRef;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.EventSource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -50,10 +51,10 @@ public class Announcer {
     }
 
     /**
-     * Logs a message about the KVCluster and sends it as a Kubernetes Event. A refused Event is not sent again, because
-     * {@code status.journal} of the KVCluster has the same message.
+     * Logs a message about the object and sends it as a Kubernetes Event. A refused Event is not sent again, because
+     * its status has the same message.
      */
-    public void event(KVCluster resource, News news) {
+    public void event(HasMetadata resource, News news) {
         LOG.infof(
                 "%s/%s %s: %s",
                 resource.getMetadata().getNamespace(), resource.getMetadata().getName(), news.reason(), news.text());
@@ -64,7 +65,7 @@ public class Announcer {
         }
     }
 
-    private Event event(KVCluster resource, News news, Instant now) {
+    private Event event(HasMetadata resource, News news, Instant now) {
         return new EventBuilder()
                 .withNewMetadata()
                 .withNamespace(resource.getMetadata().getNamespace())
@@ -83,7 +84,7 @@ public class Announcer {
                 .build();
     }
 
-    private static ObjectReference reference(KVCluster resource) {
+    private static ObjectReference reference(HasMetadata resource) {
         return new ObjectReferenceBuilder()
                 .withApiVersion(resource.getApiVersion())
                 .withKind(resource.getKind())

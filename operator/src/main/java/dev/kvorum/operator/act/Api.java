@@ -1,6 +1,5 @@
 package dev.kvorum.operator.act;
 
-import dev.kvorum.crds.KVCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Preconditions;
@@ -49,6 +48,6 @@ public interface Api {
      */
     void evict(Pod pod);
 
-    /** Writes only the status of the KVCluster, with a server-side apply. */
-    void applyStatus(KVCluster cluster);
+    /** Writes only the status, with a server-side apply. The server refuses an outdated uid or version with 409. */
+    void applyStatus(HasMetadata object);
 }

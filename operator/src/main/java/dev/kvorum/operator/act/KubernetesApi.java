@@ -2,7 +2,6 @@ package dev.kvorum.operator.act;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.kvorum.crds.KVCluster;
 import dev.kvorum.crds.KVUser;
 import dev.kvorum.operator.desired.ClusterRef;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
@@ -126,13 +125,13 @@ public class KubernetesApi implements Api, UserApi {
     }
 
     @Override
-    public void applyStatus(KVCluster cluster) {
-        write(() -> client.resource(cluster).subresource("status").patch(applying(true)));
+    public void applyStatus(HasMetadata object) {
+        write(() -> client.resource(object).subresource("status").patch(applying(true)));
     }
 
     @Override
     public void applyUserStatus(KVUser user) {
-        write(() -> client.resource(user).subresource("status").patch(applying(true)));
+        applyStatus(user);
     }
 
     @Override

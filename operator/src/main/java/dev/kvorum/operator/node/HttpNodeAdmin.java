@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.kvorum.operator.node.NodeAdmin.Door;
+import dev.kvorum.operator.node.jobs.JobOrder;
+import dev.kvorum.operator.node.jobs.JobReport;
+import dev.kvorum.operator.node.jobs.JobsReport;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.net.URI;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls the nodes' admin API with the JDK's HTTP client. */
 @Singleton
-public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin {
+public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin {
 
     private static final Duration ANSWER = Duration.ofSeconds(3);
     private static final Duration PLANNING = Duration.ofSeconds(15);
@@ -170,8 +173,13 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin {
 
     @Override
     public Optional<List<UserReport>> users(Door door) {
+        return find(door, "/admin/v1/users", Users.class).map(Users::users);
+    }
+
+    /** Empty if the node is too old to have the route. */
+    private <T> Optional<T> find(Door door, String path, Class<T> type) {
         try {
-            return Optional.of(get(door, "/admin/v1/users", Users.class).users());
+            return Optional.of(get(door, path, type));
         } catch (NodeAdminException e) {
             if (e.isNotFound()) {
                 return Optional.empty();
@@ -192,6 +200,25 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin {
     @Override
     public void deleteUser(Door door, long session, String name) {
         send(door, user(door, session, name).DELETE().build());
+    }
+
+    @Override
+    public Optional<JobsReport> jobs(Door door) {
+        return find(door, "/admin/v1/jobs", JobsReport.class);
+    }
+
+    @Override
+    public JobReport submit(Door door, long session, JobOrder order) {
+        HttpRequest.Builder asking = switch (order) {
+            case JobOrder.Take _ -> post(door, "/admin/v1/backups", order);
+            case JobOrder.Rehearse _ -> post(door, "/admin/v1/backups/latest/rehearsals", order);
+            case JobOrder.Restore _ -> post(door, "/admin/v1/restores", order);
+            case JobOrder.Cancel(String id) ->
+                request(door, "/admin/v1/jobs/" + id).DELETE();
+        };
+        HttpRequest request =
+                asking.header("Kvorum-Operator-Session", Long.toString(session)).build();
+        return read(door, request.uri().getPath(), send(door, request), JobReport.class);
     }
 
     private static HttpRequest.Builder user(Door door, long session, String name) {

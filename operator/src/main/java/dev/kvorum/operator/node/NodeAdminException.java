@@ -54,6 +54,11 @@ public final class NodeAdminException extends RuntimeException {
         return status >= 400 && status < 500;
     }
 
+    /** Whether the request itself is malformed. */
+    public boolean isMalformed() {
+        return status == 400;
+    }
+
     boolean isNotFound() {
         return status == 404;
     }

@@ -35,4 +35,13 @@ public class Sessions {
     public void superseded(String clusterId, String why) {
         byCluster.put(clusterId, new Session.Superseded(why));
     }
+
+    /** Notes what a refused change says about the session. */
+    public void refused(String clusterId, NodeAdminException refusal) {
+        if (refusal.isSuperseded()) {
+            superseded(clusterId, String.valueOf(refusal.getMessage()));
+        } else if (refusal.isSessionUnknown()) {
+            forgotten(clusterId);
+        }
+    }
 }

@@ -18,15 +18,19 @@ import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Plan;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.status.AutoscalerReport;
+import dev.kvorum.operator.status.BackupReport;
 import dev.kvorum.operator.status.Journal;
 import dev.kvorum.operator.status.StatusReport;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs one pass over one KVCluster. Two passes over the same KVCluster never run at the same time. */
 public final class ClusterLoop {
@@ -40,6 +44,7 @@ public final class ClusterLoop {
     private final Announcer announcer;
     private final InstantSource clock;
     private volatile Consumer<Observed> listener = _ -> {};
+    private volatile BiFunction<Observed, Instant, BackupReport> backups = (_, _) -> BackupReport.NONE;
 
     public ClusterLoop(Observer observer, Planner planner, Actor actor, Announcer announcer, InstantSource clock) {
         this.observer = observer;
@@ -52,6 +57,11 @@ public final class ClusterLoop {
     /** Sets the listener that gets what each pass has observed, once the pass has acted. It must not block. */
     public void onObserved(Consumer<Observed> told) {
         this.listener = told;
+    }
+
+    /** Sets what tends the backups of a cluster, once a pass has done all else but write the status. */
+    public void tendBackupsBy(BiFunction<Observed, Instant, BackupReport> tending) {
+        this.backups = tending;
     }
 
     /**
@@ -76,14 +86,21 @@ public final class ClusterLoop {
         } catch (KubernetesClientException e) {
             throw unread(resource, seen, draft, e);
         }
-        Plan plan = plan(draft.after(estimated(seen)), view);
+        return carryOut(resource, seen, plan(draft.after(estimated(seen)), view));
+    }
+
+    private Optional<Duration> carryOut(KVCluster resource, Observed seen, Plan plan) {
         Outcome outcome = perform(plan, seen);
-        tell(resource, seen, plan, outcome);
+        BackupReport tended = backups.apply(seen, clock.instant());
+        tell(resource, seen, plan, outcome, tended);
         observer.sample(seen, planner.situation(seen, plan, clock.instant()));
         outcome.failure().ifPresent(failure -> {
             throw new PassFailedException(failure.message());
         });
-        return plan.writesSecrets() ? Optional.of(AFTER_SECRETS) : plan.lookAgain();
+        return plan.writesSecrets()
+                ? Optional.of(AFTER_SECRETS)
+                : Stream.concat(plan.lookAgain().stream(), tended.lookAgain().stream())
+                        .min(Comparator.naturalOrder());
     }
 
     /** Without token and keys no node can be asked, so there is nothing true to write into the status. */
@@ -120,7 +137,8 @@ public final class ClusterLoop {
                 resource,
                 seen,
                 planner.plan(draft, Machines.NONE, clock.instant()),
-                new Outcome(List.of(), Optional.of(failure)));
+                new Outcome(List.of(), Optional.of(failure)),
+                backups.apply(seen, clock.instant()));
         return new PassFailedException(why);
     }
 
@@ -130,10 +148,10 @@ public final class ClusterLoop {
                 .orElse(seen);
     }
 
-    private void tell(KVCluster resource, Observed seen, Plan plan, Outcome performed) {
+    private void tell(KVCluster resource, Observed seen, Plan plan, Outcome performed, BackupReport tended) {
         listener.accept(seen);
         Outcome outcome = AutoscalerReport.addTo(performed, seen);
-        KVClusterStatus status = StatusReport.of(seen, plan, outcome, clock.instant());
+        KVClusterStatus status = StatusReport.of(seen, plan, outcome, tended, clock.instant());
         announcer.measure(resource, status);
         boolean isOther = !status.equals(seen.status());
         if (isOther) {

@@ -7,7 +7,6 @@ import dev.kvorum.operator.lead.Leadership;
 import dev.kvorum.operator.observe.LoadPoller;
 import dev.kvorum.operator.observe.NodePoller;
 import dev.kvorum.operator.observe.Observer;
-import dev.kvorum.operator.users.UserReconciler;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -52,13 +51,13 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
     private final NodePoller poller;
     private final LoadPoller load;
     private final Leadership leadership;
-    private final UserReconciler users;
+    private final OtherKinds others;
     private final Caches caches = new Caches();
 
     @Inject
     public KVClusterReconciler(
-            ClusterLoop loop, NodePoller poller, LoadPoller load, Leadership leadership, UserReconciler users) {
-        this.users = users;
+            ClusterLoop loop, NodePoller poller, LoadPoller load, Leadership leadership, OtherKinds others) {
+        this.others = others;
         this.load = load;
         this.loop = loop;
         this.poller = poller;
@@ -87,10 +86,10 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
                 cluster -> answers.propagateEvent(new ResourceID(cluster.name(), cluster.namespace()));
         poller.onNews(wake);
         load.start(wake);
-        loop.onObserved(users::onObserved);
+        others.attachTo(loop);
         leadership.onLead(() -> {
             context.getPrimaryCache().list().map(ResourceID::fromResource).forEach(answers::propagateEvent);
-            users.start(context.getControllerConfiguration().getEffectiveNamespaces(), context.getPrimaryCache()::get);
+            others.start(context, answers::propagateEvent);
         });
         List<EventSource<?, KVCluster>> sources = new ArrayList<>();
         sources.add(answers);

@@ -63,6 +63,8 @@ public final class Journal {
             case "Ready", "Available", "RingStable" -> condition.status().equals("False");
             case "Degraded", "ScalingLimited" -> condition.status().equals("True");
             case "Secure" -> condition.reason().equals(Reason.CERTIFICATE_INVALID.word());
+            case "BackedUp" ->
+                condition.status().equals("False") && !condition.reason().equals(Reason.NO_BACKUP.word());
             default -> false;
         };
         return bad && !condition.reason().equals(Reason.ASLEEP.word()) ? News.Tone.WARNING : News.Tone.NORMAL;

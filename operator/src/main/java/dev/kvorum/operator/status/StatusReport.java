@@ -53,12 +53,13 @@ public final class StatusReport {
         this.conditions = new Conditions(seen.status(), seen.generation(), now);
     }
 
-    public static KVClusterStatus of(Observed seen, Plan plan, Outcome outcome, Instant now) {
-        return new StatusReport(seen, plan, outcome, now).status(outcome, now);
+    public static KVClusterStatus of(Observed seen, Plan plan, Outcome outcome, BackupReport backups, Instant now) {
+        return new StatusReport(seen, plan, outcome, now).status(outcome, backups, now);
     }
 
-    private KVClusterStatus status(Outcome outcome, Instant now) {
+    private KVClusterStatus status(Outcome outcome, BackupReport backups, Instant now) {
         judge();
+        backups.finding().ifPresent(this::judgeBackups);
         int ready = readyNodes();
         return new KVClusterStatus(
                 seen.generation(),
@@ -75,7 +76,8 @@ public final class StatusReport {
                 AutoscalerReport.status(seen, now),
                 endpoints(),
                 conditions.all(),
-                Journal.next(seen.status(), conditions.all(), outcome.deeds(), now));
+                Journal.next(seen.status(), conditions.all(), outcome.deeds(), now),
+                backups.status());
     }
 
     private void judge() {
@@ -96,6 +98,11 @@ public final class StatusReport {
     private void judgeAsleep(Finding sleep) {
         conditions.add(ConditionType.READY, "False", Reason.ASLEEP, sleep.message());
         conditions.add(ConditionType.AVAILABLE, "False", Reason.ASLEEP, sleep.message());
+    }
+
+    private void judgeBackups(Finding found) {
+        String status = found.reason() == Reason.BACKUP_COMPLETED ? "True" : "False";
+        conditions.add(ConditionType.BACKED_UP, status, found.reason(), found.message());
     }
 
     private void judgeSecure() {

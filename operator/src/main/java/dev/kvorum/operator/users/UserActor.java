@@ -85,11 +85,7 @@ public class UserActor {
             fence.during(() -> request.accept(
                     Objects.requireNonNull(cluster.live().get(cluster.leader().orElseThrow())), number));
         } catch (NodeAdminException e) {
-            if (e.isSuperseded()) {
-                sessions.superseded(cluster.clusterId(), String.valueOf(e.getMessage()));
-            } else if (e.isSessionUnknown()) {
-                sessions.forgotten(cluster.clusterId());
-            }
+            sessions.refused(cluster.clusterId(), e);
             throw e;
         }
     }

@@ -7,6 +7,7 @@ import dev.kvorum.operator.act.NotLeadingException;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.Session;
+import dev.kvorum.operator.observe.KindWatch;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.users.plan.ClusterSeen;
 import dev.kvorum.operator.users.plan.UserSeen;
@@ -51,7 +52,7 @@ public class UserReconciler {
     private final OperatorSettings settings;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("users-", 0).factory());
-    private final List<UserWatch> watches = new CopyOnWriteArrayList<>();
+    private final List<KindWatch<KVUser>> watches = new CopyOnWriteArrayList<>();
     private final Map<ResourceID, News> observed = new ConcurrentHashMap<>();
     private final Map<ResourceID, Semaphore> workers = new HashMap<>();
     private volatile Function<ResourceID, Optional<KVCluster>> clusters = _ -> Optional.empty();
@@ -72,7 +73,8 @@ public class UserReconciler {
     public synchronized void start(Set<String> namespaces, Function<ResourceID, Optional<KVCluster>> cache) {
         clusters = cache;
         for (String namespace : namespaces) {
-            watches.add(new UserWatch(client, namespace, this::wakeAll, user -> wake(clusterOf(user))));
+            watches.add(new KindWatch<>(
+                    client, KVUser.class, namespace, this::wakeAll, (_, user) -> wake(clusterOf(user))));
         }
         if (!threads.isShutdown()) {
             watches.forEach(threads::execute);
@@ -101,7 +103,7 @@ public class UserReconciler {
 
     private void wakeAll() {
         Stream<ResourceID> named = watches.stream()
-                .flatMap(watch -> watch.users().stream())
+                .flatMap(watch -> watch.objects().stream())
                 .flatMap(List::stream)
                 .map(UserReconciler::clusterOf);
         Stream.concat(observed.keySet().stream(), named).distinct().forEach(this::wake);
@@ -151,8 +153,8 @@ public class UserReconciler {
 
     /** Returns the time until the next pass; empty if neither the cluster nor a KVUser of it is left. */
     private Optional<Duration> pass(ResourceID id, UserLoop loop) {
-        var known = new HashMap<UserWatch, List<KVUser>>();
-        watches.forEach(watch -> watch.users().ifPresent(users -> known.put(watch, users)));
+        var known = new HashMap<KindWatch<KVUser>, List<KVUser>>();
+        watches.forEach(watch -> watch.objects().ifPresent(users -> known.put(watch, users)));
 
         List<KVUser> users = known.values().stream()
                 .flatMap(List::stream)

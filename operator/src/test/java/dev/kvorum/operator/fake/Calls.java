@@ -1,18 +1,22 @@
 package dev.kvorum.operator.fake;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.Api;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.CopyReport;
+import dev.kvorum.operator.node.JobAdmin;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
+import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.PlanReport;
 import dev.kvorum.operator.node.RingAdmin;
 import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.TransitionReport;
+import dev.kvorum.operator.node.jobs.JobOrder;
+import dev.kvorum.operator.node.jobs.JobReport;
+import dev.kvorum.operator.node.jobs.JobsReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Preconditions;
@@ -26,14 +30,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the operator's writes to Kubernetes and to nodes, and makes a chosen one fail. */
-public final class Calls implements Api, NodeAdmin, RingAdmin {
+public final class Calls implements Api, NodeAdmin, RingAdmin, JobAdmin {
 
     private final Api api;
     private final NodeAdmin nodes;
+    private final JobAdmin jobs;
     private final List<Kind> kinds = new ArrayList<>();
     private Optional<Trouble> trouble = Optional.empty();
 
-    Calls(Api api, NodeAdmin nodes) {
+    Calls(Api api, NodeAdmin nodes, JobAdmin jobs) {
+        this.jobs = jobs;
         this.api = api;
         this.nodes = nodes;
     }
@@ -105,8 +111,20 @@ public final class Calls implements Api, NodeAdmin, RingAdmin {
     }
 
     @Override
-    public void applyStatus(KVCluster cluster) {
-        call(Kind.API, () -> api.applyStatus(cluster));
+    public void applyStatus(HasMetadata object) {
+        call(Kind.API, () -> api.applyStatus(object));
+    }
+
+    @Override
+    public Optional<JobsReport> jobs(Door door) {
+        return jobs.jobs(door);
+    }
+
+    @Override
+    public JobReport submit(Door door, long session, JobOrder order) {
+        var answer = new ArrayList<JobReport>();
+        call(Kind.NODE, () -> answer.add(jobs.submit(door, session, order)));
+        return answer.getFirst();
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.kvorum.operator.fake;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.Api;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.observe.ClusterView;
@@ -142,13 +141,11 @@ public final class FakeCluster implements Api, ClusterView {
     }
 
     @Override
-    public void applyStatus(KVCluster cluster) {
-        ROLE.check("patch", KVCluster.class, "/status");
+    public void applyStatus(HasMetadata object) {
+        ROLE.check("patch", object.getClass(), "/status");
         writes.add("status");
-        ObjectNode live = Objects.requireNonNull(objects.get(key(cluster))).json();
-        replace(
-                key(cluster),
-                live.deepCopy().set("status", Stored.jsonOf(cluster).get("status")));
+        ObjectNode live = Objects.requireNonNull(objects.get(key(object))).json();
+        replace(key(object), live.deepCopy().set("status", Stored.jsonOf(object).get("status")));
     }
 
     private void apply(HasMetadata object) {
@@ -204,6 +201,10 @@ public final class FakeCluster implements Api, ClusterView {
         return Stream.ofNullable(objects.get(key(like)))
                 .<HasMetadata>map(stored -> stored.copy(like.getClass()))
                 .toList();
+    }
+
+    boolean isInstalled(Class<? extends HasMetadata> kind) {
+        return installed.contains(kind);
     }
 
     /** Installs a kind that not every Kubernetes has. */

@@ -2,13 +2,19 @@ package dev.kvorum.operator.fake;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.crds.KVBackup;
 import dev.kvorum.crds.KVCluster;
+import dev.kvorum.crds.KVRestore;
 import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.crds.status.Condition;
 import dev.kvorum.operator.act.Actor;
 import dev.kvorum.operator.act.Announcer;
 import dev.kvorum.operator.act.ClusterMeter;
 import dev.kvorum.operator.act.NotLeadingException;
+import dev.kvorum.operator.backups.BackupPass;
+import dev.kvorum.operator.backups.JobActor;
+import dev.kvorum.operator.backups.plan.Wish;
+import dev.kvorum.operator.backups.plan.Wishes;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.Blueprint;
 import dev.kvorum.operator.desired.ClusterRef;
@@ -29,6 +35,7 @@ import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.reconcile.ClusterLoop;
 import dev.kvorum.operator.reconcile.PassFailedException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -43,8 +50,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -58,8 +67,10 @@ public final class Ground {
 
     public final FakeCluster api = new FakeCluster();
     public final FakeNodes nodes = new FakeNodes();
+    public final FakeJobs jobs = new FakeJobs(this::now);
     private final Controllers controllers = new Controllers(api, nodes);
-    private final Calls calls = new Calls(api, nodes);
+    private final Calls calls = new Calls(api, nodes, jobs);
+    public final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private boolean leads = true;
     private String standardImage = "kvorum/kv-node:0.1.0";
@@ -338,13 +349,32 @@ public final class Ground {
         OperatorSettings settings = new FakeSettings(Duration.ZERO, Duration.ofSeconds(10), standardImage);
         load = new LoadPoller(nodes);
         sampledMs = 0;
+        meters.clear();
         var sessions = new Sessions();
         var site = new Site(settings.nodeImage(), new Blueprint.Site(settings.namespace(), settings.adminPort()));
-        return new ClusterLoop(
+        var announcer = new Announcer(calls, new ClusterMeter(meters));
+        var made = new ClusterLoop(
                 new Observer(nodes, settings, sessions, new Advisor(nodes, settings, load)),
                 new Planner(site),
                 new Actor(calls, calls, settings, sessions, this::write),
-                new Announcer(calls, new ClusterMeter(new SimpleMeterRegistry())),
+                announcer,
                 () -> now);
+        var actor = new JobActor(calls, calls, sessions, this::write, announcer);
+        made.tendBackupsBy((seen, time) -> BackupPass.run(actor, seen, settings.adminPort(), wishes(), time));
+        return made;
+    }
+
+    private Wishes wishes() {
+        return new Wishes(watched(KVBackup.class, Wish::of), watched(KVRestore.class, Wish::of));
+    }
+
+    /** The fake API server has no clock, so objects get the time of their creation here. */
+    private <T extends HasMetadata> Optional<List<Wish>> watched(Class<T> kind, Function<T, Wish> reading) {
+        api.all(kind)
+                .map(HasMetadata::getMetadata)
+                .filter(metadata -> metadata.getCreationTimestamp() == null)
+                .forEach(fresh -> api.edit(
+                        kind, fresh.getName(), made -> made.getMetadata().setCreationTimestamp(now.toString())));
+        return Optional.of(api.all(kind).map(reading).toList()).filter(_ -> api.isInstalled(kind));
     }
 }

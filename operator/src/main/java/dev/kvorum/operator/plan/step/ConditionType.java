@@ -24,7 +24,9 @@ public enum ConditionType {
     /** The user has put the cluster to sleep: its pods are gone, or are going. */
     ASLEEP("Asleep"),
     /** Clients need TLS and credentials, and peers the cluster's key. It has no effect on {@link #READY}. */
-    SECURE("Secure");
+    SECURE("Secure"),
+    /** The last backup has completed, and none is overdue. It has no effect on {@link #READY}. */
+    BACKED_UP("BackedUp");
 
     private final String word;
 

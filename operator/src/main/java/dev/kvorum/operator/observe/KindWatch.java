@@ -1,6 +1,6 @@
-package dev.kvorum.operator.users;
+package dev.kvorum.operator.observe;
 
-import dev.kvorum.crds.KVUser;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.Watch;
@@ -15,20 +15,20 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists and watches the KVUsers of one namespace, or of all, until its thread is interrupted. Where the kind or a
+ * Lists and watches one kind in one namespace, or in all, until its thread is interrupted. Where the kind or a
  * permission is missing it warns once, knows nothing, and keeps trying. An informer would log errors instead, and go on
  * serving what it last saw.
  */
-final class UserWatch implements Runnable {
+public final class KindWatch<T extends HasMetadata> implements Runnable {
 
     private static final String ALL = Constants.WATCH_ALL_NAMESPACES;
 
-    private static final Logger LOG = Logger.getLogger(UserWatch.class);
+    private static final Logger LOG = Logger.getLogger(KindWatch.class);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
 
@@ -36,27 +36,34 @@ final class UserWatch implements Runnable {
     private static final Duration RELIST = Duration.ofMinutes(1);
 
     private final KubernetesClient client;
+    private final Class<T> type;
     private final String namespace;
     private final Runnable onListed;
-    private final Consumer<KVUser> onChanged;
-    private volatile @Nullable Map<String, KVUser> byUid;
+    private final BiConsumer<Watcher.Action, T> onChanged;
+    private volatile @Nullable Map<String, T> byUid;
 
-    UserWatch(KubernetesClient client, String namespace, Runnable onListed, Consumer<KVUser> onChanged) {
+    public KindWatch(
+            KubernetesClient client,
+            Class<T> type,
+            String namespace,
+            Runnable onListed,
+            BiConsumer<Watcher.Action, T> onChanged) {
         this.client = client;
+        this.type = type;
         this.namespace = namespace;
         this.onListed = onListed;
         this.onChanged = onChanged;
     }
 
-    boolean covers(String other) {
+    public boolean covers(String other) {
         return namespace.equals(ALL) || namespace.equals(other);
     }
 
-    /** The KVUsers that are not being deleted. Empty while they are not known, which is not the same as none. */
-    Optional<List<KVUser>> users() {
+    /** The objects that are not being deleted. Empty while they are not known, which is not the same as none. */
+    public Optional<List<T>> objects() {
         return Optional.ofNullable(byUid)
                 .map(all -> all.values().stream()
-                        .filter(user -> !user.isMarkedForDeletion())
+                        .filter(object -> !object.isMarkedForDeletion())
                         .toList());
     }
 
@@ -81,25 +88,25 @@ final class UserWatch implements Runnable {
             byUid = null;
             if (lastPause.equals(FIRST_PAUSE) && !Thread.currentThread().isInterrupted()) {
                 LOG.warnf(
-                        "users stay as they are until the kind KVUser is installed, and the operator may list and watch"
-                                + " kvusers: %s",
-                        e.getMessage());
+                        "the kind %s is ignored until it is installed, and the operator may list and watch it: %s",
+                        HasMetadata.getKind(type), e.getMessage());
             }
             return Collections.min(List.of(lastPause.multipliedBy(2), LONGEST_PAUSE));
         }
     }
 
     private void follow() throws InterruptedException {
-        var kind = client.resources(KVUser.class);
+        var kind = client.resources(type);
         var scope = namespace.equals(ALL) ? kind.inAnyNamespace() : kind.inNamespace(namespace);
         var listed = scope.list();
         var changes = new Changes();
-        listed.getItems().forEach(user -> changes.users.put(user.getMetadata().getUid(), user));
+        listed.getItems()
+                .forEach(object -> changes.objects.put(object.getMetadata().getUid(), object));
         var from = new ListOptionsBuilder()
                 .withResourceVersion(listed.getMetadata().getResourceVersion())
                 .build();
         try (Watch _ = scope.watch(from, changes)) {
-            byUid = changes.users;
+            byUid = changes.objects;
             onListed.run();
             if (changes.ended.await(RELIST.toMillis(), TimeUnit.MILLISECONDS)) {
                 byUid = null;
@@ -107,21 +114,21 @@ final class UserWatch implements Runnable {
         }
     }
 
-    private final class Changes implements Watcher<KVUser> {
+    private final class Changes implements Watcher<T> {
 
-        private final Map<String, KVUser> users = new ConcurrentHashMap<>();
+        private final Map<String, T> objects = new ConcurrentHashMap<>();
         private final CountDownLatch ended = new CountDownLatch(1);
 
         @Override
-        public void eventReceived(Watcher.Action action, KVUser user) {
+        public void eventReceived(Watcher.Action action, T object) {
             switch (action) {
-                case ADDED, MODIFIED -> users.put(user.getMetadata().getUid(), user);
-                case DELETED -> users.remove(user.getMetadata().getUid());
+                case ADDED, MODIFIED -> objects.put(object.getMetadata().getUid(), object);
+                case DELETED -> objects.remove(object.getMetadata().getUid());
                 case BOOKMARK, ERROR -> {
                     return;
                 }
             }
-            onChanged.accept(user);
+            onChanged.accept(action, object);
         }
 
         @Override

@@ -1,0 +1,18 @@
+package dev.kvorum.operator.backups.plan;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The KVBackups and KVRestores of one cluster. A kind is empty while it is not known, which differs from none. */
+public record Wishes(Optional<List<Wish>> backups, Optional<List<Wish>> restores) {
+
+    /** Those that have not ended. Restores come first, so that {@code latest} is not a backup of the mistake. */
+    public List<Wish> open() {
+        return Stream.concat(restores.stream(), backups.stream())
+                .flatMap(
+                        kind -> kind.stream().filter(wish -> !wish.hasEnded()).sorted(Comparator.comparing(Wish::made)))
+                .toList();
+    }
+}

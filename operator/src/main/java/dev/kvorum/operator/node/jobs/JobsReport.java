@@ -1,0 +1,34 @@
+package dev.kvorum.operator.node.jobs;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to {@code GET /admin/v1/jobs}.
+ *
+ * @param jobs those that have not ended and the latest that have, oldest first
+ * @param lastRehearsal the last rehearsal that ended
+ * @param lastRehearsed the last one that passed
+ */
+public record JobsReport(
+        List<JobReport> jobs,
+        @Nullable JobReport lastCompleted,
+        @Nullable JobReport lastRehearsal,
+        @Nullable JobReport lastRehearsed) {
+
+    public JobsReport {
+        jobs = List.copyOf(jobs);
+    }
+
+    public Stream<JobReport> ofKind(String kind) {
+        return jobs.stream().filter(job -> job.kind().equals(kind));
+    }
+
+    public Optional<JobReport> named(String name) {
+        return Stream.concat(jobs.stream(), Stream.ofNullable(lastCompleted))
+                .filter(job -> name.equals(job.name()))
+                .findFirst();
+    }
+}

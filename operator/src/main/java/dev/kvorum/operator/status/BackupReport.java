@@ -1,0 +1,19 @@
+package dev.kvorum.operator.status;
+
+import dev.kvorum.crds.status.BackupStatus;
+import dev.kvorum.operator.plan.step.Finding;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a pass has found about the backups of a cluster.
+ *
+ * @param finding the condition {@code BackedUp}; empty without {@code spec.backup}, like {@code status}
+ * @param lookAgain the time until a job or a schedule needs the next pass, if the periodic one would be too late
+ */
+public record BackupReport(
+        Optional<Finding> finding, @Nullable BackupStatus status, Optional<Duration> lookAgain) {
+
+    public static final BackupReport NONE = new BackupReport(Optional.empty(), null, Optional.empty());
+}

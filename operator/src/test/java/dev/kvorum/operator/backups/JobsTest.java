@@ -1,0 +1,126 @@
+package dev.kvorum.operator.backups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.crds.KVRestore;
+import dev.kvorum.operator.fake.Calls;
+import dev.kvorum.operator.fake.Ground;
+import dev.kvorum.operator.node.jobs.JobOrder;
+import dev.kvorum.operator.plan.step.ConditionType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+
+class JobsTest {
+
+    private final BackupGround demo = BackupGround.ofOne().backUpTo(BackupGround.S3, "");
+    private final Ground ground = demo.ground();
+
+    @Test
+    void backupCompletesAndThenNothingIsWritten() {
+        assertThat(demo.backedUp()).startsWith("False NoBackup");
+        demo.askBackup("now");
+        demo.end("completed", null);
+
+        assertThat(ground.jobs.accepted()).containsExactly(new JobOrder.Take("kvbackup/now/uid-KVBackup/now-1", true));
+        assertThat(demo.backup("now")).isEqualTo("COMPLETED BackupCompleted");
+        assertThat(demo.backedUp()).startsWith("True BackupCompleted");
+        assertThat(demo.gauge("backup.timestamp.seconds")).isPositive();
+        int calls = ground.calls().count();
+        assertThat(ground.runAfter(Duration.ofDays(1)).calls().count()).isEqualTo(calls);
+    }
+
+    @Test
+    void eachCauseIsNamedWhileItHoldsUpAndAfterTheFailure() {
+        for (String reason :
+                List.of("StoreDenied", "StoreMissing", "WrongKey", "StoreFull", "StoreSlow", "StoreUnavailable")) {
+            String code = reason.replaceAll("(?<=.)(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
+            demo.askBackup(code);
+            demo.end("running", code);
+            assertThat(demo.backedUp()).startsWith("False " + reason);
+
+            demo.end("failed", code);
+            assertThat(demo.backup(code)).isEqualTo("FAILED " + reason);
+            assertThat(demo.backedUp()).startsWith("False " + reason).contains("0000-1023.sst");
+            assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+        }
+    }
+
+    @Test
+    void partialBackupIsNoBackupEvenWhileNoNodeAnswers() {
+        demo.askBackup("now");
+        demo.end("partial", "a_code_of_a_later_release");
+        ground.end("demo-zone-a-0");
+        ground.runUntilIdle();
+
+        assertThat(demo.backedUp()).startsWith("False BackupPartial");
+    }
+
+    @Test
+    void restoreRunsOnceWhereverTheOperatorCrashes() {
+        for (Calls.Moment moment : Calls.Moment.values()) {
+            for (int call = 0; call < 5; call++) {
+                int before = ground.jobs.accepted().size();
+                ground.plan(new Calls.Trouble(ground.calls().count() + call, moment, Calls.Crash::new));
+                demo.askRestore("");
+                demo.end("completed", null);
+                ground.jobs.forgetAll();
+                ground.restartOperator();
+                ground.runUntilIdle();
+
+                assertThat(demo.restore()).isEqualTo("COMPLETED RestoreCompleted");
+                assertThat(ground.jobs.accepted()).hasSize(before + 1);
+            }
+        }
+    }
+
+    @Test
+    void restoreThatTheClusterHasForgottenIsNotRepeated() {
+        demo.askRestore("");
+        ground.runUntilIdle().jobs.forgetAll();
+        ground.runUntilIdle();
+
+        assertThat(demo.restore()).isEqualTo("FAILED JobLost");
+        assertThat(ground.jobs.accepted()).hasSize(1);
+    }
+
+    @Test
+    void deletingAKVRestoreCancelsItsJob() {
+        demo.askRestore("before: '2026-01-01T00:00:00Z', prefix: 'eu:', into: copy, existing: Overwrite");
+        ground.runUntilIdle().api.delete(KVRestore.class, "undo");
+        ground.runUntilIdle();
+
+        String name = "kvrestore/undo/uid-KVRestore/undo-1";
+        assertThat(ground.jobs.accepted())
+                .containsExactly(
+                        new JobOrder.Restore(name, null, "2026-01-01T00:00:00Z", "orders", "eu:", "copy", "overwrite"),
+                        new JobOrder.Cancel("job-1"));
+    }
+
+    @Test
+    void onlyARefusalThatCannotPassIsFinal() {
+        ground.jobs.refuse("nodes_too_old");
+        demo.askRestore("");
+        ground.runUntilIdle();
+        assertThat(demo.restore()).isEqualTo("WAITING NodesTooOld");
+
+        ground.jobs.refuse("bucket_unknown");
+        ground.runUntilIdle();
+        assertThat(demo.restore()).isEqualTo("FAILED AuthorityRefused");
+    }
+
+    @Test
+    void pausedAndOldClustersGetNoJob() {
+        ground.change("paused: true");
+        demo.askBackup("now");
+        ground.runUntilIdle();
+        assertThat(demo.backup("now")).isEqualTo("WAITING PausedBySpec");
+
+        ground.jobs.beTooOld();
+        ground.change("paused: false");
+        ground.runUntilIdle();
+        assertThat(demo.backedUp()).startsWith("False NodesTooOld");
+        assertThat(ground.jobs.accepted()).isEmpty();
+    }
+}
