@@ -2,6 +2,7 @@ package dev.kvorum.charts.stand;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.kvorum.operator.node.LoadOrder;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.PlanReport;
 import dev.kvorum.operator.node.RingAdmin;
@@ -24,6 +25,11 @@ final class FixedRing implements RingAdmin {
 
     @Override
     public void join(Door member, Door empty) {
+        throw new AssertionError(FIXED);
+    }
+
+    @Override
+    public void load(Door empty, LoadOrder order) {
         throw new AssertionError(FIXED);
     }
 

@@ -69,7 +69,8 @@ final class StandNodes implements NodeAdmin, UserAdmin {
                 false,
                 Map.of(),
                 0,
-                jobs.keys(pod));
+                jobs.keys(pod),
+                null);
     }
 
     @Override

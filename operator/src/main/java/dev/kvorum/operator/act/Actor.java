@@ -141,7 +141,8 @@ public class Actor {
                     ? new Finding(ConditionType.DEGRADED, Reason.SETTING_REFUSED, why)
                     : new Finding(ConditionType.PROGRESSING, Reason.SETTINGS_WAIT, why);
         }
-        boolean isFounding = action instanceof Action.Found || action instanceof Action.Join;
+        boolean isFounding =
+                action instanceof Action.Found || action instanceof Action.Load || action instanceof Action.Join;
         if (e.isRefusal()) {
             return new Finding(
                     ConditionType.DEGRADED, isFounding ? Reason.FOUNDING_REFUSED : Reason.AUTHORITY_REFUSED, why);
@@ -162,6 +163,8 @@ public class Actor {
             case Action.Grow grow -> grow(grow, seen.cluster());
             case Action.Restore restore -> api.overwrite(restore.patch());
             case Action.MarkClaim mark -> api.applyFirmly(mark.mark());
+            case Action.Load load ->
+                fence.during(() -> nodes.resizing().load(door(load.address(), seen), load.order()));
             case Action.Found found -> fence.during(() -> nodes.found(door(found.address(), seen), found.document()));
             case Action.ChangeSettings change ->
                 fence.during(() -> nodes.changeSettings(door(change.address(), seen), change.settings()));

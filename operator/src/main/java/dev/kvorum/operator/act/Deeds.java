@@ -52,7 +52,7 @@ final class Deeds {
             case Action.Found _ -> Optional.of(Reason.FOUNDED);
             case Action.ChangeSettings _ -> Optional.of(Reason.SETTINGS_CHANGED);
             case Action.OpenSession _, Action.ChangeSecret _, Action.Touch _ -> Optional.empty();
-            case Action.NoteClaim _ -> Optional.empty();
+            case Action.NoteClaim _, Action.Load _ -> Optional.empty();
             case Action.Replace replace -> Optional.of(reason(replace.order()));
             case Action.Join _ -> Optional.of(Reason.NODE_INVITED);
             case Action.Drain _ -> Optional.of(Reason.NODE_DRAINED);
@@ -97,6 +97,7 @@ final class Deeds {
                 grow.claim().name() + " to " + ClaimSize.text(grow.request().wantedBytes());
             case Action.Restore restore -> name(restore.patch());
             case Action.MarkClaim mark -> mark.mark().getMetadata().getName();
+            case Action.Load load -> load.pod();
             case Action.Found found -> found.pod();
             case Action.Join join -> join.pod();
             case Action.Drain drain -> drain.pod();

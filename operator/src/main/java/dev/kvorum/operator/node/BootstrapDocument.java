@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param write number of replicas that a write waits for, spelled as for {@code read}
  * @param nodes the first nodes, sorted by zone, then pod ordinal
  * @param voters ids of the first voters of the authority
+ * @param origin the backup that the first nodes have loaded; null if the cluster began empty
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
     "durability",
     "nodes",
     "voters",
-    "buckets"
+    "buckets",
+    "origin"
 })
 public record BootstrapDocument(
         String clusterId,
@@ -42,12 +44,32 @@ public record BootstrapDocument(
         String durability,
         List<Node> nodes,
         List<String> voters,
-        List<Bucket> buckets) {
+        List<Bucket> buckets,
+        @Nullable Origin origin) {
 
     public BootstrapDocument {
         nodes = List.copyOf(nodes);
         voters = List.copyOf(voters);
         buckets = List.copyOf(buckets);
+    }
+
+    public BootstrapDocument(
+            String clusterId,
+            int generation,
+            int shards,
+            int factor,
+            Object read,
+            Object write,
+            String durability,
+            List<Node> nodes,
+            List<String> voters,
+            List<Bucket> buckets) {
+        this(clusterId, generation, shards, factor, read, write, durability, nodes, voters, buckets, null);
+    }
+
+    public BootstrapDocument from(Origin backup) {
+        return new BootstrapDocument(
+                clusterId, generation, shards, factor, read, write, durability, nodes, voters, buckets, backup);
     }
 
     /** Whether the document names the node with this id. */
@@ -71,6 +93,15 @@ public record BootstrapDocument(
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Node(String id, String name, String zone, int weight, String host, Ports ports) {}
+
+    /** A backup as a node has found it. The operator sets only the time, when all nodes have loaded it. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Origin(List<String> lineage, String backup, List<String> buckets, long restoredAtMs) {
+
+        public Origin at(long wallMs) {
+            return new Origin(lineage, backup, buckets, wallMs);
+        }
+    }
 
     /** Ports of a node. */
     @JsonIgnoreProperties(ignoreUnknown = true)

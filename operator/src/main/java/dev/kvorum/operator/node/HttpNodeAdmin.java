@@ -144,6 +144,15 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
     }
 
     @Override
+    public void load(Door empty, LoadOrder order) {
+        String path = switch (order) {
+            case LoadOrder.Search _ -> "/admin/v1/cluster/search";
+            case LoadOrder.Load _ -> "/admin/v1/cluster/load";
+        };
+        send(empty, post(empty, path, order).build());
+    }
+
+    @Override
     public void drain(Door door) {
         send(door, post(door, "/admin/v1/drain", Map.of()).build());
     }

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     default; empty from an old node, which can change none
  * @param featureLevel that of the cluster; 0 from an old node
  * @param keys null from a node that is too old for TLS, or whose pod does not mount the keys
+ * @param restore null from a node that is not empty, or too old to load a backup
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeReport(
@@ -47,7 +48,8 @@ public record NodeReport(
         boolean full,
         Map<String, @Nullable String> settings,
         int featureLevel,
-        @Nullable KeysReport keys) {
+        @Nullable KeysReport keys,
+        @Nullable LoadReport restore) {
 
     public NodeReport {
         buckets = List.copyOf(Objects.requireNonNullElse(buckets, List.of()));

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 
 /**
- * The calls of the nodes' admin API that resize a cluster. A call may block for some seconds, and throws {@link
+ * The calls of the nodes' admin API that fill and resize a cluster. A call may block for some seconds, and throws {@link
  * NodeAdminException} if the node cannot be reached or refuses.
  */
 public interface RingAdmin {
@@ -25,6 +25,8 @@ public interface RingAdmin {
      * the clients that are connected.
      */
     void drain(Door door);
+
+    void load(Door empty, LoadOrder order);
 
     void order(Door door, long session, RingOrder order);
 }

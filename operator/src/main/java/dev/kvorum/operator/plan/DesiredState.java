@@ -10,9 +10,11 @@ import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.reach.Reach;
+import dev.kvorum.operator.plan.restore.Restoring;
 import dev.kvorum.operator.plan.sleep.Sleep;
 import dev.kvorum.operator.plan.spec.Founding;
 import dev.kvorum.operator.plan.spec.Identity;
+import dev.kvorum.operator.plan.step.Step;
 import dev.kvorum.operator.plan.volumes.Remake;
 import dev.kvorum.operator.plan.volumes.VolumeGrowth;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -33,8 +36,8 @@ import java.util.stream.Collectors;
  *
  * @param wantedSettings the pod settings that the spec asks for
  * @param objects the desired objects, in the order in which they must be created
- * @param document the document that tells the first nodes to form the cluster; empty until all of them have answered,
- *     and if the data is older than the KVCluster
+ * @param document the document that tells the first nodes to form the cluster; empty until all of them have answered
+ *     and loaded any backup, and if the data is older than the KVCluster
  * @param live the settings that nodes accept without a restart
  */
 record DesiredState(
@@ -195,16 +198,32 @@ record DesiredState(
                 yield seen.document()
                         .filter(document -> document.nodes().size() == empty.size()
                                 && empty.values().stream().allMatch(node -> document.names(node.id())))
-                        .or(() -> Optional.of(Founding.document(
-                                seen.cluster(),
-                                seen.spec(),
-                                running,
-                                empty,
-                                site.site().adminPort())));
+                        .or(() -> newDocument(
+                                seen, plain(seen, running, site.site().adminPort())));
             }
             case Identity.Known _ -> seen.document();
             case Identity.Mixture _ -> seen.document();
         };
+    }
+
+    private static Optional<BootstrapDocument> newDocument(Observed seen, BootstrapDocument plain) {
+        return seen.spec().restore() == null ? Optional.of(plain) : new Restoring(seen, plain).document();
+    }
+
+    private static BootstrapDocument plain(Observed seen, Topology running, int adminPort) {
+        return Founding.document(seen.cluster(), seen.spec(), running, emptyNodes(seen, running), adminPort);
+    }
+
+    /** A step of the restore, which is done unless all nodes of a new cluster are empty and lack the backup. */
+    Step restoring(Observed seen, Function<Restoring, Step> step) {
+        boolean isDue = identity instanceof Identity.Fresh
+                && seen.spec().restore() != null
+                && document.isEmpty()
+                && emptyNodes(seen, running()).size() == running().size();
+        return isDue
+                ? step.apply(new Restoring(
+                        seen, plain(seen, running(), blueprint.site().adminPort())))
+                : Step.done("load the backup");
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.kvorum.operator.observe.Situation;
 import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.reach.Reach;
 import dev.kvorum.operator.plan.replace.Replacement;
+import dev.kvorum.operator.plan.restore.Restoring;
 import dev.kvorum.operator.plan.sleep.Sleep;
 import dev.kvorum.operator.plan.spec.Adoption;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
@@ -80,6 +81,8 @@ public final class Planner {
     private static List<BiFunction<Observed, DesiredState, Step>> whileAwake(Replacement replacement, Instant now) {
         return List.of(
                 Restarts::replaceStuckPods,
+                (seen, desired) -> desired.restoring(seen, Restoring::orders),
+                (seen, desired) -> desired.restoring(seen, Restoring::holdup),
                 Planner::found,
                 Planner::invite,
                 VolumeClaims::mark,

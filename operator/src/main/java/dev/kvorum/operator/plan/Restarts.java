@@ -1,5 +1,6 @@
 package dev.kvorum.operator.plan;
 
+import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.health.Links;
@@ -46,7 +47,10 @@ final class Restarts {
 
     /** Running nodes are restarted only after the founding, which such a node prevents. */
     private static boolean holdsUpFounding(Observed seen, DesiredState desired, PodSeen pod) {
-        return desired.identity() instanceof Identity.Fresh && KeysPlan.isTooOld(seen, pod);
+        // A restore may need the new image, memory or mount, and resumes afterwards.
+        boolean mayRestore =
+                seen.spec().restore() != null && desired.document().isEmpty() && Roster.is(pod, NodeReport.State.EMPTY);
+        return desired.identity() instanceof Identity.Fresh && (KeysPlan.isTooOld(seen, pod) || mayRestore);
     }
 
     private static boolean hasNothingToLose(Observed seen, DesiredState desired, PodSeen pod) {

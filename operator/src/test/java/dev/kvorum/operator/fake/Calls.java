@@ -5,6 +5,7 @@ import dev.kvorum.operator.act.Api;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.JobAdmin;
+import dev.kvorum.operator.node.LoadOrder;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdmin.Door;
@@ -197,6 +198,11 @@ public final class Calls implements Api, NodeAdmin, RingAdmin, JobAdmin {
     @Override
     public void join(Door member, Door empty) {
         call(Kind.NODE, () -> nodes.resizing().join(member, empty));
+    }
+
+    @Override
+    public void load(Door empty, LoadOrder order) {
+        call(Kind.NODE, () -> nodes.resizing().load(empty, order));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
 import dev.kvorum.operator.node.CopyReport;
+import dev.kvorum.operator.node.LoadOrder;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdmin.Door;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
 
     public final FakeLinks links = new FakeLinks();
+    public final FakeLoads loads = new FakeLoads();
     public final FakeKeys keys = new FakeKeys();
     /** The zone with which the node in each pod was started. */
     final Map<String, String> zones = new TreeMap<>();
@@ -165,7 +167,8 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                 volume.isFull,
                 volume.settings,
                 keys.featureLevel(),
-                keys.report(door.host()));
+                keys.report(door.host()),
+                loads.report(volume.id, keys.report(door.host())));
     }
 
     @Override
@@ -217,6 +220,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         if (volume.document != null && !volume.document.equals(document)) {
             throw new NodeAdminException("cluster_conflict", 409);
         }
+        loads.requireLoaded(volume.id, document);
         volume.document = document;
     }
 
@@ -357,6 +361,11 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         Volume volume = volume(empty.host());
         volume.id = authority(member).ring().join(volume.id, volume.pod, Objects.requireNonNull(zones.get(volume.pod)));
         volume.document = volume(member.host()).document;
+    }
+
+    @Override
+    public void load(Door empty, LoadOrder order) {
+        loads.take(reach(empty).id, order);
     }
 
     @Override

@@ -196,6 +196,7 @@ class NodePollerTest {
                     false,
                     Map.of(),
                     0,
+                    null,
                     null);
         }
 

@@ -10,6 +10,7 @@ import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import dev.kvorum.core.wire.WireWriter;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -45,6 +46,19 @@ public final class Orphans {
     /** Whether the key of a request is an orphan list, which is named like a page. */
     static boolean isList(Key key) {
         return key.isHidden() && PageId.named(key.bytes()) != null;
+    }
+
+    /**
+     * A hidden key that links the pages of a collection while a restore writes them. It expires if the restore dies,
+     * and so takes them along. Only a program that begins with it may write both pages and a client's key.
+     */
+    public static Key anchor(Key collection, long random) {
+        return collection.hidden(new WireWriter().putLong(random).toBytes());
+    }
+
+    /** The names of all other hidden keys are longer. */
+    static boolean isAnchor(Key key) {
+        return key.isHidden() && key.bytes().length == Long.BYTES;
     }
 
     /** Runs the read of an orphan list. */

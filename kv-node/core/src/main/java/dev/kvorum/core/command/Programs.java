@@ -156,7 +156,9 @@ public final class Programs {
     public static @Nullable Failed refusal(Key first, Operation program) {
         Collection<Key> named = named(first, program);
         for (Key key : named) {
-            if (key.slot() != first.slot() || key.bucket() != first.bucket()) {
+            boolean isOfBucket = key.bucket() == first.bucket()
+                    || (Orphans.isAnchor(first) && key.baseBucket() == first.baseBucket());
+            if (key.slot() != first.slot() || !isOfBucket) {
                 return CROSS_SLOT;
             }
         }

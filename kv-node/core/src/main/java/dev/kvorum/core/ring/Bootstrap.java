@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The bootstrap document, from which a cluster is founded. A node accepts one such document and never another. The
@@ -22,7 +23,8 @@ import java.util.function.Function;
  *     own
  * @param nodes in order of zone and name
  * @param voters the authority's first voters: 1, 3 or 5, in order of id
- * @param buckets in order of name, {@code default} among them
+ * @param buckets in order of their numbers: those of the origin, then the others by name. One is {@code default}
+ * @param origin null if the cluster begins empty
  */
 public record Bootstrap(
         String clusterId,
@@ -34,20 +36,64 @@ public record Bootstrap(
         Durability durability,
         List<RingNode> nodes,
         List<NodeId> voters,
-        List<BucketSettings> buckets) {
+        List<BucketSettings> buckets,
+        @Nullable Origin origin) {
 
     /** The bucket that is used by requests which name none. */
     public static final String DEFAULT_BUCKET = "default";
 
     static final int MOST_REPLICAS = 9;
     private static final int FORM = 1;
+    private static final int FORM_WITH_ORIGIN = 2;
     static final int LEAST_NODE_BYTES = NodeId.BYTES + 17;
+
+    /**
+     * The backup that the first nodes load before they accept the document.
+     *
+     * @param lineage the ids of the backup's ancestors, and last that of its own cluster
+     * @param buckets the names of the backup's buckets, by number
+     * @param restoredAtMs the time of the restore, which is the least horizon of each shard; 0 while the nodes load
+     */
+    public record Origin(List<String> lineage, String backup, List<String> buckets, long restoredAtMs) {
+
+        /** In the year 4199, which leaves room in a timestamp. */
+        private static final long LAST_MS = 1L << 46;
+
+        public Origin {
+            lineage = List.copyOf(lineage);
+            buckets = List.copyOf(buckets);
+            Checks.require(!lineage.isEmpty(), "lineage", lineage, "name the cluster of the backup");
+            lineage.forEach(id -> Checks.requireLabel("lineage", id));
+            Checks.require(backup.matches("[\\w-]{1,63}"), "backup", backup, "use the id of a backup");
+            Checks.requireRange("restoredAtMs", restoredAtMs, 0, LAST_MS);
+        }
+
+        public Origin at(long wallMs) {
+            return new Origin(lineage, backup, buckets, wallMs);
+        }
+
+        private static Origin read(WireReader in) {
+            return new Origin(
+                    readList(in, 1, WireReader::getText),
+                    in.getText(),
+                    readList(in, 1, WireReader::getText),
+                    in.getVar());
+        }
+
+        private void write(WireWriter out) {
+            out.putVar(lineage.size());
+            lineage.forEach(out::putText);
+            out.putText(backup).putVar(buckets.size());
+            buckets.forEach(out::putText);
+            out.putVar(restoredAtMs);
+        }
+    }
 
     public Bootstrap {
         nodes = nodes.stream().sorted(RingNode.ORDER).toList();
         voters = voters.stream().sorted().toList();
         buckets = buckets.stream()
-                .sorted(Comparator.comparing(BucketSettings::name))
+                .sorted(byNumber(origin == null ? List.of() : origin.buckets))
                 .toList();
         Checks.requireLabel("clusterId", clusterId);
         Checks.requireRange("generation", generation, 1, Long.MAX_VALUE);
@@ -58,6 +104,36 @@ public record Bootstrap(
         requireDistinct("name", nodes, RingNode::name);
         requireVoters(nodes, voters);
         requireBuckets(factor, buckets);
+        boolean isNew = origin == null || !origin.lineage.contains(clusterId);
+        Checks.require(isNew, "clusterId", clusterId, "a restored cluster needs a new one");
+    }
+
+    /** The document of a cluster that begins empty. */
+    public Bootstrap(
+            String clusterId,
+            long generation,
+            int shards,
+            int factor,
+            Level read,
+            Level write,
+            Durability durability,
+            List<RingNode> nodes,
+            List<NodeId> voters,
+            List<BucketSettings> buckets) {
+        this(clusterId, generation, shards, factor, read, write, durability, nodes, voters, buckets, null);
+    }
+
+    public Bootstrap from(Origin backup) {
+        return new Bootstrap(
+                clusterId, generation, shards, factor, read, write, durability, nodes, voters, buckets, backup);
+    }
+
+    private static Comparator<BucketSettings> byNumber(List<String> numbered) {
+        return Comparator.comparing(
+                BucketSettings::name,
+                Comparator.comparingInt(
+                                (String name) -> numbered.contains(name) ? numbered.indexOf(name) : numbered.size())
+                        .thenComparing(Comparator.naturalOrder()));
     }
 
     /**
@@ -67,7 +143,7 @@ public record Bootstrap(
      */
     public static Bootstrap read(WireReader in) {
         int form = in.getByte();
-        if (form != FORM) {
+        if (form != FORM && form != FORM_WITH_ORIGIN) {
             throw new MalformedException("bootstrap document of form " + form + ", expected " + FORM);
         }
         try {
@@ -81,7 +157,8 @@ public record Bootstrap(
                     Durability.parse(in.getText()),
                     readList(in, LEAST_NODE_BYTES, RingNode::read),
                     readList(in, NodeId.BYTES, NodeId::read),
-                    readList(in, 5, BucketSettings::read));
+                    readList(in, 5, BucketSettings::read),
+                    form == FORM ? null : Origin.read(in));
         } catch (IllegalArgumentException invalid) {
             throw new MalformedException("bootstrap document: " + invalid.getMessage());
         }
@@ -89,7 +166,8 @@ public record Bootstrap(
 
     /** Appends the binary form of the document: equal documents have equal bytes. */
     public void write(WireWriter out) {
-        out.putByte(FORM).putText(clusterId).putVar(generation).putVar(shards).putVar(factor);
+        out.putByte(origin == null ? FORM : FORM_WITH_ORIGIN);
+        out.putText(clusterId).putVar(generation).putVar(shards).putVar(factor);
         out.putText(read.toString()).putText(write.toString()).putText(durability.toString());
         out.putVar(nodes.size());
         nodes.forEach(node -> node.write(out));
@@ -97,10 +175,16 @@ public record Bootstrap(
         voters.forEach(voter -> voter.write(out));
         out.putVar(buckets.size());
         buckets.forEach(bucket -> bucket.write(out));
+        if (origin != null) {
+            origin.write(out);
+        }
     }
 
     /** The feature level that a build must know to read this document; 0 if every build can. */
     public int neededLevel() {
+        if (origin != null) {
+            return Feature.BACKUPS.level();
+        }
         return buckets.stream()
                 .map(BucketSettings::neededFeature)
                 .mapToInt(needed -> needed == null ? 0 : needed.level())

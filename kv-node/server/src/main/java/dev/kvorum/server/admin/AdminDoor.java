@@ -60,7 +60,7 @@ public final class AdminDoor {
         var handlers = new Route.Handlers(
                 new Health(view, config.admin().stuckLoopMs()),
                 new StatusRequests(view, documents, stats, () -> metrics.scrape(figures.get())),
-                new NodeRequests(node.control(), documents),
+                new NodeRequests(node.control(), node.authority(), documents),
                 new RepairRequests(view, node.control(), node.authority()),
                 new RingRequests(vertx, node.authority()),
                 new AuthorityRequests(vertx, node.authority()),

@@ -3,6 +3,7 @@ package dev.kvorum.server.admin;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Ring;
@@ -14,11 +15,14 @@ import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.door.RestoreControl;
+import dev.kvorum.server.json.BootstrapJson;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.RingJson;
 import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.keyring.LoadedKeys;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -55,11 +59,29 @@ final class NodeDocuments {
         }
         clients(json);
         cluster(json);
+        Optional.ofNullable(authority.restoring()).ifPresent(empty -> restore(empty.status(), json.name("restore")));
         json.field("featureLevel", authority.authority().state().featureLevel());
         if (config.doors().keyring().hasDirectory()) {
             keys(config.doors().keyring(), json);
         }
         return json.endObject().toBytes();
+    }
+
+    static JsonText restore(RestoreControl.Status status, JsonText json) {
+        json.beginObject()
+                .field("name", status.name())
+                .field("phase", status.phase().name().toLowerCase(Locale.ROOT));
+        BootstrapJson.origin(status.origin(), json);
+        json.field("percent", status.percent()).field("loadedAtMs", status.loadedAtMs());
+        BackupFailure cause = status.cause();
+        if (cause != null) {
+            json.name("cause")
+                    .beginObject()
+                    .field("code", cause.code().word())
+                    .field("message", cause.message())
+                    .endObject();
+        }
+        return json.endObject();
     }
 
     private static void keys(Keyring keyring, JsonText json) {

@@ -3,14 +3,17 @@ package dev.kvorum.server.admin;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.server.config.InvalidConfiguration;
+import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.ClusterControl.Founding;
 import dev.kvorum.server.door.ClusterControl.Recovery;
+import dev.kvorum.server.door.RestoreControl;
 import dev.kvorum.server.json.BootstrapJson;
 import dev.kvorum.server.json.CommandJson;
 import dev.kvorum.server.json.InvalidJson;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.json.RestoreJson;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
 import dev.kvorum.server.web.Guard;
@@ -18,7 +21,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.function.Consumer;
 
 /** Handles the admin requests that this node carries out by itself, without a decision of the authority. */
-record NodeRequests(ClusterControl control, NodeDocuments documents) {
+record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocuments documents) {
 
     private static final int BODY_MOST_BYTES = 65_536;
     private static final int DOCUMENT_MOST_BYTES = 1_048_576;
@@ -42,6 +45,36 @@ record NodeRequests(ClusterControl control, NodeDocuments documents) {
                         .onSuccess(new Guard(request).handler(founding -> answer(request, founding)))
                         .onFailure(
                                 failure -> failed(request, "storage_failed", "the document was not kept: " + failure)));
+    }
+
+    void search(HttpServerRequest request) {
+        readJson(request, BODY_MOST_BYTES, body -> {
+            var asked = RestoreJson.search(body);
+            restore(request, empty -> empty.search(asked.name(), asked.request()));
+        });
+    }
+
+    void load(HttpServerRequest request) {
+        readJson(request, DOCUMENT_MOST_BYTES, body -> {
+            var asked = RestoreJson.load(body);
+            restore(request, empty -> empty.load(asked.name(), asked.request()));
+        });
+    }
+
+    private void restore(HttpServerRequest request, Consumer<RestoreControl> order) {
+        RestoreControl empty = authority.restoring();
+        if (empty != null) {
+            order.accept(empty);
+            Answers.json(
+                    request,
+                    NodeDocuments.restore(empty.status(), new JsonText()).toBytes());
+        } else if (authority.authority().state().isFounded()) {
+            Answers.problem(
+                    request, Problem.of(409, "cluster_conflict", "this node belongs to a cluster, and keeps its data"));
+        } else {
+            Answers.problem(
+                    request, StatusRequests.starting("this node is starting; only an empty one loads a backup"));
+        }
     }
 
     void drain(HttpServerRequest request) {

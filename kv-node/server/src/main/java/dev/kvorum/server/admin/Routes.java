@@ -27,6 +27,8 @@ final class Routes {
             route(GET, "/admin/v1/settings", VIEW, to -> to.status()::settings),
             route(PATCH, "/admin/v1/settings", FULL, to -> to.node()::changeSettings),
             route(POST, "/admin/v1/cluster", FULL, to -> to.node()::found),
+            route(POST, "/admin/v1/cluster/search", FULL, to -> to.node()::search),
+            route(POST, "/admin/v1/cluster/load", FULL, to -> to.node()::load),
             route(POST, "/admin/v1/drain", FULL, to -> to.node()::drain),
             route(POST, "/admin/v1/recover", FULL, to -> to.node()::recover),
             route(GET, "/admin/v1/repair", VIEW, to -> to.repair()::show),

@@ -20,6 +20,7 @@ import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.node.link.ScanMessage;
+import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
@@ -153,6 +154,10 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     @Nullable
     Users usersIn(AuthorityState state) {
         return state.usersKnownTo(start.id(), process.volume());
+    }
+
+    Bootstrap document() {
+        return start.kept().document();
     }
 
     ControlLinks links() {

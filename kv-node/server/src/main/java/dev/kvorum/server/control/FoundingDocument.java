@@ -14,6 +14,7 @@ import dev.kvorum.server.door.ClusterControl.Founding.Conflict;
 import dev.kvorum.server.door.ClusterControl.Founding.ForeignNode;
 import dev.kvorum.server.door.ClusterControl.Founding.Refused;
 import dev.kvorum.server.json.BootstrapJson;
+import dev.kvorum.server.restore.Loader;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Read;
 import dev.kvorum.storage.files.Identity;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -96,7 +98,7 @@ final class FoundingDocument {
      * Accepts a bootstrap document if this node has none yet, or if it equals the accepted one. The document must list
      * this node: by its id, or by name and zone if the node has lost its id with an earlier disk.
      */
-    Founding accept(Bootstrap document, String zone) {
+    Founding accept(Bootstrap document, String zone, @Nullable Loader loader) {
         lock.lock();
         try {
             Kept present = kept;
@@ -111,8 +113,8 @@ final class FoundingDocument {
                 return new ForeignNode("nodes names neither the id of this node, " + self.nodeId() + ", nor \""
                         + self.name() + "\" in " + zone);
             }
-            keep(new Kept(document, byId && storage.arrival() instanceof Arrival.Kept, null));
-            return new Accepted(Ring.of(document));
+            boolean founds = byId && storage.arrival() instanceof Arrival.Kept;
+            return keep(new Kept(document, founds, null), Objects.requireNonNull(loader));
         } catch (IOException failed) {
             return new Refused("the document could not be kept: " + failed.getMessage());
         } finally {
@@ -124,10 +126,11 @@ final class FoundingDocument {
      * Stores an invitation to join a running cluster. If this node already belongs to that cluster, nothing changes; if
      * it belongs to another, the answer is a conflict.
      */
-    Joining join(Invitation invitation) throws IOException {
+    Joining join(Invitation invitation, @Nullable Loader loader) throws IOException {
         lock.lock();
         try {
             if (kept == null) {
+                Objects.requireNonNull(loader).beforeJoining();
                 Kept invited = new Kept(invitation.document(), false, invitation);
                 // A joining node has no data yet. Record that before its membership, or after a crash in between it
                 // could take its empty store for a full copy of its shards.
@@ -147,15 +150,26 @@ final class FoundingDocument {
         }
     }
 
-    private void keep(Kept accepted) throws IOException {
+    private Founding keep(Kept accepted, Loader loader) throws IOException {
+        if (accepted.founder()) {
+            Optional<String> wait = loader.beforeFounding(accepted.document());
+            if (wait.isPresent()) {
+                return new Refused(wait.get());
+            }
+        } else {
+            loader.beforeJoining();
+        }
         raiseFormatFor(accepted.document());
         storage.putMeta(NAME, write(accepted));
         kept = accepted;
+        return new Accepted(Ring.of(accepted.document()));
     }
 
     /** An older release would take a document with the newer fields of buckets for damage. */
     private void raiseFormatFor(Bootstrap document) throws IOException {
-        if (document.neededLevel() >= Feature.REDIS.level()) {
+        if (document.neededLevel() >= Feature.BACKUPS.level()) {
+            storage.upkeep().raiseFormat(IdentityFile.BACKUPS);
+        } else if (document.neededLevel() >= Feature.REDIS.level()) {
             storage.upkeep().raiseFormat(IdentityFile.REDIS);
         } else if (document.neededLevel() >= Feature.LEADERS.level()) {
             storage.upkeep().raiseFormat(IdentityFile.LEADERS);
@@ -251,6 +265,7 @@ final class FoundingDocument {
         fields.put("nodes", document.nodes());
         fields.put("voters", document.voters());
         fields.put("buckets", document.buckets());
+        fields.put("origin", String.valueOf(document.origin()));
         return fields;
     }
 }

@@ -5,6 +5,7 @@ import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.node.link.ControlMessage;
@@ -19,6 +20,8 @@ import dev.kvorum.server.door.ClusterControl.Recovery;
 import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.MoveCost;
 import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.door.RestoreControl;
+import dev.kvorum.server.restore.Loader;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
@@ -29,6 +32,7 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +62,9 @@ public final class OwnCluster implements AuthorityControl {
     private volatile @Nullable NodeStorage store;
     private volatile @Nullable FoundingDocument document;
     private volatile @Nullable EnrolmentShell enrolment;
+
+    /** Null if the node belonged to a cluster when its store was opened. */
+    private volatile @Nullable Loader loader;
 
     /**
      * Prepares to track which cluster this node belongs to. That stays unknown until {@link #load} has read the store.
@@ -90,7 +97,10 @@ public final class OwnCluster implements AuthorityControl {
         return vertx.<FoundingDocument.@Nullable Kept>executeBlocking(kept::load, false)
                 // This lets the node accept admin requests to join a cluster. Before the store was read, such a request
                 // could overwrite the record of the cluster to which the node already belongs.
-                .onSuccess(loaded -> document = kept)
+                .onSuccess(loaded -> {
+                    loader = loaded == null ? new Loader(opened, config.doors().keyring()) : null;
+                    document = kept;
+                })
                 .compose(accepted -> accepted == null
                         ? Future.succeededFuture(false)
                         : enrol(opened, accepted).map(true));
@@ -123,13 +133,33 @@ public final class OwnCluster implements AuthorityControl {
         if (accepting == null || opened == null) {
             return Future.succeededFuture(new Founding.Refused(NOT_OPEN));
         }
-        return Workers.call(vertx, () -> accepting.accept(sent, config.node().zone()))
+        return Workers.call(vertx, () -> accepting.accept(sent, config.node().zone(), loader))
                 .compose(answer -> {
                     FoundingDocument.Kept accepted = accepting.kept();
                     return answer instanceof Founding.Accepted && accepted != null
                             ? enrol(opened, accepted).map(answer)
                             : Future.succeededFuture(answer);
                 });
+    }
+
+    @Override
+    public @Nullable RestoreControl restoring() {
+        return Optional.ofNullable(loader).filter(Loader::isOpen).orElse(null);
+    }
+
+    /** The notes that were found when the store was opened, and the horizons of a restore since then. */
+    public List<Note> withRestored(List<Note> found) {
+        List<Note> all = new ArrayList<>(found);
+        Optional.ofNullable(loader).map(Loader::horizons).ifPresent(all::addAll);
+        return all;
+    }
+
+    /** The ids of the clusters from whose backups this one descends, oldest first. */
+    public List<String> ancestors() {
+        return Optional.ofNullable(enrolment)
+                .map(begun -> begun.document().origin())
+                .map(Bootstrap.Origin::lineage)
+                .orElse(List.of());
     }
 
     @Override
@@ -148,7 +178,7 @@ public final class OwnCluster implements AuthorityControl {
         if (retired().isComplete()) {
             return Future.succeededFuture(new Joining.Conflict("this node is retired; restart it first"));
         }
-        return Workers.call(vertx, () -> accepting.join(invitation))
+        return Workers.call(vertx, () -> accepting.join(invitation, loader))
                 .compose(answer -> answer instanceof Joining.Accepted
                         ? enrol(opened, Objects.requireNonNull(accepting.kept()))
                                 .onSuccess(begun -> introduce(invitation))
@@ -240,6 +270,7 @@ public final class OwnCluster implements AuthorityControl {
      * hearing from it. Called on the control loop.
      */
     public Future<Void> close() {
+        Optional.ofNullable(loader).ifPresent(Loader::cancel);
         EnrolmentShell begun = enrolment;
         return begun == null ? Future.succeededFuture() : begun.close();
     }

@@ -34,6 +34,11 @@ public interface AuthorityControl {
      */
     Future<Joining> join(Invitation invitation);
 
+    /** Null unless this node's store is open, and belongs to no cluster. */
+    default @Nullable RestoreControl restoring() {
+        return null;
+    }
+
     /** Estimates the bytes of a move by sampling this node's shards, and its time from the moves that it has seen. */
     Future<MoveCost> moveCost();
 

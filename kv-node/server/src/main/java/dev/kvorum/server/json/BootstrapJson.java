@@ -11,10 +11,11 @@ import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the JSON of the bootstrap document. Every field but a bucket's {@code database} is required,
- * exactly once, and no other is allowed.
+ * Reads and writes the JSON of the bootstrap document. Every field but {@code origin} and a bucket's later ones is
+ * required, exactly once, and no other is allowed.
  */
 public final class BootstrapJson {
 
@@ -26,10 +27,15 @@ public final class BootstrapJson {
      * @throws InvalidJson naming the field that is unknown, missing, of the wrong type or out of range
      */
     public static Bootstrap read(byte[] json) {
-        return document(JsonFields.of(JsonDocument.tree(json)));
+        Bootstrap document = document(JsonFields.of(JsonDocument.tree(json)));
+        Bootstrap.Origin origin = document.origin();
+        if (origin != null && origin.restoredAtMs() == 0) {
+            throw new InvalidJson("origin.restoredAtMs is 0; use the present time, the same for all nodes");
+        }
+        return document;
     }
 
-    private static Bootstrap document(JsonFields fields) {
+    static Bootstrap document(JsonFields fields) {
         try {
             Bootstrap document = new Bootstrap(
                     fields.text("clusterId"),
@@ -41,11 +47,33 @@ public final class BootstrapJson {
                     fields.parsed("durability", Durability::parse),
                     fields.objects("nodes", BootstrapJson::node),
                     fields.texts("voters", NodeId::parse),
-                    fields.objects("buckets", BootstrapJson::bucket));
+                    fields.objects("buckets", BootstrapJson::bucket),
+                    fields.has("origin") ? origin(fields.object("origin")) : null);
             fields.end();
             return document;
         } catch (IllegalArgumentException invalid) {
             throw new InvalidJson(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private static Bootstrap.Origin origin(JsonFields fields) {
+        var origin = new Bootstrap.Origin(
+                fields.texts("lineage", id -> id),
+                fields.text("backup"),
+                fields.texts("buckets", name -> name),
+                fields.number("restoredAtMs"));
+        fields.end();
+        return origin;
+    }
+
+    /** Adds the field {@code origin}, unless it is null. */
+    public static void origin(Bootstrap.@Nullable Origin origin, JsonText json) {
+        if (origin != null) {
+            json.name("origin").beginObject().name("lineage").beginArray();
+            origin.lineage().forEach(json::value);
+            json.endArray().field("backup", origin.backup()).name("buckets").beginArray();
+            origin.buckets().forEach(json::value);
+            json.endArray().field("restoredAtMs", origin.restoredAtMs()).endObject();
         }
     }
 
@@ -117,6 +145,7 @@ public final class BootstrapJson {
         json.endArray();
         json.name("buckets");
         RingJson.buckets(document.buckets(), json);
+        origin(document.origin(), json);
         return json.endObject().toBytes();
     }
 

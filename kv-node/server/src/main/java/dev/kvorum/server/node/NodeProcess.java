@@ -11,7 +11,6 @@ import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.data.LoopInput;
-import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Bootstrap;
@@ -244,7 +243,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             return;
         }
         control.begin(greetings.membershipConfig(), greetings.member(), first);
-        List<Replication> machines = LaneMachines.of(greetings.id(), lanes, config.repair(), horizons, store());
+        var machines =
+                LaneMachines.of(greetings.id(), lanes, config.repair(), ownCluster.withRestored(horizons), store());
         LaneMachines.runScripts(machines, lanes, scripts);
         LaneMachines.begin(loops, machines, store(), config.store().objectCacheBytes(), first)
                 .compose(

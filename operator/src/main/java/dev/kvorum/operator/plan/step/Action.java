@@ -2,6 +2,7 @@ package dev.kvorum.operator.plan.step;
 
 import dev.kvorum.operator.desired.monitor.ServiceMonitor;
 import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.LoadOrder;
 import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.GrowthNote;
@@ -119,6 +120,9 @@ public sealed interface Action {
 
     /** Gives a StatefulSet that was made anew its former pod template, by a merge patch. */
     record Restore(StatefulSet patch) implements Action {}
+
+    /** Makes an empty node find or load a backup. */
+    record Load(String pod, String address, LoadOrder order) implements Action {}
 
     /** Sends an empty node the bootstrap document. */
     record Found(String pod, String address, BootstrapDocument document) implements Action {}

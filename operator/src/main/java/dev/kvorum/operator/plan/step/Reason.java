@@ -22,6 +22,8 @@ public enum Reason {
     CREATING("Objects are being made or repaired."),
     NODES_STARTING("The operator waits for nodes to answer."),
     FOUNDING("The bootstrap document is on its way to the nodes."),
+    RESTORING("The nodes load the backup of spec.restore; then the cluster is founded."),
+    RESTORE_REFUSED("The backup cannot be loaded. Nothing is founded, and it goes on when the cause is mended."),
     AUTHORITY_SILENT("The authority has not decided yet what the operator asked for."),
     VOTERS_MISSING("Data of an earlier cluster is there, but fewer than a quorum of its voters answer yet."),
     ROLLING("Nodes are restarted one at a time to take a changed template."),

@@ -23,6 +23,10 @@ public final class BackupFailure extends RuntimeException {
         NEWER_FORMAT,
         NO_BACKUP,
         UNRELATED_CLUSTERS,
+        /** A restore's buckets do not fit those of the backup. */
+        BUCKETS_DIFFER,
+        /** The running cluster does not take the writes of a restore. */
+        WRITES_FAILED,
         /** This node's own disk is full or has failed. */
         NODE_DISK,
         CANCELLED;
@@ -33,7 +37,11 @@ public final class BackupFailure extends RuntimeException {
 
         /** Whether the same work may succeed later or on another node, without anybody's help. */
         public boolean mayPass() {
-            return this == STORE_SLOW || this == STORE_UNAVAILABLE || this == NODE_DISK || this == CANCELLED;
+            return this == STORE_SLOW
+                    || this == STORE_UNAVAILABLE
+                    || this == NODE_DISK
+                    || this == WRITES_FAILED
+                    || this == CANCELLED;
         }
     }
 

@@ -1,0 +1,157 @@
+package dev.kvorum.core.backup.restore;
+
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.redis.tree.PageId;
+import dev.kvorum.core.redis.tree.PagedTree;
+import dev.kvorum.core.redis.tree.Pages;
+import dev.kvorum.core.redis.tree.StoredPages;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Condition;
+import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.Sibling;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.function.Function;
+
+/** Turns the objects of one bucket of a backup into ordinary writes to a bucket of a running cluster. Immutable. */
+public final class Rewrite {
+
+    /** What a sorted set or stream may add to an element. */
+    private static final int ORDER_BYTES = 24;
+
+    /** What happens to a key that has a value. */
+    public enum Existing {
+        KEEP,
+        OVERWRITE
+    }
+
+    /** What is to be done for one key. */
+    public sealed interface Plan {}
+
+    /** One write, which may be repeated. */
+    public record Single(Operation.Put put) implements Plan {}
+
+    /** A {@link PagedCopy}, which ends with this write. */
+    public record Paged(Operation.Put put) implements Plan {}
+
+    /** Nothing is written. */
+    public record Skipped(Tally tally) implements Plan {}
+
+    private final int number;
+    private final BucketSettings source;
+    private final byte[] prefix;
+    private final String into;
+    private final Condition condition;
+
+    private Rewrite(int number, BucketSettings source, byte[] prefix, String into, Existing existing) {
+        this.number = number;
+        this.source = source;
+        this.prefix = prefix.clone();
+        this.into = into;
+        this.condition = existing == Existing.KEEP ? new Condition.Absent() : Condition.NONE;
+    }
+
+    /** Throws {@link BackupFailure} unless the backup's buckets, which are given by number, include this one. */
+    public static Rewrite of(
+            List<BucketSettings> buckets, String bucket, byte[] prefix, String into, Existing existing) {
+        List<String> names = buckets.stream().map(BucketSettings::name).toList();
+        int number = names.indexOf(bucket);
+        if (number < 0) {
+            throw new BackupFailure(Code.BUCKETS_DIFFER, "the backup has no bucket " + bucket + ", only " + names);
+        }
+        return new Rewrite(number, buckets.get(number), prefix, into, existing);
+    }
+
+    public String into() {
+        return into;
+    }
+
+    /** Whether these slots of the backup can hold keys of the bucket. */
+    public boolean concerns(SlotRange slots) {
+        return !source.oneSlot() || slots.contains(source.slots().first());
+    }
+
+    public boolean selects(Key key) {
+        byte[] name = key.bytes();
+        return !key.isHidden()
+                && key.baseBucket() == number
+                && Arrays.equals(prefix, 0, prefix.length, name, 0, Math.min(name.length, prefix.length));
+    }
+
+    /** Whether the key is a page that a selected collection may need. */
+    public boolean isPage(Key key) {
+        return key.isHidden() && key.baseBucket() == number && PageId.named(key.bytes()) != null;
+    }
+
+    /** Whether a write that failed so is sent again. Any other failure lies with the key. */
+    public static boolean isPassing(ClientReply.Failed failed) {
+        return switch (failed.code()) {
+            case QUORUM_UNAVAILABLE, SESSION_BEHIND, OVERLOADED, STARTING, STORAGE_FULL, FENCED, POSSIBLE_LOSS -> true;
+            case TIMEOUT, BUCKET_UNKNOWN, NODES_TOO_OLD -> true;
+            case BAD_REQUEST, KEY_TOO_LARGE, VALUE_TOO_LARGE, SIBLING_LIMIT, WRONG_KIND -> false;
+            case IDEMPOTENCY_MISMATCH, CROSS_SLOT -> false;
+        };
+    }
+
+    /**
+     * Plans the write of a key's newest value.
+     *
+     * @param pages of the key's slot in the backup; gives no bytes for one that does not exist
+     */
+    public Plan plan(Key key, Sibling value, BucketSettings target, Function<PageId, byte[]> pages) {
+        boolean isCollection = value.kind() != Kind.BYTES && value.kind() != Kind.JSON;
+        if (isCollection && PagedTree.isPaged(value.value())) {
+            try {
+                return target.isLed() ? paged(key, value, target, pages) : flattened(key, value, target, pages);
+            } catch (CommandError _) {
+                return new Skipped(Tally.ofUnfit(key, "the collection is damaged or lacks a page"));
+            }
+        }
+        long bytes = (long) key.bytes().length + value.value().length;
+        return bytes <= target.maxPairBytes() || takesAll(target)
+                ? new Single(put(value, value.value()))
+                : tooLarge(key, bytes, target);
+    }
+
+    private boolean takesAll(BucketSettings target) {
+        return target.maxPairBytes() >= source.maxPairBytes() && (target.isLed() || !source.isLed());
+    }
+
+    private Plan paged(Key key, Sibling value, BucketSettings target, Function<PageId, byte[]> pages) {
+        var sizes = new IntSummaryStatistics();
+        StoredPages.eachElement(value.value(), pages, each -> sizes.accept(each.name().length + each.value().length));
+        return takesAll(target) || sizes.getMax() <= target.maxPairBytes() + ORDER_BYTES
+                ? new Paged(put(value, value.value()))
+                : tooLarge(key, sizes.getMax(), target);
+    }
+
+    private Plan flattened(Key key, Sibling value, BucketSettings target, Function<PageId, byte[]> pages) {
+        long bytes =
+                key.bytes().length + PagedTree.open(value.value(), Pages.NONE).sizeBytes();
+        if (bytes > target.maxPairBytes()) {
+            return tooLarge(key, bytes, target);
+        }
+        List<Tree.Entry> elements = new ArrayList<>();
+        StoredPages.eachElement(value.value(), pages, elements::add);
+        return new Single(put(value, PagedTree.valueOf(elements)));
+    }
+
+    private static Plan tooLarge(Key key, long bytes, BucketSettings target) {
+        return new Skipped(Tally.ofUnfit(key, bytes + " bytes, but maxPairBytes is " + target.maxPairBytes()));
+    }
+
+    private Operation.Put put(Sibling value, byte[] bytes) {
+        Expiry expiry = value.expiresAtMs() == 0 ? Expiry.NEVER : new Expiry.At(value.expiresAtMs());
+        return new Operation.Put(value.kind(), value.contentType(), bytes, expiry, condition);
+    }
+}

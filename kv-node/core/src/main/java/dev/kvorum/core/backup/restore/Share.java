@@ -1,0 +1,174 @@
+package dev.kvorum.core.backup.restore;
+
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Manifest;
+import dev.kvorum.core.backup.catalogue.StoredRange;
+import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.Bootstrap.Origin;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.Horizons;
+import dev.kvorum.core.version.Hlc;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/** What one of the first nodes of a cluster must load from the backup before it accepts the bootstrap document. */
+public final class Share {
+
+    private final Bootstrap document;
+    private final Origin origin;
+    private final Ring ring;
+    private final NodeId self;
+
+    /** The document must have an origin. */
+    public Share(Bootstrap document, NodeId self) {
+        this.origin = Objects.requireNonNull(document.origin());
+        this.document = document.from(origin.at(0));
+        this.ring = Ring.of(document);
+        this.self = self;
+    }
+
+    /** What a bootstrap document says of this backup. */
+    public static Origin originOf(Manifest manifest) {
+        BackupRef ref = manifest.heading().ref();
+        List<String> lineage = new ArrayList<>(manifest.heading().ancestors());
+        lineage.add(ref.clusterId());
+        return new Origin(
+                lineage,
+                ref.id(),
+                manifest.buckets().stream().map(BucketSettings::name).toList(),
+                0);
+    }
+
+    public BackupRef backup() {
+        return new BackupRef(origin.lineage().getLast(), origin.backup());
+    }
+
+    /** Equal for documents that differ at most in the time of the restore. */
+    public long documentHash() {
+        return document.contentHash();
+    }
+
+    /** Equal for documents whose shards have the same content. A shard that was loaded for one serves the other. */
+    public String content() {
+        return backup() + " in " + ring.shards() + " shards";
+    }
+
+    /** The slots of each of this node's shards, ascending. */
+    public List<SlotRange> own() {
+        return shards().filter(this::holds)
+                .mapToObj(shard -> SlotRange.of(ring, shard))
+                .toList();
+    }
+
+    /** The slots of each other shard. */
+    public List<SlotRange> others() {
+        return shards().filter(shard -> !holds(shard))
+                .mapToObj(shard -> SlotRange.of(ring, shard))
+                .toList();
+    }
+
+    private IntStream shards() {
+        return IntStream.range(0, ring.shards());
+    }
+
+    private boolean holds(int shard) {
+        return ring.entry(shard).replicas().contains(self);
+    }
+
+    /** Throws {@link BackupFailure} unless the new cluster can serve what the backup holds. */
+    public void requireFit(Manifest manifest) {
+        int level = manifest.heading().featureLevel();
+        if (level > Feature.KNOWN_LEVEL) {
+            throw new BackupFailure(
+                    Code.NEWER_FORMAT,
+                    backup().manifest() + " has feature level " + level + ", this build knows " + Feature.KNOWN_LEVEL);
+        }
+        if (!originOf(manifest).equals(origin.at(0))) {
+            throw new BackupFailure(
+                    Code.BUCKETS_DIFFER, "origin has other buckets or ancestors than " + backup().manifest());
+        }
+        List<String> needs = manifest.buckets().stream()
+                .filter(stored -> document.buckets().stream().noneMatch(asked -> canHold(asked, stored)))
+                .map(Share::need)
+                .toList();
+        if (!needs.isEmpty()) {
+            throw new BackupFailure(
+                    Code.BUCKETS_DIFFER, backup().manifest() + " needs the bucket " + String.join("; ", needs));
+        }
+    }
+
+    private static boolean canHold(BucketSettings asked, BucketSettings stored) {
+        return asked.name().equals(stored.name())
+                && asked.mode() == stored.mode()
+                && asked.conflict() == stored.conflict()
+                && asked.oneSlot() == stored.oneSlot()
+                && asked.maxPairBytes() >= stored.maxPairBytes();
+    }
+
+    private static String need(BucketSettings stored) {
+        return stored.name() + " with mode " + stored.mode() + ", conflict " + stored.conflict() + ", oneSlot "
+                + stored.oneSlot() + " and maxPairBytes of at least " + stored.maxPairBytes();
+    }
+
+    /**
+     * Throws {@link BackupFailure} if the shards that are still missing clearly exceed the room. A closer case shows
+     * when the disk gets full.
+     *
+     * @param chainBytes the size of the backup and its parents in the store, which tells how well the data compress
+     */
+    public void requireRoom(Manifest manifest, long chainBytes, List<SlotRange> missing, long roomBytes) {
+        BitSet slots = new BitSet();
+        missing.forEach(shard -> slots.set(shard.first(), shard.end()));
+        long bytes = 0;
+        for (StoredRange range : manifest.ranges()) {
+            int wanted = slots.get(range.slots().first(), range.slots().end()).cardinality();
+            bytes += range.contents().bytes() * wanted / range.slots().size();
+        }
+        long perMille = Math.min(
+                1_000,
+                chainBytes * 1_000 / Math.max(1, manifest.summary().contents().bytes()));
+        long neededBytes = bytes * perMille / 1_000;
+        if (neededBytes > Math.max(0, roomBytes)) {
+            throw new BackupFailure(
+                    Code.NODE_DISK,
+                    "the volume is too small: its shards of " + backup() + " need about "
+                            + Math.ceilDiv(neededBytes, 1 << 20) + " MiB beyond the reserve");
+        }
+    }
+
+    /**
+     * For each shard, a time after all its timestamps and revisions in the backup. A key that a wrong clock has stamped
+     * far ahead thus affects only the shards of its range.
+     */
+    public List<Long> passedMs(Manifest manifest) {
+        List<Long> times = new ArrayList<>(Collections.nCopies(ring.shards(), 0L));
+        for (StoredRange range : manifest.ranges()) {
+            long passedMs = Hlc.millis(range.contents().highestHlc()) + 1;
+            for (int shard = ring.shardOf(range.slots().first());
+                    shard <= ring.shardOf(range.slots().end() - 1);
+                    shard++) {
+                times.set(shard, Math.max(times.get(shard), passedMs));
+            }
+        }
+        return times;
+    }
+
+    /** The first horizons of this node's shards, given {@link #passedMs}. All replicas compute the same. */
+    public List<Note> horizons(List<Long> passedMs) {
+        var horizons = new Horizons();
+        return shards().filter(this::holds)
+                .mapToObj(shard -> horizons.raise(shard, Math.max(origin.restoredAtMs(), passedMs.get(shard))))
+                .toList();
+    }
+}

@@ -1,0 +1,126 @@
+package dev.kvorum.server.restore;
+
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import dev.kvorum.storage.transfer.Scratch;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+
+/** Keys and objects in store order, in two files. Filled first, then read. One thread. */
+final class Spool implements AutoCloseable {
+
+    /** A key with its object. */
+    record Entry(Key key, KvObject object) {}
+
+    private final FileChannel entries;
+
+    /** Where each entry begins and ends. */
+    private final FileChannel places;
+
+    private final DataOutputStream entriesOut;
+    private final DataOutputStream placesOut;
+    private long count;
+    private long endBytes;
+
+    Spool(Scratch scratch) throws IOException {
+        entries = open(scratch);
+        try {
+            places = open(scratch);
+        } catch (IOException failed) {
+            entries.close();
+            throw failed;
+        }
+        entriesOut = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(entries)));
+        placesOut = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(places)));
+        placesOut.writeLong(0);
+    }
+
+    private static FileChannel open(Scratch scratch) throws IOException {
+        return FileChannel.open(
+                scratch.newFile(0), StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    void add(Key key, KvObject object) {
+        var out = new WireWriter();
+        key.write(out);
+        out.putBytes(object.encode());
+        endBytes += out.size();
+        count++;
+        try {
+            entriesOut.write(out.array(), 0, out.size());
+            placesOut.writeLong(endBytes);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    void flush() throws IOException {
+        entriesOut.flush();
+        placesOut.flush();
+    }
+
+    long count() {
+        return count;
+    }
+
+    Entry get(long index) {
+        WireReader in = at(index);
+        return new Entry(Key.read(in), KvObject.decode(in.getBytes()));
+    }
+
+    /** The key's value; no bytes if it has none. */
+    byte[] valueOf(Key key) {
+        long low = 0;
+        long high = count;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            int order = Key.STORE_ORDER.compare(Key.read(at(middle)), key);
+            if (order == 0) {
+                return Objects.requireNonNull(get(middle).object().latest()).value();
+            } else if (order < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return new byte[0];
+    }
+
+    private WireReader at(long index) {
+        WireReader place = read(places, index * Long.BYTES, 2 * Long.BYTES);
+        long start = place.getLong();
+        return read(entries, start, (int) (place.getLong() - start));
+    }
+
+    private static WireReader read(FileChannel file, long start, int length) {
+        byte[] bytes = new byte[length];
+        ByteBuffer buffer = ByteBuffer.wrap(bytes);
+        try {
+            while (buffer.hasRemaining()) {
+                if (file.read(buffer, start + buffer.position()) < 0) {
+                    throw new EOFException();
+                }
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        return new WireReader(bytes);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (entries) {
+            places.close();
+        }
+    }
+}

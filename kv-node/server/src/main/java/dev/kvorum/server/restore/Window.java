@@ -1,0 +1,97 @@
+package dev.kvorum.server.restore;
+
+import dev.kvorum.backup.Pacing;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.restore.Rewrite;
+import dev.kvorum.core.backup.restore.Tally;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.server.door.Requests;
+import dev.kvorum.server.thread.Clock;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Keeps a bounded number of a restore's writes in flight, and repeats those that fail for now. One thread. */
+final class Window {
+
+    static final int TIMEOUT_MS = 5_000;
+
+    private static final int MOST_WRITES = 128;
+    private static final int MOST_BYTES = 1 << 20;
+    private static final int AGAIN_MS = 200;
+    private static final int PATIENCE_MS = 60_000;
+
+    private record Sent(ClientRequest request, CompletableFuture<ClientReply> reply) {}
+
+    private final Requests requests;
+    private final Pacing pacing;
+    private final ArrayDeque<Sent> open = new ArrayDeque<>();
+    private long openBytes;
+    private Tally tally = Tally.NONE;
+
+    Window(Requests requests, Pacing pacing) {
+        this.requests = requests;
+        this.pacing = pacing;
+    }
+
+    /** Sends the write of one key, and counts its reply later. */
+    void add(ClientRequest request) {
+        while (open.size() >= MOST_WRITES || openBytes >= MOST_BYTES) {
+            countOldest();
+        }
+        open.add(send(request));
+        openBytes += request.operation().sizeBytes();
+    }
+
+    ClientReply ask(ClientRequest request) {
+        return await(send(request));
+    }
+
+    void count(Tally more) {
+        tally = tally.plus(more);
+    }
+
+    Tally finish() {
+        while (!open.isEmpty()) {
+            countOldest();
+        }
+        return tally;
+    }
+
+    private void countOldest() {
+        Sent oldest = open.remove();
+        openBytes -= oldest.request.operation().sizeBytes();
+        count(Tally.of(oldest.request.key(), await(oldest)));
+    }
+
+    private Sent send(ClientRequest request) {
+        if (!pacing.spend(request.operation().sizeBytes())) {
+            throw new BackupFailure(Code.CANCELLED, "the restore was cancelled");
+        }
+        var reply = new CompletableFuture<ClientReply>();
+        requests.submit(request, reply::complete);
+        // The loops of a node that stops answer nothing.
+        var silence = ClientReply.Failed.unknown(ErrorCode.TIMEOUT, "this node gave no answer");
+        return new Sent(request, reply.completeOnTimeout(silence, 2L * TIMEOUT_MS, TimeUnit.MILLISECONDS));
+    }
+
+    /** The first repetition is at once, since all writes of the window may have failed for a cause that is over. */
+    private ClientReply await(Sent sent) {
+        long endMs = Clock.nowMs() + PATIENCE_MS;
+        long pauseMs = 0;
+        ClientReply reply = sent.reply.join();
+        while (reply instanceof ClientReply.Failed failed && Rewrite.isPassing(failed)) {
+            if (Clock.nowMs() >= endMs) {
+                throw new BackupFailure(Code.WRITES_FAILED, failed.code().word() + ": " + failed.detail());
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
+            pauseMs = AGAIN_MS;
+            reply = send(sent.request).reply.join();
+        }
+        return reply;
+    }
+}

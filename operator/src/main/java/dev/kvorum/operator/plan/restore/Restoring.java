@@ -1,0 +1,152 @@
+package dev.kvorum.operator.plan.restore;
+
+import dev.kvorum.crds.backup.Restore;
+import dev.kvorum.operator.desired.Stamp;
+import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.BootstrapDocument.Origin;
+import dev.kvorum.operator.node.LoadOrder;
+import dev.kvorum.operator.node.LoadReport;
+import dev.kvorum.operator.node.NodeReport;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.backup.Stores;
+import dev.kvorum.operator.plan.spec.Founding;
+import dev.kvorum.operator.plan.step.Action;
+import dev.kvorum.operator.plan.step.Reason;
+import dev.kvorum.operator.plan.step.Step;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Leads the empty nodes of a new cluster through {@code spec.restore}: one finds the backup, all load it, and only then
+ * is there a bootstrap document. Each order is named by a hash of what the spec asks for, and nodes report that name.
+ * So the operator stores nothing, and a changed spec makes the former reports void.
+ */
+public final class Restoring {
+
+    private static final String STEP = "load the backup";
+
+    private final Restore wish;
+    private final BootstrapDocument plain;
+    private final Stores stores;
+    private final List<PodSeen> pods;
+    private final String searchName;
+
+    /** For a spec with {@code restore}, when all nodes of the document {@code plain} have answered that they are empty. */
+    public Restoring(Observed seen, BootstrapDocument plain) {
+        this.wish = Objects.requireNonNull(seen.spec().restore());
+        this.plain = plain;
+        this.stores = new Stores(seen);
+        this.pods = seen.pods().stream()
+                .filter(pod -> plain.hasPlaceFor(pod.name()))
+                .toList();
+        var backup = seen.spec().backup();
+        this.searchName = Stamp.hash(wish.store() != null || backup == null ? wish : List.of(wish, backup.store()));
+    }
+
+    /** The document that founds the cluster; empty until every node has its data. */
+    public Optional<BootstrapDocument> document() {
+        if (reports().anyMatch(LoadReport::hasFoundNone)) {
+            return Optional.of(plain);
+        }
+        List<Long> times = current()
+                .filter(LoadReport::hasLoaded)
+                .map(LoadReport::loadedAtMs)
+                .sorted()
+                .toList();
+        // The median, because a time from one clock that is far ahead would expire the values of leader buckets.
+        return origin().filter(_ -> times.size() == pods.size())
+                .map(origin -> plain.from(origin.at(times.get((times.size() - 1) / 2))));
+    }
+
+    /** Orders wait for the present files. A search in the store of a former spec might found an empty cluster. */
+    public Step orders() {
+        if (obstacle().isPresent()) {
+            return Step.done(STEP);
+        }
+        LoadOrder order = order();
+        return Step.proceed(
+                STEP,
+                pods.stream()
+                        .limit(order instanceof LoadOrder.Search ? 1 : pods.size())
+                        .filter(pod -> report(pod, order).isEmpty())
+                        .map(pod -> new Action.Load(pod.name(), Objects.requireNonNull(pod.address()), order))
+                        .toList());
+    }
+
+    /** Why there is no document yet. */
+    public Step holdup() {
+        return obstacle()
+                .or(this::failure)
+                .orElseGet(() -> waiting(origin().map(this::progress).orElse("looks for the backup in the store")));
+    }
+
+    private String progress(Origin origin) {
+        int percent = current().mapToInt(LoadReport::percent).sum() / pods.size();
+        return "the nodes load the backup " + origin.backup() + ": " + percent + " %";
+    }
+
+    private Optional<Step> obstacle() {
+        List<String> awaited = stores.awaited();
+        return pods.stream()
+                .filter(pod -> report(pod).isEmpty())
+                .findFirst()
+                .map(pod -> pod.name() + " is too old to load a backup; update spec.image")
+                .or(stores::restoreProblem)
+                .map(Restoring::refused)
+                .or(() -> awaited.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(waiting("waits until the store's settings reach " + String.join(", ", awaited))));
+    }
+
+    private Optional<Step> failure() {
+        LoadOrder order = order();
+        return pods.stream()
+                .flatMap(pod -> report(pod, order)
+                        .map(LoadReport::cause)
+                        .map(cause -> refused(pod.name() + ": " + cause.code() + ": " + cause.message()))
+                        .stream())
+                .findFirst();
+    }
+
+    private LoadOrder order() {
+        return origin().map(plain::from)
+                .<LoadOrder>map(document -> new LoadOrder.Load(searchName + "/" + Stamp.hash(document), document))
+                .orElseGet(() ->
+                        new LoadOrder.Search(searchName, wish.backup(), wish.before(), Founding.word(wish.ifNone())));
+    }
+
+    /** Every loading node reports the origin, so {@code latest} keeps its meaning when the one that found it restarts. */
+    private Optional<Origin> origin() {
+        return reports().flatMap(report -> Stream.ofNullable(report.origin())).findFirst();
+    }
+
+    private Stream<LoadReport> reports() {
+        return pods.stream()
+                .flatMap(pod -> report(pod).stream())
+                .filter(report -> report.name().startsWith(searchName));
+    }
+
+    private Stream<LoadReport> current() {
+        LoadOrder order = order();
+        return pods.stream().flatMap(pod -> report(pod, order).stream());
+    }
+
+    private static Optional<LoadReport> report(PodSeen pod, LoadOrder order) {
+        return report(pod).filter(report -> report.name().equals(order.name()));
+    }
+
+    private static Optional<LoadReport> report(PodSeen pod) {
+        return pod.answer().heard().map(NodeReport::restore);
+    }
+
+    private static Step waiting(String what) {
+        return Step.waiting(STEP, Reason.RESTORING, what);
+    }
+
+    private static Step refused(String why) {
+        return Step.blocked(STEP, Reason.RESTORE_REFUSED, why);
+    }
+}

@@ -1,0 +1,88 @@
+package dev.kvorum.operator.fake;
+
+import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.BootstrapDocument.Origin;
+import dev.kvorum.operator.node.KeysReport;
+import dev.kvorum.operator.node.LoadOrder;
+import dev.kvorum.operator.node.LoadReport;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What empty fake nodes find in a backup store, and how far they have loaded it. A load ends when the test says so. */
+public final class FakeLoads {
+
+    public final List<LoadOrder> orders = new ArrayList<>();
+
+    /** The newest backup in the store. */
+    public @Nullable String latest;
+
+    public LoadReport.@Nullable Cause failure;
+
+    private final Map<String, LoadReport> reports = new LinkedHashMap<>();
+    private final Map<String, BootstrapDocument> documents = new TreeMap<>();
+
+    void take(String node, LoadOrder order) {
+        orders.add(order);
+        reports.put(
+                node,
+                switch (order) {
+                    case LoadOrder.Search search -> found(search);
+                    case LoadOrder.Load(String name, BootstrapDocument founding) -> {
+                        documents.put(node, founding);
+                        yield new LoadReport(name, "loading", founding.origin(), 0, 0, null);
+                    }
+                });
+    }
+
+    private LoadReport found(LoadOrder.Search search) {
+        String id = search.backup().equals("latest") ? latest : search.backup();
+        if (id != null) {
+            return new LoadReport(
+                    search.name(), "found", new Origin(List.of("former"), id, List.of("default"), 0), 0, 0, null);
+        }
+        return search.ifNone().equals("empty")
+                ? new LoadReport(search.name(), "none", null, 0, 0, null)
+                : new LoadReport(search.name(), "searching", null, 0, 0, new LoadReport.Cause("no_backup", "none"));
+    }
+
+    /** Ends the loads of so many nodes, each at this time of its own clock. */
+    public void finish(long... timesMs) {
+        for (long timeMs : timesMs) {
+            var next = reports.entrySet().stream()
+                    .filter(each -> each.getValue().phase().equals("loading"))
+                    .findFirst()
+                    .orElseThrow();
+            next.setValue(new LoadReport(
+                    next.getValue().name(), "loaded", next.getValue().origin(), 100, timeMs, null));
+        }
+    }
+
+    /** The node that got the first order forgets its work, as at a restart. */
+    public void restartFirst() {
+        reports.remove(reports.keySet().iterator().next());
+    }
+
+    /** A node that knows no keys is too old for backups too. */
+    @Nullable
+    LoadReport report(String node, @Nullable KeysReport keys) {
+        LoadReport report = reports.getOrDefault(node, new LoadReport("", "idle", null, 0, 0, null));
+        if (failure != null && report.phase().equals("loading")) {
+            return new LoadReport(report.name(), report.phase(), report.origin(), 0, 0, failure);
+        }
+        return keys == null ? null : report;
+    }
+
+    void requireLoaded(String node, BootstrapDocument document) {
+        Origin origin = document.origin();
+        if (origin != null
+                && !(document.from(origin.at(0)).equals(documents.get(node))
+                        && Objects.requireNonNull(reports.get(node)).hasLoaded())) {
+            throw new AssertionError(node + " has not loaded " + document);
+        }
+    }
+}
