@@ -56,8 +56,8 @@ public final class Archive implements AutoCloseable {
     }
 
     /** Names the key that encrypts new files; empty if none does. */
-    public String keyId() {
-        return carrier.keyId;
+    public static String keyId(StoreSettings settings) {
+        return Carrier.keyId(settings.keys());
     }
 
     /** Reads the manifests of all clusters. What is not named like a backup is ignored. */

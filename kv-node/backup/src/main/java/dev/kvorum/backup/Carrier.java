@@ -40,8 +40,12 @@ final class Carrier {
     Carrier(BackupStore store, Map<String, EncryptionKey> named) {
         this.store = store;
         named.values().stream().map(Encryption::new).forEach(key -> keys.put(key.id(), key));
+        this.keyId = keyId(named);
+    }
+
+    static String keyId(Map<String, EncryptionKey> named) {
         EncryptionKey current = named.get(StoreSettings.CURRENT);
-        this.keyId = current == null ? "" : new Encryption(current).id();
+        return current == null ? "" : new Encryption(current).id();
     }
 
     static MessageDigest sha256() {

@@ -1,5 +1,6 @@
 package dev.kvorum.server.admin;
 
+import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.ClusterControl;
@@ -8,6 +9,7 @@ import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.keyring.DoorKind;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.AccessReadings;
+import dev.kvorum.server.metrics.AuthorityReadings;
 import dev.kvorum.server.metrics.MemoryReadings;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.Recent;
@@ -37,8 +39,10 @@ public final class AdminDoor {
      * The interfaces through which the admin API reads the node's state and gives it commands.
      *
      * @param view queried anew for each request, because the node's ids and the ring are unknown while it starts
+     * @param backups lists the backup store
      */
-    public record Node(NodeView view, ClusterControl control, AuthorityControl authority) {
+    public record Node(
+            NodeView view, ClusterControl control, AuthorityControl authority, Supplier<Future<Catalogue>> backups) {
 
         private List<Reading> figures(Metrics metrics, Budget budget) {
             List<Reading> figures = new ArrayList<>(AuthorityReadings.of(authority.authority()));
@@ -65,6 +69,7 @@ public final class AdminDoor {
                 new RingRequests(vertx, node.authority()),
                 new AuthorityRequests(vertx, node.authority()),
                 new UserRequests(vertx, view, node.authority()),
+                new BackupRequests(vertx, view, node.authority(), config.doors().keyring(), node.backups()),
                 null);
         Router router = new Router(
                 handlers, new AdminAccess(new AdminToken(config.admin().adminTokenFile())));

@@ -50,7 +50,7 @@ final class RingDocument {
         RingJson.shard(ring, entry.shard(), json);
         json.field("epoch", entry.epoch());
         ids("replicas", entry.replicas(), json);
-        ids("incomplete", decided == null ? List.of() : lacking(decided), json);
+        ids("incomplete", decided == null ? List.of() : decided.lacking(), json);
         ids("awaited", decided == null ? List.of() : decided.awaited(), json);
         Move move = decided == null ? null : decided.row().move();
         if (move != null) {

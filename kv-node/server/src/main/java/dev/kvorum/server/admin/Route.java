@@ -41,11 +41,12 @@ record Route(
             RingRequests ring,
             AuthorityRequests authority,
             UserRequests users,
+            BackupRequests backups,
             @Nullable User caller) {
 
         /** The handlers for one request of this user, who is null for the token's holder and for anonymous callers. */
         Handlers calledBy(@Nullable User user) {
-            return new Handlers(health, status, node, repair, ring, authority, users, user);
+            return new Handlers(health, status, node, repair, ring, authority, users, backups, user);
         }
     }
 

@@ -68,7 +68,7 @@ record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
         });
     }
 
-    private static Refused starting(String what) {
+    static Refused starting(String what) {
         String detail = "this node does not know the cluster's " + what + " yet; ask again, or another node";
         return new Refused(Problem.of(ClientReply.Failed.notApplied(ErrorCode.STARTING, detail)));
     }

@@ -16,6 +16,8 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.access.Doorkeeper;
+import dev.kvorum.server.backup.JobShell;
+import dev.kvorum.server.backup.StoreWork;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.control.ControlLoop;
 import dev.kvorum.server.control.EnrolmentShell;
@@ -23,6 +25,7 @@ import dev.kvorum.server.control.MemberRows;
 import dev.kvorum.server.control.OwnCluster;
 import dev.kvorum.server.control.ProcessEnd;
 import dev.kvorum.server.control.SharedGreetings;
+import dev.kvorum.server.data.Cuts;
 import dev.kvorum.server.data.LaneMachines;
 import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.data.Outlooks;
@@ -77,6 +80,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
     private static final int START_PROBES = 10;
 
+    final JobShell jobs;
     private final Vertx vertx;
     private final ServerConfig config;
     private final Runnable halt;
@@ -132,7 +136,13 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.contexts = contexts;
         this.processEnd = new ProcessEnd(vertx, this::store, halt);
         this.ownCluster = new OwnCluster(config, contexts.control(), control, this, processEnd);
+        this.jobs = newJobs();
         this.selfWatch = new SelfWatch(vertx, contexts, () -> storage);
+    }
+
+    private JobShell newJobs() {
+        var work = new StoreWork(this, this::store, new Cuts(loops, lanes), streams.jobPace());
+        return new JobShell(contexts.control(), config.doors().keyring(), ownCluster, work);
     }
 
     /** The event loops that serve clients and replicate data, in order. */
@@ -243,6 +253,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             return;
         }
         control.begin(greetings.membershipConfig(), greetings.member(), first);
+        jobs.begin(greetings.id());
         var machines =
                 LaneMachines.of(greetings.id(), lanes, config.repair(), ownCluster.withRestored(horizons), store());
         LaneMachines.runScripts(machines, lanes, scripts);
@@ -405,6 +416,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     Future<Void> stop() {
         Stopping stopping = new Stopping(vertx, config, loops);
         return stopping.told(Contexts.on(contexts.control(), control::leave))
+                .eventually(() -> Contexts.on(contexts.control(), jobs::close))
                 .eventually(() -> stopping.ended(streams))
                 .eventually(this::closeLinks)
                 .eventually(() -> Contexts.on(contexts.control(), ownCluster::close))
@@ -498,6 +510,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         readings.addAll(selfWatch.readings());
         readings.addAll(streams.readings());
         readings.addAll(broker.readings());
+        readings.addAll(jobs.readings());
         config.doors()
                 .keyring()
                 .now()

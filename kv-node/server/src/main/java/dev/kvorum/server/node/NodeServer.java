@@ -79,8 +79,8 @@ public final class NodeServer {
                 .build();
         this.contexts = Contexts.create(vertx, sockets, loops);
         this.process = new NodeProcess(vertx, config, contexts, halt);
-        this.adminDoor =
-                new AdminDoor(vertx, config, new AdminDoor.Node(process, process, process.ownCluster()), metrics);
+        this.adminDoor = new AdminDoor(
+                vertx, config, new AdminDoor.Node(process, process, process.ownCluster(), process.jobs::list), metrics);
         if (!Epoll.isAvailable()) {
             LOG.info("no native transport on this machine: {}", String.valueOf(Epoll.unavailabilityCause()));
         }

@@ -63,6 +63,7 @@ public final class Streams {
     private final Supplier<Transfers> transfers;
     private final Listener lanes;
     private final Traffic traffic;
+    private final JobPace jobPace;
     private final Threads pulls;
     private final Threads exports;
     private final Threads ingestions;
@@ -87,6 +88,7 @@ public final class Streams {
         this.transfers = transfers;
         this.lanes = lanes;
         Scheduling scheduling = new Scheduling();
+        jobPace = new JobPace(scheduling);
         IoHandlerFactory loops = transport.ioHandlerFactory();
         pulls = Threads.inOrder(Threads.named("stream-in", loops, scheduling));
         exports = Threads.atOnce(MOST_ACCEPTED, Threads.named("stream-out", loops, scheduling));
@@ -111,6 +113,11 @@ public final class Streams {
     /** An event loop that works for clients ran late by this much. */
     public void onLag(long lagMs) {
         traffic.onLag(lagMs);
+        jobPace.onLag(lagMs);
+    }
+
+    public JobPace jobPace() {
+        return jobPace;
     }
 
     public List<Reading> readings() {

@@ -103,7 +103,10 @@ class AdminDoorIT {
         ServerConfig config = DoorFixture.config(variables);
         control.settings = config.doors();
         AdminDoor door = new AdminDoor(
-                fixture.vertx, config, new AdminDoor.Node(fixture.node, control, new FakeAuthority()), fixture.metrics);
+                fixture.vertx,
+                config,
+                new AdminDoor.Node(fixture.node, control, new FakeAuthority(), () -> Future.failedFuture("no store")),
+                fixture.metrics);
         return fixture.on(() -> door.listen("127.0.0.1", 0));
     }
 

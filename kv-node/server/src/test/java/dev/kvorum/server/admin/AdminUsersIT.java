@@ -17,6 +17,7 @@ import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.FakeAuthority;
 import dev.kvorum.server.door.FakeNode;
 import dev.kvorum.server.door.WebUsers;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -225,7 +226,8 @@ class AdminUsersIT {
     }
 
     private int opened(Map<String, String> variables) {
-        var node = new AdminDoor.Node(fixture.node, new AuthorityDoorIT.NoControl(), authority);
+        var node = new AdminDoor.Node(
+                fixture.node, new AuthorityDoorIT.NoControl(), authority, () -> Future.failedFuture("no store"));
         AdminDoor door = new AdminDoor(fixture.vertx, DoorFixture.config(variables), node, fixture.metrics);
         return fixture.on(() -> door.listen("127.0.0.1", 0));
     }

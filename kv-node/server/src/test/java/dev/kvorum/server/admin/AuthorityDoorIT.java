@@ -76,7 +76,7 @@ class AuthorityDoorIT {
         AdminDoor door = new AdminDoor(
                 fixture.vertx,
                 DoorFixture.config(Map.of()),
-                new AdminDoor.Node(fixture.node, new NoControl(), authority),
+                new AdminDoor.Node(fixture.node, new NoControl(), authority, () -> Future.failedFuture("no store")),
                 fixture.metrics);
         return fixture.on(() -> door.listen("127.0.0.1", 0));
     }

@@ -69,6 +69,11 @@ public record Jobs(
         return reports.values().stream().mapToLong(RangeReport::flaws).sum();
     }
 
+    /** Whether no node has anything to do. */
+    public boolean isIdle() {
+        return condemned.isEmpty() && all.stream().allMatch(Job::hasEnded);
+    }
+
     public List<Job> unended() {
         return all.stream().filter(job -> !job.hasEnded()).toList();
     }

@@ -1,4 +1,4 @@
-package dev.kvorum.server.admin;
+package dev.kvorum.server.metrics;
 
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Figures of the authority as one node sees it: leader, progress of the log, nodes and shards. */
-final class AuthorityReadings {
+public final class AuthorityReadings {
 
     private AuthorityReadings() {}
 
-    static List<Reading> of(AuthorityView view) {
+    public static List<Reading> of(AuthorityView view) {
         List<Reading> readings = new ArrayList<>();
         readings.add(Reading.of(
                 "authority_leading", "1 where this node leads the authority.", view.role() == Role.LEADER ? 1 : 0));

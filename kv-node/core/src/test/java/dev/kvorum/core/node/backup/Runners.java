@@ -1,0 +1,192 @@
+package dev.kvorum.core.node.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.Submission;
+import dev.kvorum.core.authority.rules.Cluster;
+import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateForm;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.Contents;
+import dev.kvorum.core.backup.catalogue.Manifest;
+import dev.kvorum.core.backup.catalogue.StoredRange;
+import dev.kvorum.core.backup.job.Job;
+import dev.kvorum.core.backup.job.JobChange;
+import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Three runners around the real rules, and a store that holds only manifests. Tasks end at once. */
+final class Runners {
+    final Cluster cluster = Cluster.running(3);
+    final SortedSet<NodeId> alive = new TreeSet<>();
+    final Map<String, Manifest> manifests = new TreeMap<>();
+    final Set<String> directories = new TreeSet<>();
+
+    /** By shard, the node that has uploaded it last. */
+    final Map<Integer, NodeId> sources = new TreeMap<>();
+
+    Fault fault = Fault.NONE;
+    int faults;
+    long keepMs = Long.MAX_VALUE;
+    long nowMs = 1_000_000;
+    private final Map<NodeId, JobRunner> machines = new TreeMap<>();
+    private final ArrayDeque<Runnable> due = new ArrayDeque<>();
+    private int asked;
+
+    /** Gives what a node hears in place of a task's result, or null. */
+    interface Fault {
+        Fault NONE = (node, task) -> null;
+
+        @Nullable
+        JobInput strike(NodeId node, JobEffect.Task task);
+    }
+
+    Runners() {
+        Draft draft = new Draft(cluster.state);
+        draft.featureLevel = Feature.BACKUPS.level();
+        cluster.state = draft.toState();
+        alive.addAll(cluster.state.nodes().keySet());
+        restartAll();
+    }
+
+    void restartAll() {
+        alive.forEach(node -> machines.put(node, new JobRunner(node, JobConfig.STANDARD)));
+    }
+
+    void fail(Class<?> tasks, Code code) {
+        fault = (node, task) ->
+                tasks.isInstance(task) ? new JobInput.Failed(task.task(), new BackupFailure(code, "a.sst")) : null;
+    }
+
+    Jobs jobs() {
+        return cluster.state.jobs();
+    }
+
+    Job job(String id) {
+        return jobs().find(id).orElseThrow();
+    }
+
+    /** Sends the command and the resulting state through their binary forms. */
+    Answer apply(Command command) {
+        var entry = new Submission(new CommandId(0, 0), 0, 0, command);
+        assertThat(Submission.decode(entry.encode())).isEqualTo(entry);
+        Answer answer = cluster.apply(command);
+        var snapshot = new StateForm.Snapshot(1, 1, cluster.state);
+        assertThat(StateForm.decode(StateForm.encode(snapshot))).isEqualTo(snapshot);
+        return answer;
+    }
+
+    Answer change(JobChange change) {
+        return apply(new Command.ChangeJobs(change));
+    }
+
+    String ask(JobOrder order) {
+        change(new JobChange.Ask(BackupRef.idAt(nowMs, ++asked), order, nowMs));
+        return jobs().find(order).orElseThrow().id();
+    }
+
+    /** The job ten seconds after it was asked for. */
+    Job run(JobOrder order) {
+        String id = ask(order);
+        pass(10);
+        return job(id);
+    }
+
+    NodeId home(int shard) {
+        return cluster.state.shards().get(shard).row().replicas().getFirst();
+    }
+
+    /** Each second has one tick. The first node that is alive leads. */
+    void pass(int seconds) {
+        var policy = new JobInput.Policy(3_600_000, keepMs, "", List.of());
+        for (int second = 0; second < seconds; second++) {
+            nowMs += 1_000;
+            for (NodeId node : alive) {
+                step(
+                        node,
+                        new JobInput.Observed(
+                                cluster.state, node.equals(alive.first()), alive, this::home, nowMs, policy));
+            }
+            while (!due.isEmpty()) {
+                due.remove().run();
+            }
+        }
+    }
+
+    void step(NodeId node, JobInput input) {
+        Objects.requireNonNull(machines.get(node)).step(nowMs, input, effect -> {
+            if (effect instanceof JobEffect.Task task) {
+                JobInput struck = fault.strike(node, task);
+                faults += struck == null ? 0 : 1;
+                due.add(() -> step(node, struck == null ? carryOut(node, task) : struck));
+            }
+        });
+    }
+
+    private JobInput carryOut(NodeId node, JobEffect.Task task) {
+        JobInput result = new JobInput.Done(task.task());
+        switch (task) {
+            case JobEffect.Submit(var _, var command) -> apply(command);
+            case JobEffect.ListStore(long id) -> result = new JobInput.Listed(id, catalogue());
+            case JobEffect.CheckChain(long id, var ref) ->
+                result = new JobInput.Checked(id, Objects.requireNonNull(manifests.get(ref.id())));
+            case JobEffect.WriteManifest write ->
+                manifests.put(write.heading().ref().id(), manifest(write));
+            case JobEffect.Delete(var _, var refs) -> refs.forEach(this::delete);
+            case JobEffect.ReadRange read -> result = new JobInput.RangeRead(read.task(), 1, 1, 0);
+            case JobEffect.TakeRange(long id, var backup, var cut) -> {
+                sources.put(cut.shard(), node);
+                directories.add(backup.ref().id());
+                result = new JobInput.Taken(id, range(cut.slots()), cut.least());
+            }
+        }
+        return result;
+    }
+
+    private void delete(BackupRef ref) {
+        assertThat(jobs().runningBackup()).isEmpty();
+        assertThat(jobs().condemned()).contains(ref.id());
+        assertThat(catalogue().children(ref)).isEmpty();
+        manifests.remove(ref.id());
+        directories.remove(ref.id());
+    }
+
+    private Catalogue catalogue() {
+        return new Catalogue(
+                manifests.values().stream().map(Manifest::summary).toList(),
+                List.of(),
+                directories.stream()
+                        .filter(id -> !manifests.containsKey(id))
+                        .map(id -> new BackupRef(Cluster.ID, id))
+                        .toList());
+    }
+
+    private static Manifest manifest(JobEffect.WriteManifest write) {
+        return new Manifest(
+                write.heading(),
+                write.buckets(),
+                write.attempts().keySet().stream().map(Runners::range).toList());
+    }
+
+    private static StoredRange range(SlotRange slots) {
+        return new StoredRange(slots, 7, new Contents(1, 0, 1, 0), "", List.of());
+    }
+}

@@ -1,0 +1,181 @@
+package dev.kvorum.server.admin;
+
+import dev.kvorum.core.authority.command.Command.ChangeJobs;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.job.Job;
+import dev.kvorum.core.backup.job.JobChange;
+import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.backup.job.Setback;
+import dev.kvorum.core.node.backup.Shelf;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.keys.InvalidKeys;
+import dev.kvorum.server.door.AuthorityControl;
+import dev.kvorum.server.door.AuthorityView;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.json.JobJson;
+import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.keyring.Keyring;
+import dev.kvorum.server.web.Answers;
+import dev.kvorum.server.web.Refused;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The admin requests about backups and their jobs. Only those that show or delete a backup wait for the store. */
+record BackupRequests(
+        Vertx vertx, NodeView node, AuthorityControl authority, Keyring keyring, Supplier<Future<Catalogue>> listing) {
+    private static final int BODY_MOST_BYTES = 16 << 10;
+
+    void take(HttpServerRequest request) {
+        order(request, JobJson::backup);
+    }
+
+    void rehearse(HttpServerRequest request, String backup) {
+        order(request, (body, unnamed) -> JobJson.rehearsal(body, unnamed, backup));
+    }
+
+    void restore(HttpServerRequest request) {
+        order(request, JobJson::restore);
+    }
+
+    /** The leader judges the deletion again when its turn has come. */
+    void delete(HttpServerRequest request, String backup) {
+        Decisions decisions = decisions(request);
+        RingRequests.answer(request, shelf().compose(shelf -> {
+            Setback objection = shelf.objection(backup);
+            if (objection.isNone()) {
+                return ask(decisions, id -> JobOrder.of(JobOrder.Kind.DELETION, id, backup));
+            }
+            throw objection.code().equals(Setback.BACKUP_NEEDED)
+                    ? new Refused(Problem.of(409, "backup_needed", objection.message()))
+                    : unknown(objection.message());
+        }));
+    }
+
+    void cancel(HttpServerRequest request, String id) {
+        Decisions decisions = decisions(request);
+        Setback why = Setback.cancelled("an administrator has cancelled it");
+        RingRequests.answer(
+                request,
+                knowing(id)
+                        .compose(job -> decisions.decide(new ChangeJobs(new JobChange.Fail(id, why, node.clusterMs()))))
+                        .map(after -> shown(find(after, id))));
+    }
+
+    void jobs(HttpServerRequest request) {
+        Answers.json(request, JobJson.of(state().jobs(), node.clusterMs()));
+    }
+
+    void job(HttpServerRequest request, String id) {
+        RingRequests.answer(request, knowing(id).map(this::shown));
+    }
+
+    void list(HttpServerRequest request) {
+        RingRequests.answer(request, shelf().map(shelf -> JobJson.of(shelf.usable())));
+    }
+
+    void show(HttpServerRequest request, String id) {
+        Optional<Job> unstored = state().jobs()
+                .find(id)
+                .filter(job -> job.kind() == JobOrder.Kind.BACKUP)
+                .filter(job -> !job.hasEnded() || job.phase() == Job.Phase.FAILED);
+        if (unstored.isPresent()) {
+            Answers.json(request, shown(unstored.get()));
+        } else {
+            RingRequests.answer(
+                    request,
+                    shelf().map(shelf -> JobJson.of(shelf.usable().find(id))).recover(BackupRequests::refusal));
+        }
+    }
+
+    private void order(HttpServerRequest request, BiFunction<byte[], String, JobOrder> reader) {
+        Decisions decisions = decisions(request);
+        NodeRequests.readJson(
+                request,
+                BODY_MOST_BYTES,
+                body -> RingRequests.answer(
+                        request,
+                        Future.succeededFuture().compose(read -> ask(decisions, id -> reader.apply(body, id)))));
+    }
+
+    /** Checks all that it can first, because a raise ends the way back to an older release. */
+    private Future<byte[]> ask(Decisions decisions, Function<String, JobOrder> orderById) {
+        long nowMs = node.clusterMs();
+        String id = BackupRef.idAt(nowMs, ThreadLocalRandom.current().nextLong());
+        JobOrder order = orderById.apply(id);
+        boolean isRaised = state().features().contains(Feature.BACKUPS);
+        requireStore();
+        Future<?> raised = isRaised ? Future.succeededFuture() : decisions.raise(Feature.BACKUPS);
+        return raised.compose(ready -> decisions.decide(new ChangeJobs(new JobChange.Ask(id, order, nowMs))))
+                .map(after -> shown(after.state().jobs().find(order).orElseThrow()));
+    }
+
+    /** The job may have been recorded through another node a moment ago. */
+    private Future<Job> knowing(String id) {
+        return state().jobs()
+                .find(id)
+                .map(Future::succeededFuture)
+                .orElseGet(() -> new Decisions(vertx, authority, 0).present().map(now -> find(now, id)));
+    }
+
+    private static Job find(AuthorityView view, String id) {
+        return view.state()
+                .jobs()
+                .find(id)
+                .orElseThrow(() -> new Refused(Problem.of(404, "job_unknown", "there is no job " + id)));
+    }
+
+    private byte[] shown(Job job) {
+        return JobJson.of(job, node.clusterMs());
+    }
+
+    private Future<Shelf> shelf() {
+        AuthorityState before = state();
+        requireStore();
+        return listing.get().map(listed -> new Shelf(before, listed)).recover(BackupRequests::refusal);
+    }
+
+    private void requireStore() {
+        try {
+            if (keyring.backupFiles().backup().isEmpty()) {
+                throw new InvalidKeys("this node's keys directory names no backup store");
+            }
+        } catch (InvalidKeys invalid) {
+            throw new Refused(Problem.of(409, "no_backup_store", String.valueOf(invalid.getMessage())));
+        }
+    }
+
+    private AuthorityState state() {
+        AuthorityState state = authority.authority().state();
+        if (!state.isFounded() || node.founded() == null || node.doubtsTime()) {
+            throw UserRequests.starting("state or time");
+        }
+        return state;
+    }
+
+    private Decisions decisions(HttpServerRequest request) {
+        return new Decisions(vertx, authority, AuthorityRequests.session(request));
+    }
+
+    private static <T> Future<T> refusal(Throwable thrown) {
+        if (thrown instanceof BackupFailure failure) {
+            throw failure.code() == BackupFailure.Code.NO_BACKUP
+                    ? unknown(failure.message())
+                    : new Refused(Problem.of(
+                            503, "backup_store_failed", failure.code().word() + ": " + failure.message()));
+        }
+        return Future.failedFuture(thrown);
+    }
+
+    private static Refused unknown(String detail) {
+        return new Refused(Problem.of(404, "backup_unknown", detail));
+    }
+}

@@ -1,0 +1,160 @@
+package dev.kvorum.server.backup;
+
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.job.Job;
+import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.consensus.Role;
+import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.node.backup.JobConfig;
+import dev.kvorum.core.node.backup.JobEffect;
+import dev.kvorum.core.node.backup.JobInput;
+import dev.kvorum.core.node.backup.JobRunner;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.control.OwnCluster;
+import dev.kvorum.server.door.AuthorityControl.Decision;
+import dev.kvorum.server.door.AuthorityView;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.keyring.Keyring;
+import dev.kvorum.server.thread.Clock;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Drives this node's {@link JobRunner}. Methods are for the control loop, unless they say otherwise. */
+public final class JobShell {
+    private static final Logger LOG = LoggerFactory.getLogger(JobShell.class);
+    private static final int TICK_MS = 100;
+
+    private final Context context;
+    private final NodeView node;
+    private final OwnCluster cluster;
+    private final StoreThreads threads;
+    private @Nullable JobRunner machine;
+    private Jobs seen = Jobs.NONE;
+
+    public JobShell(Context context, Keyring keyring, OwnCluster cluster, StoreWork work) {
+        this.context = context;
+        this.node = work.node();
+        this.cluster = cluster;
+        this.threads = new StoreThreads(context, keyring, work);
+    }
+
+    /** Called once the node has a ring. */
+    public void begin(NodeId self) {
+        machine = new JobRunner(self, JobConfig.STANDARD);
+        context.owner().setPeriodic(TICK_MS, timer -> {
+            observe();
+            threads.progress().forEach(this::step);
+        });
+    }
+
+    /** Lists the store. Fails with a {@link BackupFailure}. */
+    public Future<Catalogue> list() {
+        return threads.list();
+    }
+
+    private void observe() {
+        AuthorityView view = cluster.authority();
+        Jobs before = seen;
+        seen = view.state().jobs();
+        if (machine == null || (seen.isIdle() && before.isIdle())) {
+            return;
+        }
+        before.unended().stream()
+                .flatMap(job -> seen.find(job.id()).stream())
+                .filter(Job::hasEnded)
+                .forEach(JobShell::log);
+        threads.follow(seen.current().map(Job::id).orElse(""));
+        JobInput.Policy policy = threads.policy(cluster.ancestors());
+        step(new JobInput.Observed(
+                view.state(), view.role() == Role.LEADER, alive(), node::home, node.clusterMs(), policy));
+    }
+
+    private static void log(Job job) {
+        String why = job.setback().isNone() ? "" : ": " + job.setback().message();
+        LOG.info(
+                "{} {} has ended as {}{}",
+                job.kind().word(),
+                job.id(),
+                job.phase().word(),
+                why);
+    }
+
+    private SortedSet<NodeId> alive() {
+        SortedSet<NodeId> alive = new TreeSet<>();
+        node.members().stream().filter(row -> row.state().equals("alive")).forEach(row -> alive.add(row.id()));
+        if (node.standing().state() != NodeStanding.State.READY) {
+            alive.remove(Objects.requireNonNull(node.identity()).id());
+        }
+        return alive;
+    }
+
+    /** A bug here does not end the process: every node would meet it again after its start, and serve no client. */
+    private void step(JobInput input) {
+        try {
+            if (machine != null) {
+                machine.step(Clock.nowMs(), input, this::perform);
+            }
+        } catch (RuntimeException bug) {
+            LOG.error("this node takes no part in backups until it restarts", bug);
+            machine = null;
+        }
+    }
+
+    private void perform(JobEffect effect) {
+        switch (effect) {
+            case JobEffect.Abandon(long task) -> threads.abandon(task);
+            case JobEffect.Submit(long task, var command) ->
+                cluster.decide(0, command).onComplete(decided -> onDecided(task, decided.result()));
+            case JobEffect.Task task ->
+                threads.run(task)
+                        .otherwise(failure -> new JobInput.Failed(task.task(), (BackupFailure) failure))
+                        .onSuccess(result -> context.runOnContext(later -> step(result)));
+        }
+    }
+
+    private void onDecided(long task, @Nullable Decision decision) {
+        context.runOnContext(later -> {
+            observe();
+            step(decision instanceof Decision.Answered ? new JobInput.Done(task) : new JobInput.Unanswered(task));
+        });
+    }
+
+    /** For any thread. */
+    public List<Reading> readings() {
+        Jobs jobs = cluster.authority().state().jobs();
+        List<Reading> readings = new ArrayList<>(threads.readings());
+        readings.add(Reading.of(
+                "backup_jobs",
+                "Jobs of the cluster that wait or run.",
+                jobs.unended().size()));
+        readings.add(Reading.of(
+                "backup_completed_timestamp_seconds",
+                "When the cluster's last completed backup began; 0 without one.",
+                jobs.lastCompleted().map(Job::beganAtMs).orElse(0L) / 1_000));
+        readings.add(Reading.of(
+                "backup_rehearsal_failed",
+                "1 if the cluster's last rehearsal has failed.",
+                jobs.lastRehearsal().equals(jobs.lastRehearsed()) ? 0 : 1));
+        readings.add(Reading.of(
+                "backup_deletions_due",
+                "Backups that the cluster has yet to delete from the store.",
+                jobs.condemned().size()));
+        return readings;
+    }
+
+    /** Ends this node's tasks, which other nodes then repeat. Takes at most a second. */
+    public Future<Boolean> close() {
+        machine = null;
+        return threads.close();
+    }
+}

@@ -1,0 +1,76 @@
+package dev.kvorum.server.backup;
+
+import dev.kvorum.backup.Archive;
+import dev.kvorum.backup.Chain;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.server.stream.JobPace;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The store as the tasks of one job share it, with the chains that they have opened. The last user closes it. */
+final class SharedArchive implements AutoCloseable {
+    private final Supplier<Archive> opening;
+    private final AtomicInteger users = new AtomicInteger(1);
+    private final Queue<Chain> idle = new ConcurrentLinkedQueue<>();
+    private @Nullable Archive archive;
+    private @Nullable List<BucketSettings> buckets;
+
+    SharedArchive(Supplier<Archive> opening) {
+        this.opening = opening;
+    }
+
+    /** Adds a user, who must call {@link #close}. Unlike the other methods, it never blocks. */
+    SharedArchive share() {
+        users.incrementAndGet();
+        return this;
+    }
+
+    synchronized Archive archive() {
+        if (archive == null) {
+            archive = opening.get();
+        }
+        return archive;
+    }
+
+    /** The buckets of the one backup that the job reads. */
+    synchronized List<BucketSettings> buckets(BackupRef backup) {
+        if (buckets == null) {
+            buckets = archive().manifest(backup).buckets();
+        }
+        return buckets;
+    }
+
+    /** Lends a chain that no other thread uses. All ranges of a job name the same backup. */
+    <T> T withChain(@Nullable BackupRef backup, JobPace pace, Function<Chain, T> work) {
+        Chain chain = idle.poll();
+        if (chain == null) {
+            pace.begin();
+            chain = archive().chain(backup);
+        }
+        try {
+            return work.apply(chain);
+        } finally {
+            idle.add(chain);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (users.decrementAndGet() == 0) {
+            release();
+        }
+    }
+
+    private synchronized void release() {
+        idle.forEach(Chain::close);
+        if (archive != null) {
+            archive.close();
+        }
+    }
+}

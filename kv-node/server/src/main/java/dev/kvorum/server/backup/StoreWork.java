@@ -1,0 +1,117 @@
+package dev.kvorum.server.backup;
+
+import dev.kvorum.backup.Archive;
+import dev.kvorum.backup.Chain;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.catalogue.Contents;
+import dev.kvorum.core.backup.catalogue.StoredRange;
+import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.backup.restore.Rewrite;
+import dev.kvorum.core.backup.restore.Tally;
+import dev.kvorum.core.lane.cut.CutResult;
+import dev.kvorum.core.node.backup.JobEffect;
+import dev.kvorum.core.node.backup.JobInput;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.keys.InvalidKeys;
+import dev.kvorum.keys.backup.BackupFiles;
+import dev.kvorum.keys.backup.BackupSettings;
+import dev.kvorum.server.data.Cuts;
+import dev.kvorum.server.data.Loop;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.restore.WriteBack;
+import dev.kvorum.server.stream.JobPace;
+import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.transfer.SlotExport;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the tasks that use the backup store, on threads that may block.
+ *
+ * @param cuts the writes of a restore enter at the first of its loops
+ */
+public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts, JobPace pace) {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreWork.class);
+
+    Archive open(BackupFiles files) {
+        try {
+            BackupSettings settings =
+                    files.backup().orElseThrow(() -> new InvalidKeys("the keys directory names no backup store"));
+            return Archive.open(settings.store(), System.getenv(), storage.get().transfers());
+        } catch (InvalidKeys invalid) {
+            throw new BackupFailure(Code.STORE_MISCONFIGURED, String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    /** Throws {@link BackupFailure}. */
+    JobInput.Result run(JobEffect.Task task, SharedArchive store, Errand errand) {
+        return switch (task) {
+            case JobEffect.ListStore(long id) ->
+                new JobInput.Listed(id, store.archive().catalogue());
+            case JobEffect.CheckChain(long id, var backup) -> {
+                store.archive().check(backup);
+                yield new JobInput.Checked(id, store.archive().manifest(backup));
+            }
+            case JobEffect.WriteManifest(long id, var heading, var buckets, var attempts) -> {
+                store.archive().complete(heading, buckets, attempts);
+                yield new JobInput.Done(id);
+            }
+            case JobEffect.Delete(long id, var backups) -> {
+                LOG.info("deleting the backups {}", backups);
+                store.archive().delete(backups);
+                yield new JobInput.Done(id);
+            }
+            case JobEffect.TakeRange take ->
+                store.withChain(take.backup().parentRef().orElse(null), pace, parent -> take(take, parent, errand));
+            case JobEffect.ReadRange read ->
+                store.withChain(read.backup(), pace, chain -> read(read, store, chain, errand));
+            case JobEffect.Submit _ -> throw new IllegalArgumentException("a command is no work for the store");
+        };
+    }
+
+    private JobInput.Result take(JobEffect.TakeRange task, Chain parent, Errand errand) {
+        CompletableFuture<Cuts.Cut> cut = cuts.take(task.cut());
+        if (!errand.await(cut)) {
+            var _ = cut.thenAccept(late -> Optional.ofNullable(late.export()).ifPresent(SlotExport::close));
+            return new JobInput.NotCut(task.task(), CutResult.Refused.INTERRUPTED);
+        }
+        return switch (cut.join().result()) {
+            case CutResult.Refused why -> new JobInput.NotCut(task.task(), why);
+            case CutResult.Taken taken -> {
+                try (SlotExport export = Objects.requireNonNull(cut.join().export())) {
+                    StoredRange range =
+                            parent.write(task.backup().ref(), task.cut().slots(), export, taken.wallMs(), errand);
+                    yield new JobInput.Taken(task.task(), range, taken.extent());
+                }
+            }
+        };
+    }
+
+    private JobInput.Result read(JobEffect.ReadRange task, SharedArchive store, Chain chain, Errand errand) {
+        JobOrder.Selection keys = task.selection();
+        if (keys == null) {
+            Contents checked = chain.read(task.slots(), (key, object) -> {}, errand);
+            return new JobInput.RangeRead(task.task(), checked.keys(), checked.bytes(), 0);
+        }
+        var existing = keys.overwrites() ? Rewrite.Existing.OVERWRITE : Rewrite.Existing.KEEP;
+        byte[] prefix = keys.prefix().getBytes(StandardCharsets.UTF_8);
+        Rewrite rewrite = Rewrite.of(store.buckets(task.backup()), keys.bucket(), prefix, keys.into(), existing);
+        Tally tally = new WriteBack(node, this::submit, storage.get()).send(chain, task.slots(), rewrite, errand);
+        if (tally.unfit() > 0) {
+            LOG.warn("{} keys do not fit bucket {}, such as {}", tally.unfit(), keys.into(), tally.examples());
+        }
+        return new JobInput.RangeRead(task.task(), tally.written(), errand.bytes(), tally.unfit());
+    }
+
+    private void submit(ClientRequest request, ReplySink sink) {
+        Loop loop = cuts.loops().getFirst();
+        loop.context().runOnContext(here -> loop.submit(request, sink));
+    }
+}

@@ -1,0 +1,117 @@
+package dev.kvorum.server.node;
+
+import static dev.kvorum.server.node.LoopbackNodes.awaitTrue;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.keys.Policy;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three real nodes back up into a directory, as an administrator asks them to. */
+class BackupRoutesIT {
+    @TempDir
+    Path directory = Path.of("");
+
+    @Test
+    void backupsAreTakenRehearsedRestoredAndDeleted() throws Exception {
+        Path keys = Files.createDirectory(directory.resolve("keys"));
+        Path store = directory.resolve("store");
+        Files.writeString(keys.resolve("policy.yaml"), Policy.OPEN.text());
+        try (var nodes = new LoopbackNodes(directory, Map.of("KV_NODE_KEYS", keys.toString()));
+                var admin = new Administrator(nodes)) {
+            nodes.foundAll();
+            nodes.awaitLinked();
+            awaitTrue("the level is raised", () -> admin.get(0, "ring").getInteger("featureLevel") > 10);
+            awaitTrue(
+                    "the time is known",
+                    () -> IntStream.range(0, 3)
+                            .allMatch(
+                                    node -> admin.code(node, "GET", "jobs", "").equals("ok")));
+            assertThat(admin.code(0, "POST", "backups", "")).isEqualTo("no_backup_store");
+            Files.move(
+                    Files.writeString(directory.resolve("next"), "directory: " + store), keys.resolve("backup.yaml"));
+            awaitTrue(
+                    "the file is read",
+                    () -> admin.code(0, "GET", "backups", "").equals("backup_store_failed"));
+            refusesBadRequests(admin);
+            namesTheMissingStoreAndCancels(admin);
+            Files.createDirectory(store);
+            takesAndRestores(admin, new Wire(nodes.host(0)));
+            deletesOnlyWhatIsNotNeeded(admin);
+        }
+    }
+
+    private static void refusesBadRequests(Administrator admin) {
+        for (String body : List.of("[", "{'name':'a b'}", "{'full':1}", "{'ful':true}")) {
+            assertThat(admin.code(0, "POST", "backups", json(body))).as(body).isEqualTo("bad_request");
+        }
+        for (String field : List.of("'backup':'../x'", "'before':'today'", "'existing':'merge'", "'into':'A'")) {
+            assertThat(admin.code(0, "POST", "restores", json("{'bucket':'default'," + field + "}")))
+                    .as(field)
+                    .isEqualTo("bad_request");
+        }
+        assertThat(admin.code(0, "POST", "restores", json("{'bucket':'none'}"))).isEqualTo("bucket_unknown");
+        assertThat(admin.code(0, "DELETE", "jobs/none", "")).isEqualTo("job_unknown");
+        assertThat(admin.get(0, "jobs").getJsonArray("jobs")).isEmpty();
+    }
+
+    private static void namesTheMissingStoreAndCancels(Administrator admin) {
+        String job = "jobs/" + admin.ask(0, "POST", "backups", "").getString("id");
+        awaitTrue("the cause shows", () -> admin.get(1, job).encode().contains("store_missing"));
+        assertThat(admin.ask(2, "DELETE", job, "").getJsonObject("cause").getString("code"))
+                .isEqualTo("cancelled");
+    }
+
+    private static void takesAndRestores(Administrator admin, Wire client) throws IOException {
+        set(client, "eu:1", "old");
+        set(client, "us:1", "old");
+        String full = complete(admin, "POST", "backups", "{'name':'a'}").getString("id");
+        assertThat(complete(admin, "POST", "backups", "{'name':'a'}").getString("id"))
+                .isEqualTo(full);
+        set(client, "eu:2", "old");
+        assertThat(complete(admin, "POST", "backups", "").getString("parent")).isEqualTo(full);
+        assertThat(complete(admin, "POST", "backups/latest/rehearsals", "").getLong("keys"))
+                .isEqualTo(3);
+        set(client, "eu:1", "new");
+        set(client, "us:1", "new");
+        String order = "{'bucket':'default','prefix':'eu:','existing':'overwrite'}";
+        assertThat(complete(admin, "POST", "restores", order).getLong("keys")).isEqualTo(2);
+        assertThat(client.resp(List.of("GET", "eu:1"))).contains("old");
+        assertThat(client.resp(List.of("GET", "us:1"))).contains("new");
+    }
+
+    private static void deletesOnlyWhatIsNotNeeded(Administrator admin) {
+        List<String> chain = admin.column(0, "backups", "backups", "id");
+        assertThat(chain)
+                .map(id -> admin.code(0, "DELETE", "backups/" + id, ""))
+                .containsExactly("backup_needed", "backup_needed");
+        String next = complete(admin, "POST", "backups", "{'full':true}").getString("id");
+        chain.reversed().forEach(id -> complete(admin, "DELETE", "backups/" + id, ""));
+        assertThat(admin.column(0, "backups", "backups", "id")).containsExactly(next);
+        assertThat(admin.get(0, "backups/latest").getString("id")).isEqualTo(next);
+        assertThat(admin.code(0, "GET", "backups/" + chain.getFirst(), "")).isEqualTo("backup_unknown");
+    }
+
+    private static void set(Wire client, String key, String value) throws IOException {
+        assertThat(client.resp(List.of("SET", key, value))).contains("+OK");
+    }
+
+    private static JsonObject complete(Administrator admin, String method, String path, String body) {
+        String job = "jobs/" + admin.ask(0, method, path, json(body)).getString("id");
+        awaitTrue(path + " ends", () -> admin.get(0, job).getValue("endedAtMs") != null);
+        JsonObject ended = admin.get(0, job);
+        assertThat(ended.getString("phase")).as(ended.encode()).isEqualTo("completed");
+        return ended;
+    }
+
+    private static String json(String text) {
+        return text.replace('\'', '"');
+    }
+}
