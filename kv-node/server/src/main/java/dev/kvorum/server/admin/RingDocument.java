@@ -60,16 +60,6 @@ final class RingDocument {
         json.field("loss", loss.name().toLowerCase(Locale.ROOT)).endObject();
     }
 
-    /**
-     * The replicas of a shard that have lost their data. A node to which the shard is just being moved also lacks data,
-     * but has lost nothing and is left out.
-     */
-    static List<NodeId> lacking(ShardState shard) {
-        return shard.incomplete().stream()
-                .filter(node -> !shard.row().isArrivingAt(node))
-                .toList();
-    }
-
     static void ids(String name, Collection<NodeId> nodes, JsonText json) {
         json.name(name).beginArray();
         nodes.forEach(node -> json.value(node.toString()));

@@ -153,8 +153,8 @@ public final class JobShell {
     }
 
     /** Ends this node's tasks, which other nodes then repeat. Takes at most a second. */
-    public Future<Boolean> close() {
+    public Future<Void> close() {
         machine = null;
-        return threads.close();
+        return threads.close().mapEmpty();
     }
 }

@@ -62,7 +62,7 @@ public final class AuthorityReadings {
         long awaited =
                 state.shards().stream().filter(shard -> !shard.isSettled()).count();
         long incomplete = state.shards().stream()
-                .filter(shard -> !RingDocument.lacking(shard).isEmpty())
+                .filter(shard -> !shard.lacking().isEmpty())
                 .count();
         long loss = state.shards().stream()
                 .filter(shard -> shard.loss() == Loss.POSSIBLE)

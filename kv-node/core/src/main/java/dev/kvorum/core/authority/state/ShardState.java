@@ -64,6 +64,14 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
         return !row.isComplete(node) && row.readSet().contains(node);
     }
 
+    /**
+     * The replicas of a shard that have lost their data. A node to which the shard is just being moved also lacks data,
+     * but has lost nothing and is left out.
+     */
+    public List<NodeId> lacking() {
+        return incomplete().stream().filter(node -> !row.isArrivingAt(node)).toList();
+    }
+
     public Loss loss() {
         return row.loss();
     }
