@@ -1,7 +1,9 @@
 package dev.kvorum.server.admin;
 
+import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.ChangeJobs;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
@@ -106,16 +108,27 @@ record BackupRequests(
                         Future.succeededFuture().compose(read -> ask(decisions, id -> reader.apply(body, id)))));
     }
 
-    /** Checks all that it can first, because a raise ends the way back to an older release. */
     private Future<byte[]> ask(Decisions decisions, Function<String, JobOrder> orderById) {
         long nowMs = node.clusterMs();
         String id = BackupRef.idAt(nowMs, ThreadLocalRandom.current().nextLong());
         JobOrder order = orderById.apply(id);
-        boolean isRaised = state().features().contains(Feature.BACKUPS);
-        requireStore();
-        Future<?> raised = isRaised ? Future.succeededFuture() : decisions.raise(Feature.BACKUPS);
-        return raised.compose(ready -> decisions.decide(new ChangeJobs(new JobChange.Ask(id, order, nowMs))))
+        Command command = new ChangeJobs(new JobChange.Ask(id, order, nowMs));
+        return prepare(decisions, command)
+                .compose(ready -> decisions.decide(command))
                 .map(after -> shown(after.state().jobs().find(order).orElseThrow()));
+    }
+
+    /** Checks the command before it raises the level, because that ends the way back to an older release. */
+    private Future<?> prepare(Decisions decisions, Command command) {
+        AuthorityState state = state();
+        requireStore();
+        if (state.features().contains(Feature.BACKUPS)) {
+            return Future.succeededFuture();
+        }
+        Draft raised = new Draft(state);
+        raised.featureLevel = Feature.BACKUPS.level();
+        Decisions.rehearse(raised.toState(), authority.authority().applied(), command);
+        return decisions.raise(Feature.BACKUPS);
     }
 
     /** The job may have been recorded through another node a moment ago. */

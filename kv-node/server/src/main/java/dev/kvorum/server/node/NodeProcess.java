@@ -43,6 +43,7 @@ import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.door.ShardLeaders;
+import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.peer.Addresses;
@@ -118,11 +119,9 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.config = config;
         this.halt = halt;
         this.access = new Doorkeeper(config.doors()::policy, this::users, this::clusterMs, Clock::nowMs);
-        for (var context : contexts.data()) {
-            loops.add(
-                    new Loop(vertx, context, loops.size(), this, config.doors().budget()));
-        }
-        this.broker = new BrokerShell(this::founded, config.doors().budget(), loops.getFirst());
+        Budget budget = config.doors().budget();
+        contexts.data().forEach(context -> loops.add(new Loop(vertx, context, loops.size(), this, budget)));
+        this.broker = new BrokerShell(this::founded, budget, loops.getFirst());
         this.lanes = new Lanes(Lanes.OF_CLUSTERS, loops.size());
         this.outlooks = new Outlooks(loops, lanes);
         this.machine = new NodeMachine(lanes.count());

@@ -6,7 +6,7 @@ import dev.kvorum.server.thread.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Holds the backups, rehearsals and restores of a node to their rate, and lets them yield to clients as streams do. They
+ * Holds the backups and other jobs of a node to their rate, and lets them yield to clients as streams do. They
  * are counted apart from the streams, or a low rate for backups would slow a rebuild. For any thread.
  */
 public final class JobPace {

@@ -12,6 +12,7 @@ import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.keys.Policy;
 import dev.kvorum.server.door.AuditLines;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.FakeAuthority;
@@ -192,6 +193,20 @@ class AdminUsersIT {
         assertThat(lose(2, true)).startsWith("{\"epoch\"");
         assertThat(lose(1, true)).contains("not_safe");
         assertThat(lose(1, false)).startsWith("{\"epoch\"");
+    }
+
+    @Test
+    void onlyAValidJobRaisesTheLevelAndOnlyOnceAllNodesCan(@TempDir Path keys) throws IOException {
+        Files.writeString(keys.resolve("policy.yaml"), Policy.OPEN.text());
+        Files.writeString(keys.resolve("backup.yaml"), "directory: " + keys);
+        port = opened(Map.of("KV_NODE_KEYS", keys.toString()));
+        assertThat(post("backups", JsonObject.of())).contains("nodes_too_old");
+        updateNodes();
+        assertThat(post("restores", JsonObject.of("bucket", "none"))).contains("bucket_unknown");
+        assertThat(state().featureLevel()).isZero();
+
+        assertThat(post("backups", JsonObject.of())).contains("waiting");
+        assertThat(state().features()).contains(Feature.BACKUPS);
     }
 
     private String lose(int node, Object onlyIfSafe) {

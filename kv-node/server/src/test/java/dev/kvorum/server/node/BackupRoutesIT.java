@@ -24,28 +24,32 @@ class BackupRoutesIT {
         Path keys = Files.createDirectory(directory.resolve("keys"));
         Path store = directory.resolve("store");
         Files.writeString(keys.resolve("policy.yaml"), Policy.OPEN.text());
-        try (var nodes = new LoopbackNodes(directory, Map.of("KV_NODE_KEYS", keys.toString()));
+        var variables = Map.of("KV_NODE_KEYS", keys.toString(), "KVORUM_REQUEST_TIMEOUT_MS", "5000");
+        try (var nodes = new LoopbackNodes(directory, variables);
                 var admin = new Administrator(nodes)) {
+            nodes.shards = 8;
             nodes.foundAll();
-            nodes.awaitLinked();
-            awaitTrue("the level is raised", () -> admin.get(0, "ring").getInteger("featureLevel") > 10);
-            awaitTrue(
-                    "the time is known",
-                    () -> IntStream.range(0, 3)
-                            .allMatch(
-                                    node -> admin.code(node, "GET", "jobs", "").equals("ok")));
-            assertThat(admin.code(0, "POST", "backups", "")).isEqualTo("no_backup_store");
-            Files.move(
-                    Files.writeString(directory.resolve("next"), "directory: " + store), keys.resolve("backup.yaml"));
-            awaitTrue(
-                    "the file is read",
-                    () -> admin.code(0, "GET", "backups", "").equals("backup_store_failed"));
+            needsAStore(admin, keys, store);
             refusesBadRequests(admin);
             namesTheMissingStoreAndCancels(admin);
             Files.createDirectory(store);
             takesAndRestores(admin, new Wire(nodes.host(0)));
             deletesOnlyWhatIsNotNeeded(admin);
         }
+    }
+
+    private void needsAStore(Administrator admin, Path keys, Path store) throws IOException {
+        awaitTrue("the level is raised", () -> admin.get(0, "ring").getInteger("featureLevel") > 10);
+        awaitAll(admin, "no_backup_store");
+        assertThat(admin.code(0, "POST", "backups", "")).isEqualTo("no_backup_store");
+        Files.move(Files.writeString(directory.resolve("next"), "directory: " + store), keys.resolve("backup.yaml"));
+        awaitAll(admin, "backup_store_failed");
+    }
+
+    private static void awaitAll(Administrator admin, String code) {
+        IntStream.range(0, 3)
+                .forEach(node -> awaitTrue(
+                        code, () -> admin.code(node, "GET", "backups", "").equals(code)));
     }
 
     private static void refusesBadRequests(Administrator admin) {

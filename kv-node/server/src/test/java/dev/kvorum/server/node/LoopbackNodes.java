@@ -45,6 +45,9 @@ final class LoopbackNodes implements AutoCloseable {
     /** How many event loops node 0, 1 and 2 have. The numbers differ so that most tests cover a mixed cluster. */
     private static final List<Integer> LOOPS = List.of(1, 3, 2);
 
+    /** How many shards the cluster will be founded with. */
+    int shards = 64;
+
     /** The buckets with which the cluster will be created. A test may add more before it bootstraps the cluster. */
     final List<BucketSettings> buckets = new ArrayList<>(List.of(BucketSettings.named("default")));
 
@@ -215,7 +218,7 @@ final class LoopbackNodes implements AutoCloseable {
         return new Bootstrap(
                 clusterId,
                 1,
-                64,
+                shards,
                 Math.min(3, nodes.size()),
                 Level.QUORUM,
                 Level.QUORUM,

@@ -134,7 +134,8 @@ final class CommandCodec {
     }
 
     static Command read(WireReader in) {
-        return read(in.getByte(), in);
+        int kind = in.getByte();
+        return kind == CHANGE_JOBS ? new Command.ChangeJobs(JobChange.read(in)) : read(kind, in);
     }
 
     private static Command read(int kind, WireReader in) {
@@ -158,7 +159,6 @@ final class CommandCodec {
             case MOVE_HOME -> new MoveHome(Texts.smallNumber(in), in.getVar(), NodeId.read(in));
             case PUT_USER -> new PutUser(User.read(in), in.getLong(), overlap(in.getLong()));
             case DELETE_USER -> new DeleteUser(in.getText());
-            case CHANGE_JOBS -> new Command.ChangeJobs(JobChange.read(in));
             case RECOVER -> new Recover(in.getVar(), readNodes(in));
             default -> throw new MalformedException("unknown command kind " + kind);
         };

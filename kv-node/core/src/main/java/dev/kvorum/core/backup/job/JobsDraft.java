@@ -105,6 +105,9 @@ final class JobsDraft {
             needsFull &= job.kind() != Kind.BACKUP || !job.subject().parent().isEmpty();
             end(job, job.ended(Phase.COMPLETED, Setback.NONE, close.atMs()));
         }
+        if (job.kind() == Kind.DELETION) {
+            condemned.remove(job.subject().ref().id());
+        }
         // A restore that waits may want just the backup that has expired.
         if (all.stream().noneMatch(other -> other.is(Kind.RESTORE, Phase.WAITING))) {
             close.expired().forEach(this::condemn);

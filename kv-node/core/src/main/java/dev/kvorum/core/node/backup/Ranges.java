@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Works through this node's ranges of one job. The next range begins as soon as one ends; reports follow in batches. */
+/** Works through this node's ranges of one job. The next begins as soon as one ends; reports follow in batches. */
 final class Ranges {
 
     /** What has become of this node's tries of one range. */
@@ -129,12 +129,14 @@ final class Ranges {
             return new JobEffect.ReadRange(
                     task, job.subject().ref(), slots, job.order().selection());
         }
-        Tries past = triesOf(range);
-        boolean isLate = past.lacksReplicas && desk.nowMs() - past.lacksSinceMs >= desk.config.partialAfterMs();
+        Extent least = mayBePartial(triesOf(range)) ? Extent.PARTIAL : Extent.WHOLE;
         long epoch = desk.state().shards().get(range).epoch();
-        var cut =
-                new CutOrder(range, slots, epoch, desk.state().weakestWrite(), isLate ? Extent.PARTIAL : Extent.WHOLE);
+        var cut = new CutOrder(range, slots, epoch, desk.state().weakestWrite(), least);
         return new JobEffect.TakeRange(task, job.subject(), cut);
+    }
+
+    private boolean mayBePartial(Tries past) {
+        return past.lacksReplicas && desk.nowMs() - past.lacksSinceMs >= desk.config.partialAfterMs();
     }
 
     private void onResult(int range, JobInput.Result result) {
@@ -183,7 +185,10 @@ final class Ranges {
             restUntilMs = desk.retryAtMs(++failuresInRow);
         }
         queue.addFirst(range);
-        assignment.onFailed(failure, ++triesOf(range).failures);
+        Tries past = triesOf(range);
+        // An outage of the store must not count as time without replicas.
+        past.lacksReplicas = mayBePartial(past);
+        assignment.onFailed(failure, ++past.failures);
     }
 
     private boolean isReportDue() {

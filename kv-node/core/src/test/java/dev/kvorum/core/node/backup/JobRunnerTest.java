@@ -230,6 +230,17 @@ class JobRunnerTest {
         assertThat(nodes.jobs().all()).hasSize(1 + 32 + 16).contains(good);
     }
 
+    @Test
+    void anOutageOfTheStoreDoesNotCountAsTimeWithoutReplicas() {
+        String id = stuckAtShardZero();
+        Fault lack = nodes.fault;
+        nodes.fail(JobEffect.TakeRange.class, Code.STORE_UNAVAILABLE);
+        nodes.pass(650);
+        nodes.fault = lack;
+        nodes.pass(20);
+        assertThat(nodes.job(id).phase()).isEqualTo(Phase.RUNNING);
+    }
+
     private String stuckAtShardZero() {
         nodes.fault = (node, task) -> task instanceof JobEffect.TakeRange(long id, var _, var cut)
                         && cut.shard() == 0
