@@ -1,0 +1,125 @@
+package dev.kvorum.core.backup.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.restore.Rewrite.Existing;
+import dev.kvorum.core.command.MemoryRedis;
+import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.redis.tree.PageId;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class PagedCopyTest {
+
+    private static final BucketSettings BUCKET = BucketSettings.led("redis");
+    private static final int ELEMENTS = 300;
+
+    private final MemoryRedis redis = MemoryRedis.led();
+    private final Key key = redis.key("list");
+    private final Map<Key, KvObject> backup = new LinkedHashMap<>();
+
+    @BeforeEach
+    void backUpAListWithTwoLevelsOfLinks() {
+        for (int element = 0; element < ELEMENTS; element++) {
+            redis.call("RPUSH", "list", element + "x".repeat(5_000));
+        }
+        backup.putAll(redis.store);
+    }
+
+    @Test
+    void theCopyAppearsAtOnceAndOutlivesTheOriginalsPages() {
+        Answer whole = redis.call("LRANGE", "list", "0", "-1");
+        long objects = liveObjects();
+        redis.call("LTRIM", "list", "0", "9");
+        Answer ten = redis.call("LLEN", "list");
+
+        assertThat(copy(
+                        Existing.OVERWRITE,
+                        () -> assertThat(redis.call("LLEN", "list")).isEqualTo(ten)))
+                .isEqualTo(Tally.WRITTEN);
+
+        assertThat(liveObjects()).isEqualTo(objects);
+        assertThat(redis.call("LRANGE", "list", "0", "-1")).isEqualTo(whole);
+    }
+
+    @Test
+    void aKeyThatAppearsBeforeAnyProgramIsKeptAndNoPageStays() {
+        int[] programs = {0};
+        copy(Existing.OVERWRITE, () -> programs[0]++);
+        assertThat(programs[0]).isGreaterThan(3);
+        for (int before = 0; before < programs[0]; before++) {
+            redis.store.clear();
+            int[] left = {before};
+            assertThat(copy(Existing.KEEP, () -> redis.call(left[0]-- == 0 ? "INCR" : "GET", "list")))
+                    .isEqualTo(Tally.KEPT);
+            assertThat(liveObjects()).isOne();
+        }
+    }
+
+    @Test
+    void aCopyThatStandsStillFailsAndNoPageStays() {
+        redis.store.clear();
+
+        assertThatThrownBy(() -> copy(Existing.KEEP, () -> redis.pass(Programs.RECEIPT_MS)))
+                .isInstanceOf(BackupFailure.class);
+
+        assertThat(redis.store).hasSizeGreaterThan(10);
+        assertThat(liveObjects()).isZero();
+    }
+
+    @Test
+    void aCollectionThatLacksAPageIsNamed() {
+        backup.keySet().removeIf(Key::isHidden);
+
+        assertThat(((Rewrite.Skipped) plan(Existing.KEEP)).tally().examples())
+                .containsExactly("list (the collection is damaged or lacks a page)");
+    }
+
+    private Tally copy(Existing existing, Runnable beforeEachProgram) {
+        return new PagedCopy(key, ((Rewrite.Paged) plan(existing)).put(), this::page, 7).run(program -> {
+            beforeEachProgram.run();
+            return redis.run(MemoryRedis.request(program.steps().getFirst().key(), program));
+        });
+    }
+
+    private Rewrite.Plan plan(Existing existing) {
+        Sibling value =
+                Objects.requireNonNull(backup.getOrDefault(key, KvObject.ABSENT).latest());
+        return Rewrite.of(List.of(BUCKET), "redis", new byte[0], "redis", existing)
+                .plan(key, value, BUCKET, this::page);
+    }
+
+    private byte[] page(PageId id) {
+        Sibling page =
+                backup.getOrDefault(key.hidden(id.name()), KvObject.ABSENT).latest();
+        return page == null ? new byte[0] : page.value();
+    }
+
+    /** First reads what has expired and has links, as the leader does. */
+    private long liveObjects() {
+        List<Key> due = redis.store.entrySet().stream()
+                .filter(each -> each.getValue().newest(redis.nowMs()) == null
+                        && !Orphans.linksOf(each.getValue()).isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+        due.forEach(list -> redis.run(MemoryRedis.request(list, new Operation.Read())));
+        return due.isEmpty()
+                ? redis.store.values().stream()
+                        .filter(object -> object.newest(redis.nowMs()) != null)
+                        .count()
+                : liveObjects();
+    }
+}

@@ -1,0 +1,258 @@
+package dev.kvorum.server.node;
+
+import static dev.kvorum.server.node.LoopbackNodes.awaitTrue;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.server.json.BootstrapJson;
+import dev.kvorum.server.keyring.KeysDirectory;
+import dev.kvorum.storage.PageLimits;
+import dev.kvorum.storage.Scan;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backs one node up, and restores that into it and as three nodes with other shards. */
+class RestoreIT {
+
+    private static final int KEYS = 100;
+    private static final BucketSettings CARTS = BucketSettings.led("carts").withDatabase(1);
+    private static final BucketSettings WIDE =
+            BucketSettings.named("wide").withDatabase(2).with(new BucketTraits(false, false, 100_000, false));
+    private static final String READS =
+            "SELECT 1;LRANGE list 0 -1;ZRANGE scores 0 -1 WITHSCORES;PEXPIRETIME scores;GET word";
+
+    @TempDir
+    static Path directory;
+
+    private static LoopbackNodes source;
+    private static Map<String, String> variables;
+    private static List<String> collections;
+
+    @BeforeAll
+    static void backUp() throws Exception {
+        var keys = new KeysDirectory(directory.resolve("keys")).write(0, 0, 1);
+        Files.writeString(
+                keys.path().resolve("backup.yaml"), "directory: " + Files.createDirectory(directory.resolve("store")));
+        variables = Map.of("KV_NODE_KEYS", keys.path().toString(), "KVORUM_REQUEST_TIMEOUT_MS", "10000");
+        source = new LoopbackNodes(directory.resolve("source"), variables, 1);
+        source.found(
+                0, BootstrapJson.read(document(source, "first", 4).toBuffer().getBytes()));
+        source.awaitLinked();
+        declare(WIDE);
+        declare(CARTS);
+        awaitLeaders(source);
+        redis(
+                source,
+                each(KEYS, "SET k# #;") + "SELECT 1;SET word w;ZADD scores" + each(1_000, " # m#")
+                        + ";EXPIRE scores 9000;RPUSH list" + each(400, " #" + "x".repeat(1_000)));
+        source.http(0, "PUT", "default/keys/typed", "Content-Type", "text/csv");
+        collections = redis(source, READS);
+        assertThat(collections).noneMatch(reply -> reply.startsWith("-") || reply.equals("*0"));
+        assertThat(job("backups", "{}").getString("phase")).isEqualTo("completed");
+    }
+
+    @AfterAll
+    static void stop() {
+        source.close();
+    }
+
+    @Test
+    void keysComeBackIntoTheRunningClusterAlsoAcrossModes() throws Exception {
+        redis(source, "SELECT 1;DEL list;ZREM scores m1;SET word changed");
+        assertThat(restore("'bucket':'carts'").getLong("keys")).isOne();
+        assertThat(restore("'bucket':'carts','existing':'overwrite'").getLong("keys"))
+                .isEqualTo(3);
+        assertThat(redis(source, READS)).isEqualTo(collections);
+
+        assertThat(restore("'bucket':'carts','into':'wide'").encode()).contains("partial");
+        assertThat(redis(source, READS.replace("SELECT 1", "SELECT 2")).subList(2, 5))
+                .isEqualTo(collections.subList(2, 5));
+        assertThat(restore("'bucket':'default','prefix':'ty','into':'carts'").getLong("keys"))
+                .isOne();
+        assertThat(source.http(0, "GET", "carts/keys/typed").headers().firstValue("Content-Type"))
+                .contains("text/csv");
+    }
+
+    @Test
+    void aNewClusterIsFoundedOnlyWithAllItsDataAndNeverReadsTheBackupAgain() throws Exception {
+        String laterContext = source.http(0, "PUT", "default/keys/later")
+                .headers()
+                .firstValue("Kvorum-Context")
+                .orElseThrow();
+        try (var nodes = new LoopbackNodes(directory.resolve("restored"), variables);
+                var admin = new Administrator(nodes)) {
+            nodes.buckets.addAll(List.of(CARTS, WIDE));
+            JsonObject origin =
+                    await(admin, 0, "search", new JsonObject(), "found").getJsonObject("origin");
+            JsonObject document =
+                    document(nodes, "second", 8).put("origin", origin.put("restoredAtMs", System.currentTimeMillis()));
+            load(admin, 1, document.copy().put("shards", 16).put("factor", 1));
+            loadThroughDamageAndRestart(nodes, admin, document);
+            for (int node = 0; node < 3; node++) {
+                load(admin, node, document);
+                admin.ask(node, "POST", "cluster", document.encode());
+            }
+            nodes.awaitLinked();
+            assertThat(nodes.http(0, "GET", "default/keys/later", "Kvorum-Context", laterContext)
+                            .statusCode())
+                    .isEqualTo(404);
+            assertRestored(nodes);
+            loseAVolume(nodes, admin, document);
+        }
+    }
+
+    /** The second piece is damaged at first, and afterwards the first one, which must not be needed again. */
+    private static void loadThroughDamageAndRestart(LoopbackNodes nodes, Administrator admin, JsonObject document)
+            throws Exception {
+        Path piece = piece("4096-");
+        flip(piece);
+        await(
+                admin,
+                0,
+                "load",
+                JsonObject.of("founding", document),
+                piece.getFileName().toString());
+        assertThat(admin.code(0, "POST", "cluster", document.encode())).isEqualTo("starting");
+        assertThat(nodes.http(0, "GET", "default/keys/k1").body()).contains("starting");
+        nodes.restart(0);
+        flip(piece);
+        flip(piece("0000-"));
+        load(admin, 0, document);
+        flip(piece("0000-"));
+    }
+
+    private static void assertRestored(LoopbackNodes nodes) throws IOException {
+        assertThat(redis(nodes, each(KEYS, "GET k#;") + "PING"))
+                .isEqualTo(redis(source, each(KEYS, "GET k#;") + "PING"));
+        awaitLeaders(nodes);
+        assertThat(redis(nodes, READS)).isEqualTo(collections);
+        assertThat(redis(nodes, "SELECT 1;APPEND word x;STRLEN word").getLast()).isEqualTo(":2");
+        assertThat(objects(nodes, 1)).isEqualTo(objects(nodes, 0)).isEqualTo(objects(nodes, 2));
+    }
+
+    private static void loseAVolume(LoopbackNodes nodes, Administrator admin, JsonObject document) throws Exception {
+        assertThat(admin.code(
+                        0,
+                        "POST",
+                        "cluster/load",
+                        JsonObject.of("founding", document).encode()))
+                .isIn("cluster_conflict", "starting");
+        nodes.stop(2);
+        Files.move(nodes.volume(2), directory.resolve("lost"));
+        nodes.startAgain(2);
+        load(admin, 2, document(nodes, "third", 8).put("origin", document.getValue("origin")));
+        admin.invite(0, 2);
+        assertThat(objects(nodes, 2)).as("what it had loaded").isZero();
+        nodes.awaitEndAndRestart(2);
+        nodes.awaitState(2, NodeStanding.State.READY);
+        assertThat(objects(nodes, 2)).isEqualTo(objects(nodes, 0));
+        assertThat(nodes.server(2).process().ownCluster().ancestors()).containsExactly("first");
+    }
+
+    private static int objects(LoopbackNodes nodes, int node) {
+        var all = new PageLimits(10_000, 1 << 24);
+        return ((Scan.Page) nodes.server(node).process().store().scan(0, Slots.COUNT, Optional.empty(), all))
+                .entries()
+                .size();
+    }
+
+    private static void load(Administrator admin, int node, JsonObject document) {
+        await(admin, node, "load", JsonObject.of("founding", document), "\"loaded\"");
+    }
+
+    private static JsonObject await(Administrator admin, int node, String work, JsonObject body, String text) {
+        awaitTrue(
+                work + " shows " + text,
+                () -> admin.ask(node, "POST", "cluster/" + work, body.encode())
+                        .encode()
+                        .contains(text));
+        return admin.get(node, "node").getJsonObject("restore");
+    }
+
+    private static Path piece(String start) throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("store"))) {
+            return files.filter(file -> file.getFileName().toString().matches(start + ".*sst"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static void flip(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(file, bytes);
+    }
+
+    private static JsonObject document(LoopbackNodes nodes, String clusterId, int shards) {
+        return Buffer.buffer(BootstrapJson.write(nodes.document(clusterId)))
+                .toJsonObject()
+                .put("shards", shards);
+    }
+
+    /** So the buckets' numbers do not follow their names. */
+    private static void declare(BucketSettings bucket) throws Exception {
+        NodeProcess node = source.server(0).process();
+        awaitTrue(
+                "all features are on",
+                () -> Objects.requireNonNull(node.founded()).has(Feature.BACKUPS));
+        LoopbackNodes.await(node.ownCluster().decide(0, new Command.DeclareBucket(bucket)));
+        awaitTrue(
+                "it has the bucket",
+                () -> Objects.requireNonNull(node.founded()).bucket(bucket.name()) != null);
+    }
+
+    private static void awaitLeaders(LoopbackNodes nodes) {
+        nodes.awaitFirstHomes();
+        for (String key : List.of("list", "scores", "word")) {
+            awaitTrue(
+                    key + " has a leader",
+                    () -> nodes.http(0, "GET", "carts/keys/%7B" + key + "%7D").statusCode() == 404);
+        }
+    }
+
+    private static JsonObject restore(String fields) {
+        return job("restores", "{" + fields.replace('\'', '"') + "}");
+    }
+
+    private static JsonObject job(String path, String body) {
+        try (var admin = new Administrator(source)) {
+            String job = "jobs/" + admin.ask(0, "POST", path, body).getString("id");
+            awaitTrue(job + " ends", () -> admin.get(0, job).getValue("endedAtMs") != null);
+            return admin.get(0, job);
+        }
+    }
+
+    private static String each(int count, String pattern) {
+        return IntStream.range(0, count)
+                .mapToObj(n -> pattern.replace("#", Integer.toString(n)))
+                .collect(Collectors.joining());
+    }
+
+    private static List<String> redis(LoopbackNodes nodes, String commands) throws IOException {
+        try (var talk = new RedisTalk(new InetSocketAddress(nodes.host(0), 6379))) {
+            return talk.ask(Stream.of(commands.split(";", -1))
+                    .map(command -> List.of(command.split(" ", -1)))
+                    .toList());
+        }
+    }
+}
