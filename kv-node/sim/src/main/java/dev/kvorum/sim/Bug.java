@@ -47,6 +47,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             "agreement",
             "watch",
             "pages",
+            "backup",
             "leader");
 
     private static final List<Scenario> OF_RAFT = List.of(Scenario.CONSENSUS, Scenario.ADVERSARY);
@@ -146,7 +147,8 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     Verdict run(long seed, Scenario scenario, Trail trail) {
         Course course = course(seed, scenario, trail);
         String failure = course.run();
-        return new Verdict(seed, failure, trail.hash(), course.virtualMs(), course.answered(), trail.lines());
+        return new Verdict(
+                seed, failure, trail.hash(), course.virtualMs(), course.answered(), course.backups(), trail.lines());
     }
 
     private Course course(long seed, Scenario scenario, Trail trail) {
@@ -154,7 +156,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             case CONSENSUS -> GroupRun.consensus(seed, group, trail);
             case ADVERSARY -> GroupRun.adversary(seed, group, trail);
             case AUTHORITY -> new AuthorityRun(seed, trail);
-            case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM ->
+            case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM, BACKUP ->
                 new SeedRun(seed, scenario, flaws, trail);
             case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL, SCAN, DISCARD, LEADER, QUEUE ->
                 new SeedRun(seed, scenario, flaws, trail);

@@ -9,8 +9,10 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.backup.Backups;
 import dev.kvorum.sim.check.Checkers;
 import dev.kvorum.sim.check.ClockChecker;
+import dev.kvorum.sim.check.CutChecker;
 import dev.kvorum.sim.check.DotChecker;
 import dev.kvorum.sim.check.ScanChecker;
 import dev.kvorum.sim.control.ControlLoops;
@@ -64,6 +66,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final Chaos chaos;
     private final Recovery recovery;
     private final @Nullable ControlLoops control;
+    private final @Nullable Backups backups;
 
     SeedRun(long seed, Scenario scenario, WorldSettings.Flaws flaws, Trail trail) {
         Luck luck = Luck.of(seed);
@@ -72,30 +75,36 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         Scenario drawn = scenario.ofSeed(seed, flaws);
         settings = Draw.of(drawn, flaws, luck.settings());
 
-        world = new World(settings.world(), healing(drawn, settings, luck.settings()), luck, trail, this);
+        world = new World(settings.world(), healing(scenario, drawn, luck.settings()), luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
         clients =
                 new Clients(world, settings.load(), luck.load(), new Checkers(checker, new ClockChecker(clocks)), seed);
         once = new OnceClients(world, this, luck.settings().split());
-        led = new LeaderRun(
-                world,
-                drawn,
-                settings.load(),
-                this::excusedUntilUs,
-                luck.settings().split());
+        led = leaderRun(drawn, luck.settings());
         chaos = new Chaos(world, settings, luck.chaos());
         awaitsFounding = settings.load().again() != LoadSettings.Again.AT_ONCE
                 || luck.settings().chance(900);
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
         control = control(drawn, luck.chaos());
+        backups = scenario == Scenario.BACKUP ? backupsOf(luck.chaos()) : null;
     }
 
-    private static Healing healing(Scenario scenario, RunSettings settings, Dice dice) {
+    private Healing healing(Scenario asked, Scenario scenario, Dice dice) {
         WorldSettings.Flaws flaws = settings.world().flaws();
         Healing healing =
                 settings.faults().contains(Fault.NEW_RING) ? Healing.all(dice) : Bug.healing(scenario, flaws, dice);
-        return healing.withAgreement(flaws, dice).with(Bug.leaderBucket(scenario, flaws, dice));
+        healing = healing.withAgreement(flaws, dice).with(Bug.leaderBucket(scenario, flaws, dice));
+        return asked == Scenario.BACKUP ? healing.withBackups() : healing;
+    }
+
+    private LeaderRun leaderRun(Scenario scenario, Dice luck) {
+        return new LeaderRun(world, scenario, settings.load(), this::excusedUntilUs, luck.split());
+    }
+
+    private Backups backupsOf(Dice luck) {
+        var cuts = new CutChecker(checker, clients.keys(), led.histories(), this::excusedUntilUs);
+        return new Backups(world, cuts, luck.split());
     }
 
     private @Nullable ControlLoops control(Scenario scenario, Dice luck) {
@@ -122,6 +131,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         return clients.succeeded() + led.succeeded();
     }
 
+    @Override
+    public int backups() {
+        return backups == null ? 0 : backups.completed();
+    }
+
     private void whole() {
         clocks.begin();
         world.nodes().forEach(Node::start);
@@ -135,12 +149,23 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         if (control != null) {
             control.begin();
         }
+        if (backups != null) {
+            backups.begin();
+        }
         long unsafeUs = settings.unsafeMs() * 1_000L - (awaitsFounding ? START_US : 0);
         world.schedule().runUntil(world.schedule().nowUs() + unsafeUs);
+        recover();
+    }
+
+    private void recover() {
         led.stop();
         if (control != null) {
             chaos.stop();
             control.finish();
+        }
+        if (backups != null) {
+            chaos.stop();
+            backups.finish();
         }
         once.stop();
         recovery.run(clocks);

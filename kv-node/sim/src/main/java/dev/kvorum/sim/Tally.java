@@ -8,6 +8,7 @@ final class Tally {
     private long seeds;
     private int failed;
     private long operations;
+    private long backups;
     private long virtualMs;
     private long hash;
 
@@ -15,6 +16,7 @@ final class Tally {
         seeds++;
         failed += verdict.isFailure() ? 1 : 0;
         operations += verdict.succeeded();
+        backups += verdict.backups();
         virtualMs += verdict.virtualMs();
         hash = hash * 31 + verdict.hash();
     }
@@ -28,10 +30,11 @@ final class Tally {
         long ms = Math.max(1, tookMs);
         return String.format(
                 Locale.ROOT,
-                "seeds=%d failed=%d operations=%d seconds=%d.%d seeds_per_s=%d times_real=%d hash=%016x",
+                "seeds=%d failed=%d operations=%d%s seconds=%d.%d seeds_per_s=%d times_real=%d hash=%016x",
                 seeds,
                 failed,
                 operations,
+                backups == 0 ? "" : " backups=" + backups,
                 ms / 1_000,
                 ms % 1_000 / 100,
                 seeds * 1_000 / ms,

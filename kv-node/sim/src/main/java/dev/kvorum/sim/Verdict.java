@@ -10,10 +10,17 @@ import org.jspecify.annotations.Nullable;
  * @param hash a hash over everything that happened; the same each time the seed runs
  * @param virtualMs how much virtual time passed
  * @param succeeded number of client requests that were carried out
+ * @param backups number of backups that were completed and checked
  * @param trail the last lines of the run's log; empty unless the log was asked for
  */
 public record Verdict(
-        long seed, @Nullable String failure, long hash, long virtualMs, int succeeded, List<String> trail) {
+        long seed,
+        @Nullable String failure,
+        long hash,
+        long virtualMs,
+        int succeeded,
+        int backups,
+        List<String> trail) {
 
     boolean isFailure() {
         return failure != null;

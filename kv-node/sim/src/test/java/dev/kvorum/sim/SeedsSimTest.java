@@ -159,6 +159,11 @@ class SeedsSimTest {
     }
 
     @Test
+    void backupsCompleteAlsoAmidTheFaults() {
+        assertThat(requireSound(49, Scenario.BACKUP).backups()).isGreaterThan(3);
+    }
+
+    @Test
     void oneSeedTakesOneCourse() {
         assertThat(run(11, Scenario.SWARM).hash())
                 .isEqualTo(run(11, Scenario.SWARM).hash())

@@ -40,6 +40,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +94,8 @@ public final class AuthorityShell {
     private final Host host;
     private final Dice dice;
     private final ArrayDeque<AuthorityGroupInput> inputs = new ArrayDeque<>();
+    private final TreeMap<Long, Consumer<Boolean>> askers = new TreeMap<>();
+    private long lastTicket;
     private Volume volume;
     private @Nullable Running running;
     private boolean registered;
@@ -222,6 +226,19 @@ public final class AuthorityShell {
         life.take(() -> step(new AuthorityGroupInput.Submit(new AuthorityInput.Submit(ticket, session, command))));
     }
 
+    /** Submits a command outside any session, and tells whether it was answered, unless the process ends first. */
+    public void decide(Command command, Consumer<Boolean> asker) {
+        askers.put(++lastTicket, asker);
+        submit(lastTicket, 0, command);
+    }
+
+    private void tellAsker(long ticket, boolean isAnswered) {
+        Consumer<Boolean> asker = askers.remove(ticket);
+        if (asker != null) {
+            life.takeAfter(0, () -> asker.accept(isAnswered));
+        }
+    }
+
     public void settle(long epoch) {
         settledEpoch = Math.max(settledEpoch, epoch);
         step(new AuthorityGroupInput.Settled(epoch));
@@ -283,7 +300,8 @@ public final class AuthorityShell {
         }
     }
 
-    private StateForm.Snapshot durable() {
+    /** Only while the machines run. */
+    public StateForm.Snapshot durable() {
         return Objects.requireNonNull(running).group().authority().durable();
     }
 
@@ -298,15 +316,21 @@ public final class AuthorityShell {
             }
             case AuthorityEffect.Registered(var answer) -> hear(new EnrolmentInput.Registered(answer));
             case AuthorityEffect.RegistrationRefused(var code, var why) -> hear(new EnrolmentInput.Refused(code, why));
-            case AuthorityEffect.RegistrationWaits(RefusalCode code, String reason) -> {
-                waits = reason;
-                hear(new EnrolmentInput.Waits(code, reason));
+            case AuthorityEffect.RegistrationWaits(RefusalCode code, String reason) -> onWaits(code, reason);
+            case AuthorityEffect.Answered(long ticket, long index, var said) -> {
+                host.onAnswered(ticket, index, said);
+                tellAsker(ticket, true);
             }
-            case AuthorityEffect.Answered(long ticket, long index, var said) -> host.onAnswered(ticket, index, said);
+            case AuthorityEffect.Unanswered lost -> tellAsker(lost.ticket(), false);
             case AuthorityEffect.Trace(AuthorityTrace event) -> onTrace(event);
-            case AuthorityEffect.Unanswered _, AuthorityEffect.Propose _, AuthorityEffect.ChangeMembers _ -> {}
+            case AuthorityEffect.Propose _, AuthorityEffect.ChangeMembers _ -> {}
             case AuthorityEffect.Installed _, AuthorityEffect.Store _ -> {}
         }
+    }
+
+    private void onWaits(RefusalCode code, String reason) {
+        waits = reason;
+        hear(new EnrolmentInput.Waits(code, reason));
     }
 
     private void onTrace(AuthorityTrace event) {

@@ -354,6 +354,11 @@ public final class DotChecker {
         return ledger(key).removed.with(version);
     }
 
+    /** The writes that this object of the key reflects, with those that were removed before it. */
+    Version shownBy(Key key, KvObject object) {
+        return ledger(key).removed.shownBy(object);
+    }
+
     private void requireCovered(Attempt read, KeyLedger ledger, Version shown, int replicasRead) {
         for (Promise promise : ledger.promises()) {
             if (promise.madeUs() <= read.startedUs()

@@ -20,6 +20,11 @@ public interface Course {
     /** How many requests of clients were answered. */
     int answered();
 
+    /** How many backups were completed. */
+    default int backups() {
+        return 0;
+    }
+
     /**
      * Runs a whole simulation. Returns a description of its failure if it throws, or else null. The final virtual time
      * and the number of events are added to the hash by which runs are compared.

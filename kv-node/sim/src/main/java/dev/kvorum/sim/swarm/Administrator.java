@@ -66,7 +66,7 @@ final class Administrator {
     /** Sends the commands that must take effect, until they have. */
     private void tend() {
         List<Command> due = new ArrayList<>(finishing ? acceptances() : List.of());
-        if (state().canEnable(Feature.LEADERS)) {
+        if (state().canEnable(Feature.LEADERS) || state().canEnable(Feature.BACKUPS)) {
             due.add(new Command.RaiseFeatureLevel(world.featureLevel()));
         }
         if (state().isFounded() && state().session().number() <= (finishing ? usedSession : 0)) {

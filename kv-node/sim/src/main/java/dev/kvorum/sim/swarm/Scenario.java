@@ -31,6 +31,8 @@ import java.util.Locale;
  *
  * <p>{@link #QUEUE} adds producers and consumers of paged collections to that, and its clocks do not jump.
  *
+ * <p>{@link #BACKUP} takes backups all the time, while its seeds run other scenarios in turn.
+ *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the authority.
  */
@@ -58,6 +60,7 @@ public enum Scenario {
     DISCARD,
     LEADER,
     QUEUE,
+    BACKUP,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
@@ -78,7 +81,7 @@ public enum Scenario {
             case ROWS -> rows();
             case HINTS -> EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SPLIT, Fault.BREAK_LINK, Fault.SLOW_DISK);
             case REPAIR -> allUpTo(Fault.ACCEPT_LOSS);
-            case RING, SCAN, DISCARD, LEADER, QUEUE -> allUpTo(Fault.SPLIT_SHARDS);
+            case RING, SCAN, DISCARD, LEADER, QUEUE, BACKUP -> allUpTo(Fault.SPLIT_SHARDS);
             case TAKEOVER -> EnumSet.of(Fault.BRIEF_PAUSE, Fault.ISOLATION, Fault.NEW_LEVELS);
             case QUIET -> EnumSet.of(Fault.KILL_THEN_POWER);
             case FULL -> EnumSet.of(Fault.FULL_DISK);
@@ -123,6 +126,10 @@ public enum Scenario {
 
     /** The scenario that this seed runs. A planted bug is elsewhere, so its seeds are not spent on control loops. */
     public Scenario ofSeed(long seed, WorldSettings.Flaws flaws) {
+        if (this == BACKUP) {
+            return List.of(RING, LEADER, REPAIR, SWARM, RING, LEADER, RING, QUEUE)
+                    .get(Math.floorMod(seed, 8));
+        }
         boolean hasNoBug = flaws.equals(WorldSettings.Flaws.NONE);
         if (this == SWARM && hasNoBug && seed % 8 == 5) {
             return seed % 16 == 5 ? SCAN : DISCARD;

@@ -2,6 +2,7 @@ package dev.kvorum.sim.watch;
 
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -44,6 +46,19 @@ public final class Histories {
         TreeMap<Long, State> states = byKey.computeIfAbsent(key, _ -> new TreeMap<>());
         states.putIfAbsent(0L, new State(KvObject.ABSENT, -1, Long.MAX_VALUE));
         return states;
+    }
+
+    /** For each key of these slots, hidden ones included, its states by revision. */
+    public SortedMap<Key, NavigableMap<Long, KvObject>> within(SlotRange slots) {
+        SortedMap<Key, NavigableMap<Long, KvObject>> all = new TreeMap<>(Key.STORE_ORDER);
+        byKey.forEach((key, states) -> {
+            if (slots.contains(key.slot())) {
+                NavigableMap<Long, KvObject> objects = new TreeMap<>();
+                states.forEach((revision, state) -> objects.put(revision, state.object));
+                all.put(key, objects);
+            }
+        });
+        return all;
     }
 
     /** The states that the key has had since this virtual time, the last one first. */

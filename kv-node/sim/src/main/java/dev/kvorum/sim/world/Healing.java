@@ -13,6 +13,7 @@ import java.util.EnumSet;
  * @param streamsFrom the number of the authority's decision with which {@link Feature#STREAMS} comes on, if it is among
  *     the features
  * @param agreementFromMs the virtual time at which agreement by slot hash is switched on, if it is among the features
+ * @param leastLevel the feature level that the cluster reaches even if no bucket needs it
  */
 public record Healing(
         EnumSet<Feature> features,
@@ -20,7 +21,8 @@ public record Healing(
         boolean sloppy,
         int streamsFrom,
         long agreementFromMs,
-        LeaderBucket leaderBucket) {
+        LeaderBucket leaderBucket,
+        int leastLevel) {
 
     /** Whether a run has a leader bucket. */
     public enum LeaderBucket {
@@ -40,7 +42,7 @@ public record Healing(
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false, 0);
 
     private Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy, int streamsFrom) {
-        this(features, limits, sloppy, streamsFrom, 0, LeaderBucket.NONE);
+        this(features, limits, sloppy, streamsFrom, 0, LeaderBucket.NONE, Feature.LEADERS.level());
     }
 
     public static Healing any(Dice dice) {
@@ -110,7 +112,8 @@ public record Healing(
                 sloppy,
                 streamsFrom,
                 isDrawn && dice.chance(250) ? dice.between(2_500L, 8_000L) : 0,
-                leaderBucket);
+                leaderBucket,
+                leastLevel);
     }
 
     public Healing with(LeaderBucket bucket) {
@@ -118,7 +121,12 @@ public record Healing(
         if (bucket != LeaderBucket.NONE) {
             more.add(Feature.LEADERS);
         }
-        return new Healing(more, limits, sloppy, streamsFrom, agreementFromMs, bucket);
+        return new Healing(more, limits, sloppy, streamsFrom, agreementFromMs, bucket, leastLevel);
+    }
+
+    public Healing withBackups() {
+        return new Healing(
+                features, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, Feature.BACKUPS.level());
     }
 
     EnumSet<Feature> featuresAt(long decision, long nowMs) {

@@ -13,7 +13,6 @@ import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Durability;
-import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
@@ -110,7 +109,7 @@ public final class World {
 
     /** The level of the nodes' build. A higher one than the buckets need would only add a raise to each run. */
     public int featureLevel() {
-        return Math.max(Feature.LEADERS.level(), document().neededLevel());
+        return Math.max(healing.leastLevel(), document().neededLevel());
     }
 
     private static List<NodeId> voters(List<RingNode> nodes) {

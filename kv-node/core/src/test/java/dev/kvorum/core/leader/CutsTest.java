@@ -1,0 +1,188 @@
+package dev.kvorum.core.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.lane.cut.CutOrder.Extent;
+import dev.kvorum.core.lane.cut.CutResult;
+import dev.kvorum.core.lane.cut.CutResult.Refused;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.SlotRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CutsTest {
+    private static final Key KEY = ThreeLanes.key("{slot}a");
+    private static final Key OTHER = ThreeLanes.key("{slot}b");
+    private static final Ring RING = ThreeLanes.ring(ThreeLanes.QUORUM, 1, 0).ring();
+    private static final int SHARD = RING.shardOf(KEY.slot());
+
+    private final List<ReplicationEffect.Pin> pins = new ArrayList<>();
+    private final List<CutResult> results = new ArrayList<>();
+    private long lastId;
+
+    @Test
+    void sourceFetchesWhatTheOtherTwoHaveAcknowledgedAlsoWhileTheSlotNeverAgrees() {
+        ThreeLanes nodes = cluster(ThreeLanes.QUORUM);
+        nodes.lost = sent -> sent.to() == 2 && isWrite(sent.message());
+        write(nodes, KEY);
+        assertThat(nodes.disks.get(2).objects).isEmpty();
+
+        ask(nodes, 2, 2, Extent.WHOLE);
+        for (int tick = 0; tick < 10; tick++) {
+            write(nodes, OTHER);
+            nodes.run(10);
+        }
+
+        assertThat(nodes.disks.get(2).objects).containsKey(KEY);
+        assertThat(extentAfterPin(nodes, 2)).isEqualTo(Extent.WHOLE);
+    }
+
+    @Test
+    void equalReplicasCostOneRoundTripAndOneNodeMayBeAway() {
+        ThreeLanes nodes = cluster(ThreeLanes.QUORUM);
+        write(nodes, KEY);
+        nodes.kill(0);
+
+        ask(nodes, 2, 2, Extent.PARTIAL);
+
+        assertThat(extentAfterPin(nodes, 2)).isEqualTo(Extent.WHOLE);
+        assertThat(nodes.count(ReplicationMessage.CopyHashRequest.class)).isOne();
+        assertThat(nodes.count(ReplicationMessage.FetchRequest.class)).isZero();
+    }
+
+    @Test
+    void writeQuorumOfOneNeedsAllReplicasOrGivesAPartialCut() {
+        ThreeLanes nodes = cluster(ThreeLanes.QUORUM);
+        nodes.kill(0);
+
+        ask(nodes, 2, 1, Extent.WHOLE);
+        assertThat(results).containsExactly(Refused.LACKS_REPLICAS);
+
+        ask(nodes, 2, 1, Extent.PARTIAL);
+        assertThat(extentAfterPin(nodes, 2)).isEqualTo(Extent.PARTIAL);
+    }
+
+    @Test
+    void mergingNodeCountsNeitherAsSourceNorAsPeer() {
+        ThreeLanes nodes = cluster(ThreeLanes.QUORUM);
+        nodes.kill(0);
+        nodes.tell(1, new ReplicationInput.StandingChanged(Standing.MERGING));
+
+        ask(nodes, 2, 2, Extent.WHOLE);
+        ask(nodes, 1, 2, Extent.WHOLE);
+
+        assertThat(results).containsExactly(Refused.LACKS_REPLICAS, Refused.LACKS_REPLICAS);
+    }
+
+    @Test
+    void newEpochBeforeThePinInterruptsTheCut() {
+        ThreeLanes nodes = cluster(ThreeLanes.QUORUM);
+        ask(nodes, 2, 2, Extent.WHOLE);
+
+        nodes.renewEpochs(0);
+        pin(nodes, 2);
+
+        assertThat(results).containsExactly(Refused.INTERRUPTED);
+    }
+
+    @Test
+    void leaderPinsOnlyWhenItHasPublishedWhatItHasAnswered() {
+        ThreeLanes nodes = cluster(BucketSettings.led("default"));
+        nodes.disks.forEach(disk -> disk.refusesObjects = true);
+        write(nodes, KEY);
+
+        ask(nodes, 0, 2, Extent.WHOLE);
+        nodes.run(100);
+        assertThat(pins).isEmpty();
+        nodes.disks.forEach(disk -> disk.refusesObjects = false);
+        nodes.run(1_000);
+
+        assertThat(nodes.disks.getFirst().objects).containsKey(KEY);
+        assertThat(extentAfterPin(nodes, 0)).isEqualTo(Extent.WHOLE);
+    }
+
+    @Test
+    void leaderAnswersWritesDuringThePauseAndPublishesThemEvenIfNoPinComes() {
+        ThreeLanes nodes = cluster(BucketSettings.led("default"));
+        ask(nodes, 0, 2, Extent.WHOLE);
+
+        write(nodes, KEY);
+        assertThat(nodes.disks).allMatch(disk -> disk.objects.isEmpty());
+        nodes.run(2_100);
+
+        assertThat(results).containsExactly(Refused.INTERRUPTED);
+        assertThat(nodes.disks).allMatch(disk -> disk.objects.containsKey(KEY));
+    }
+
+    @Test
+    void onlyALeaderThatAMajorityStillFollowsIsASource() {
+        ThreeLanes nodes = cluster(BucketSettings.led("default"));
+        ask(nodes, 1, 2, Extent.WHOLE);
+        ask(nodes, 0, 2, Extent.WHOLE);
+
+        nodes.lost = sent -> sent.message() instanceof LeaderMessage;
+        pin(nodes, 0);
+        nodes.run(5_100);
+
+        assertThat(results).containsExactly(Refused.NOT_SOURCE, Refused.INTERRUPTED);
+    }
+
+    private ThreeLanes cluster(BucketSettings bucket) {
+        ThreeLanes nodes = new ThreeLanes(bucket);
+        nodes.others = (node, effect) -> {
+            switch (effect) {
+                case ReplicationEffect.Pin pin -> pins.add(pin);
+                case ReplicationEffect.CutEnded ended -> results.add(ended.result());
+                case ReplicationEffect.Scan scan -> nodes.tell(node, page(nodes.disks.get(node), scan));
+                default -> {}
+            }
+        };
+        return nodes;
+    }
+
+    private static ReplicationInput page(ThreeLanes.Disk disk, ReplicationEffect.Scan scan) {
+        List<StoredObject> objects = disk.objects.entrySet().stream()
+                .filter(one -> scan.slots().contains(one.getKey().slot()))
+                .sorted(Map.Entry.comparingByKey(Key.STORE_ORDER))
+                .map(one -> new StoredObject(one.getKey(), one.getValue()))
+                .toList();
+        return new ReplicationInput.Scanned(scan.scanId(), objects, ReplicationMessage.End.LAST);
+    }
+
+    private static boolean isWrite(ReplicationMessage message) {
+        return message instanceof ReplicationMessage.WriteReplica || message instanceof ReplicationMessage.HashedWrite;
+    }
+
+    private static void write(ThreeLanes nodes, Key key) {
+        assertThat(nodes.reply(nodes.submit(0, key, new Operation.Add(1)))).isInstanceOf(ClientReply.Written.class);
+    }
+
+    private void ask(ThreeLanes nodes, int node, int weakestWrite, Extent least) {
+        var order = new CutOrder(SHARD, SlotRange.of(RING, SHARD), 1, weakestWrite, least);
+        nodes.tell(node, new ReplicationInput.CutAsked(++lastId, order));
+        nodes.run(0);
+    }
+
+    private void pin(ThreeLanes nodes, int node) {
+        nodes.tell(node, new ReplicationInput.Pinned(pins.getLast().id(), SHARD));
+        nodes.run(0);
+    }
+
+    private Extent extentAfterPin(ThreeLanes nodes, int node) {
+        pin(nodes, node);
+        return ((CutResult.Taken) results.getLast()).extent();
+    }
+}

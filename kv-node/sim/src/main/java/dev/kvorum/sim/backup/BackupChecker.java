@@ -1,0 +1,141 @@
+package dev.kvorum.sim.backup;
+
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Heading;
+import dev.kvorum.core.backup.catalogue.Manifest;
+import dev.kvorum.core.backup.job.Job;
+import dev.kvorum.core.backup.job.JobOrder.Kind;
+import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.lane.cut.CutOrder.Extent;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.check.CutChecker;
+import dev.kvorum.sim.engine.Violation;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Checks the store after each change, and each job when it ends. */
+final class BackupChecker {
+    /** The shards of a restored cluster, whose border lies within a range of the backup. */
+    private static final List<SlotRange> NEW_SHARDS =
+            List.of(new SlotRange(0, 7_001), new SlotRange(7_001, Slots.COUNT));
+
+    final CutChecker cuts;
+
+    private final Archive archive;
+    private final Map<String, CutChecker.Beginning> beginnings = new HashMap<>();
+    private final Set<String> ended = new HashSet<>();
+    private int completed;
+    private long newestUs = -1;
+
+    BackupChecker(Archive archive, CutChecker cuts) {
+        this.archive = archive;
+        this.cuts = cuts;
+    }
+
+    int completed() {
+        return completed;
+    }
+
+    /** When the last completed backup began; negative if there is none. */
+    long newestUs() {
+        return newestUs;
+    }
+
+    CutChecker.Beginning beginning(BackupRef ref) {
+        return Objects.requireNonNull(beginnings.get(ref.id()), "a backup that the authority has not opened");
+    }
+
+    void onAgreed(AuthorityState state, long nowUs) {
+        int replicas = state.charter().factor() - state.weakestWrite() + 1;
+        state.jobs()
+                .runningBackup()
+                .ifPresent(job -> beginnings.putIfAbsent(job.id(), new CutChecker.Beginning(nowUs, replicas)));
+        for (Job job : state.jobs().all()) {
+            if (job.hasEnded() && ended.add(job.id())) {
+                onEnded(job);
+            }
+        }
+    }
+
+    private void onEnded(Job job) {
+        Violation.unless(!job.setback().isDamage(), "B4: %s in a store that loses nothing", job);
+        if (job.is(Kind.BACKUP, Job.Phase.COMPLETED)) {
+            completed++;
+            newestUs = beginning(job.subject().ref()).us();
+            requireNewest();
+        }
+    }
+
+    void onManifest(BackupRef ref) {
+        requireFiles(ref);
+        Heading heading = archive.manifest(ref).heading();
+        var whole = heading.partial() ? heading.parentRef() : Optional.of(ref);
+        Violation.unless(
+                whole.stream()
+                        .flatMap(last -> archive.chain(last).stream())
+                        .allMatch(upload -> upload.cut().extent() == Extent.WHOLE),
+                "B1: %s relies on a partial cut",
+                ref);
+        try {
+            requireRestored(ref);
+        } catch (BackupFailure failure) {
+            throw new Violation("B3: " + failure.message());
+        }
+    }
+
+    private void requireRestored(BackupRef ref) {
+        Map<Key, KvObject> owed = needed(ref);
+        for (SlotRange slots : NEW_SHARDS) {
+            for (var one : archive.restore(ref, slots)) {
+                Violation.unless(owed.remove(one.getKey(), one.getValue()), "B3: %s brings back %s", ref, one);
+            }
+        }
+        Violation.unless(owed.isEmpty(), "B3: a restore of %s lacks %s", ref, owed);
+    }
+
+    /** The objects of the backup's cuts that were not dead yet, or name pages. */
+    private Map<Key, KvObject> needed(BackupRef ref) {
+        Map<Key, KvObject> needed = new TreeMap<>(Key.STORE_ORDER);
+        for (Upload upload : archive.uploads(ref)) {
+            upload.snapshot().forEach((key, object) -> {
+                if (object.deadSinceMs() > upload.cut().wallMs()
+                        || !Orphans.linksOf(object).isEmpty()) {
+                    needed.put(key, object);
+                }
+            });
+        }
+        return needed;
+    }
+
+    void onDeleted() {
+        archive.manifests().forEach(manifest -> requireFiles(manifest.heading().ref()));
+        requireNewest();
+    }
+
+    private void requireFiles(BackupRef ref) {
+        try {
+            var _ = archive.chain(ref);
+        } catch (BackupFailure failure) {
+            throw new Violation("B4: " + ref + " has a manifest, but " + failure.message());
+        }
+    }
+
+    private void requireNewest() {
+        boolean isThere = archive.manifests().stream()
+                .map(Manifest::heading)
+                .anyMatch(heading ->
+                        !heading.partial() && beginning(heading.ref()).us() >= newestUs);
+        Violation.unless(isThere || completed == 0, "B5: the store lacks the newest completed backup");
+    }
+}

@@ -1,0 +1,173 @@
+package dev.kvorum.sim.backup;
+
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.job.Job;
+import dev.kvorum.core.backup.job.JobChange;
+import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.backup.job.JobOrder.Kind;
+import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.backup.job.Setback;
+import dev.kvorum.core.node.backup.JobConfig;
+import dev.kvorum.core.node.backup.JobEffect;
+import dev.kvorum.core.node.backup.JobInput;
+import dev.kvorum.sim.check.CutChecker;
+import dev.kvorum.sim.course.Patience;
+import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.WallClock;
+import dev.kvorum.sim.world.World;
+import java.util.List;
+import java.util.TreeMap;
+
+/** The part of a run that takes backups: a person who asks for one job after another, and the faults of the store. */
+public final class Backups {
+    private static final long LIMIT_US = 90_000_000;
+    private static final long STEP_US = 100_000;
+
+    final Archive archive = new Archive();
+    final BackupChecker checker;
+    final JobConfig config;
+    final JobInput.Policy policy;
+
+    private final World world;
+    private final Dice dice;
+    private final int failurePerMille;
+    private final int slowPerMille;
+    private final TreeMap<Integer, JobShell> shells = new TreeMap<>();
+    private long outageUntilUs;
+    private Code outage = Code.STORE_UNAVAILABLE;
+    private long healedUs = Long.MAX_VALUE;
+    private boolean isOver;
+    private int asked;
+
+    /** Draws limits of seconds where the server has minutes or days, so that a run reaches them. */
+    public Backups(World world, CutChecker cuts, Dice dice) {
+        this.world = world;
+        this.dice = dice;
+        checker = new BackupChecker(archive, cuts);
+        config = new JobConfig(
+                dice.of(1, 3, 8), 20, dice.of(200, 1_000), 1_000, dice.of(300, 2_000), dice.of(3_000, 8_000));
+        policy = new JobInput.Policy(dice.of(1_000, 4_000, 1 << 30), dice.of(0, 2_000, 1 << 30), "", List.of());
+        failurePerMille = dice.of(0, 0, 10, 50);
+        slowPerMille = dice.of(0, 0, 5, 30);
+    }
+
+    public int completed() {
+        return checker.completed();
+    }
+
+    public void begin() {
+        world.authority().listen(agreed -> checker.onAgreed(agreed.after(), nowUs()));
+        tend();
+    }
+
+    /** Requires that a backup begins and completes after the faults, and that what has expired is deleted. */
+    public void finish() {
+        healedUs = nowUs();
+        Patience patience = new Patience(world.schedule(), LIMIT_US, world::describe);
+        patience.until("a backup completes (B6)", STEP_US, this::hasBackedUp);
+        patience.until(
+                "all jobs have ended, and condemned backups are deleted (B6)",
+                STEP_US,
+                () -> jobs().unended().isEmpty() && jobs().condemned().isEmpty());
+        isOver = true;
+    }
+
+    private boolean hasBackedUp() {
+        return checker.newestUs() >= healedUs;
+    }
+
+    private boolean isHealed() {
+        return nowUs() >= healedUs;
+    }
+
+    boolean isOver() {
+        return isOver;
+    }
+
+    long nowUs() {
+        return world.schedule().nowUs();
+    }
+
+    private Jobs jobs() {
+        return world.authority().latest().jobs();
+    }
+
+    void tell(Node node, JobEffect effect) {
+        world.tellClient(() -> node + " -> " + effect);
+    }
+
+    // ---- the person
+
+    private void tend() {
+        world.nodes().forEach(this::startShell);
+        long wallMs = WallClock.trueMs(world.schedule().nowMs());
+        List<Job> unended = jobs().unended();
+        if (!hasBackedUp() && dice.chance(unended.isEmpty() ? 500 : isHealed() ? 0 : 20)) {
+            asked++;
+            send(new JobChange.Ask(BackupRef.idAt(wallMs, asked), anyOrder("job-" + asked), wallMs));
+        } else if (!isHealed() && !unended.isEmpty() && dice.chance(15)) {
+            send(new JobChange.Fail(dice.pick(unended).id(), Setback.cancelled("by a person"), wallMs));
+        }
+        if (!isOver) {
+            world.schedule().after(STEP_US, this::tend);
+        }
+    }
+
+    private void startShell(Node node) {
+        JobShell former = shells.get(node.index());
+        if (node.isServing() && (former == null || !former.isRunning())) {
+            JobShell shell = new JobShell(this, node, dice.split());
+            shells.put(node.index(), shell);
+            node.later(0, shell::tick);
+        }
+    }
+
+    private JobOrder anyOrder(String name) {
+        if (isHealed() || archive.manifests().isEmpty() || dice.chance(800)) {
+            return dice.chance(100) ? JobOrder.fullBackup(name) : JobOrder.backup(name);
+        }
+        String id = dice.pick(archive.manifests()).heading().ref().id();
+        return dice.chance(500)
+                ? JobOrder.of(Kind.DELETION, name, id)
+                : JobOrder.of(Kind.REHEARSAL, name, dice.chance(500) ? id : Catalogue.LATEST);
+    }
+
+    private void send(JobChange change) {
+        List<Node> leaders =
+                world.nodes().stream().filter(node -> node.authority().leads()).toList();
+        if (!leaders.isEmpty()) {
+            dice.pick(leaders).authority().submit(0, 0, new Command.ChangeJobs(change));
+        }
+    }
+
+    // ---- faults
+
+    /** Mostly short, but at times long enough for a new term or epoch to come in between. */
+    long pinUs() {
+        return dice.between(
+                20L, isHealed() ? 500 : dice.of(500, 500, 5_000, 20_000, dice.of(100_000, 100_000, 1_500_000)));
+    }
+
+    /** Runs the action after the way to the store or back. */
+    void travel(Action arrival) {
+        boolean isSlow = !isHealed() && dice.chance(slowPerMille);
+        world.schedule().after(dice.between(200L, isSlow ? 5_000_000 : 10_000), arrival);
+    }
+
+    /** Throws during an outage of the store. Most outages hit a single request. */
+    void failAtTimes() {
+        if (nowUs() > outageUntilUs && dice.chance(failurePerMille)) {
+            outageUntilUs = nowUs() + (dice.chance(100) ? dice.between(0L, 3_000_000L) : 0);
+            outage = dice.pick(List.of(Code.STORE_UNAVAILABLE, Code.STORE_SLOW, Code.STORE_FULL, Code.STORE_DENIED));
+        }
+        if (!isHealed() && nowUs() <= outageUntilUs) {
+            throw new BackupFailure(outage, "the store is out of order");
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package dev.kvorum.sim.backup;
+
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.lane.cut.CutResult;
+import dev.kvorum.core.node.backup.JobEffect;
+import dev.kvorum.core.node.backup.JobInput;
+import dev.kvorum.core.node.backup.JobRunner;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.Pins;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/** Runs the {@link JobRunner} of one simulated process, and carries out its tasks. */
+final class JobShell implements Leading.Listener {
+    private final Backups backups;
+    private final Archive archive;
+    private final BackupChecker checker;
+    private final Node node;
+    private final int life;
+    private final Dice dice;
+    private final JobRunner runner;
+    private final Set<Long> abandoned = new HashSet<>();
+
+    JobShell(Backups backups, Node node, Dice dice) {
+        this.backups = backups;
+        this.archive = backups.archive;
+        this.checker = backups.checker;
+        this.node = node;
+        this.life = node.life();
+        this.dice = dice;
+        this.runner = new JobRunner(node.id(), backups.config);
+        node.machines().forEach(lane -> lane.leaders().listen(this));
+    }
+
+    boolean isRunning() {
+        return node.life() == life;
+    }
+
+    @Override
+    public void onDecided(int shard, long time, List<StoredObject> objects) {
+        objects.forEach(stored -> checker.cuts.onAnswered(stored, backups.nowUs()));
+    }
+
+    @Override
+    public void onTermEnded(int shard) {
+        // What a term has answered stays owed.
+    }
+
+    void tick() {
+        if (node.authority().isRegistered()) {
+            step(observed(node.authority().durable().state()));
+        }
+        if (!backups.isOver()) {
+            node.later(dice.between(20_000L, 150_000L), this::tick);
+        }
+    }
+
+    private JobInput.Observed observed(AuthorityState state) {
+        var members = Objects.requireNonNull(node.membership()).view();
+        TreeSet<NodeId> alive = new TreeSet<>(state.nodes().keySet());
+        alive.removeIf(id -> id.equals(node.id()) ? !node.answers() : !members.isAlive(id));
+        long clusterMs = node.machines().getFirst().clocks().clusterMs(node.nowMs());
+        return new JobInput.Observed(
+                state, node.authority().leads(), alive, shard -> home(state, shard), clusterMs, backups.policy);
+    }
+
+    private NodeId home(AuthorityState state, int shard) {
+        NodeId home = shard < node.ring().shards() ? node.home(shard) : null;
+        return home == null ? state.shards().get(shard).row().replicas().getFirst() : home;
+    }
+
+    private void step(JobInput input) {
+        if (!backups.isOver()) {
+            runner.step(node.nowMs(), input, this::perform);
+        }
+    }
+
+    private void perform(JobEffect effect) {
+        backups.tell(node, effect);
+        switch (effect) {
+            case JobEffect.Submit(long task, var command) ->
+                node.authority()
+                        .decide(
+                                command,
+                                isAnswered ->
+                                        step(isAnswered ? new JobInput.Done(task) : new JobInput.Unanswered(task)));
+            case JobEffect.ListStore(long task) -> ask(task, () -> new JobInput.Listed(task, archive.catalogue()));
+            case JobEffect.CheckChain(long task, BackupRef ref) -> ask(task, () -> check(task, ref));
+            case JobEffect.WriteManifest order -> ask(order.task(), () -> complete(order));
+            case JobEffect.Delete order -> delete(order, 0);
+            case JobEffect.TakeRange order ->
+                Pins.ask(node, order.cut(), backups.pinUs(), (result, snapshot) -> onCut(order, result, snapshot));
+            case JobEffect.ReadRange order -> ask(order.task(), () -> read(order));
+            case JobEffect.Abandon(long task) -> abandoned.add(task);
+        }
+    }
+
+    private JobInput check(long task, BackupRef ref) {
+        var _ = archive.chain(ref);
+        return new JobInput.Checked(task, archive.manifest(ref));
+    }
+
+    private JobInput complete(JobEffect.WriteManifest order) {
+        archive.complete(order);
+        checker.onManifest(order.heading().ref());
+        return new JobInput.Done(order.task());
+    }
+
+    private JobInput read(JobEffect.ReadRange order) {
+        return new JobInput.RangeRead(
+                order.task(), archive.restore(order.backup(), order.slots()).size(), 0, 0);
+    }
+
+    /** One request for each manifest, and one for the other files, so that a crash can come in between. */
+    private void delete(JobEffect.Delete order, int next) {
+        boolean isLast = next == order.backups().size();
+        request(order.task(), () -> {
+            if (isLast) {
+                order.backups().forEach(archive::deleteFiles);
+            } else {
+                archive.deleteManifest(order.backups().get(next));
+            }
+            checker.onDeleted();
+            return isLast ? () -> step(new JobInput.Done(order.task())) : () -> delete(order, next + 1);
+        });
+    }
+
+    private void onCut(JobEffect.TakeRange order, CutResult result, Map<Key, byte[]> stored) {
+        switch (result) {
+            case CutResult.Refused why -> step(new JobInput.NotCut(order.task(), why));
+            case CutResult.Taken cut -> upload(order, cut, stored);
+        }
+    }
+
+    private void upload(JobEffect.TakeRange order, CutResult.Taken cut, Map<Key, byte[]> stored) {
+        Map<Key, KvObject> snapshot = new TreeMap<>(Key.STORE_ORDER);
+        stored.forEach((key, bytes) -> snapshot.put(key, KvObject.decode(bytes)));
+        if (cut.extent() == CutOrder.Extent.WHOLE) {
+            checker.cuts.onCut(
+                    checker.beginning(order.backup().ref()), order.cut().slots(), snapshot);
+        }
+        ask(
+                order.task(),
+                () -> new JobInput.Taken(order.task(), archive.write(order, dice.any(), cut, snapshot), cut.extent()));
+    }
+
+    private void ask(long task, Supplier<JobInput> work) {
+        request(task, () -> {
+            JobInput result = work.get();
+            return () -> step(result);
+        });
+    }
+
+    /**
+     * Sends the store a request, which takes effect even if the process has ended meanwhile. It may fail before or
+     * after that.
+     *
+     * @param work runs at the store, and returns what the process does next
+     */
+    private void request(long task, Supplier<Action> work) {
+        backups.travel(() -> {
+            Action next = attempt(task, work);
+            backups.travel(() -> node.run(life, next));
+        });
+    }
+
+    private Action attempt(long task, Supplier<Action> work) {
+        try {
+            if (abandoned.contains(task) && dice.chance(500)) {
+                throw new BackupFailure(BackupFailure.Code.CANCELLED, "the task was abandoned");
+            }
+            backups.failAtTimes();
+            Action next = work.get();
+            backups.failAtTimes();
+            return next;
+        } catch (BackupFailure failure) {
+            return () -> step(new JobInput.Failed(task, failure));
+        }
+    }
+}

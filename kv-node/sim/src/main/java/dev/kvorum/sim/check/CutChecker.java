@@ -1,0 +1,105 @@
+package dev.kvorum.sim.check;
+
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Version;
+import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.watch.Histories;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+
+/** Checks each snapshot that a lane calls a whole cut against what was acknowledged before its backup began. */
+public final class CutChecker {
+
+    /**
+     * The moment at which the authority opened a backup.
+     *
+     * @param replicas N−W+1, for the smallest W up to then
+     */
+    public record Beginning(long us, int replicas) {}
+
+    private final DotChecker dots;
+    private final List<Key> keys;
+    private final Histories led;
+    private final ToLongFunction<Key> excusedUntilUs;
+
+    /** For each slot, by virtual time, the highest revision whose client a leader could answer. */
+    private final Map<Integer, TreeMap<Long, Long>> answered = new HashMap<>();
+
+    /** @param keys all that clients write in quorum buckets */
+    public CutChecker(DotChecker dots, List<Key> keys, Histories led, ToLongFunction<Key> excusedUntilUs) {
+        this.dots = dots;
+        this.keys = keys;
+        this.led = led;
+        this.excusedUntilUs = excusedUntilUs;
+    }
+
+    /** Called when a leader hears that the object is decided, and so before it is published. */
+    public void onAnswered(StoredObject stored, long nowUs) {
+        long highest = Math.max(stored.object().highestHlc(), answeredBefore(stored.key(), Long.MAX_VALUE));
+        answersOf(stored.key()).put(nowUs, highest);
+    }
+
+    private TreeMap<Long, Long> answersOf(Key key) {
+        return answered.computeIfAbsent(key.slot(), _ -> new TreeMap<>());
+    }
+
+    private long answeredBefore(Key key, long us) {
+        Map.Entry<Long, Long> last = answersOf(key).lowerEntry(us);
+        return last == null ? 0 : last.getValue();
+    }
+
+    /** @param cut with its tombstones, so that a missed deletion shows like any other missed write */
+    public void onCut(Beginning began, SlotRange slots, Map<Key, KvObject> cut) {
+        for (Key key : keys) {
+            if (slots.contains(key.slot())) {
+                Version shown = dots.shownBy(key, cut.getOrDefault(key, KvObject.ABSENT));
+                dots.owedTo(key, began.us(), began.replicas())
+                        .forEach(promise -> Violation.unless(
+                                shown.covers(promise.version()),
+                                "B1: a cut has %s at %s, without %s",
+                                key,
+                                shown,
+                                promise));
+            }
+        }
+        var histories = led.within(slots);
+        if (!histories.isEmpty() && excusedUntilUs.applyAsLong(histories.firstKey()) == 0) {
+            requireOneMoment(began, histories, cut);
+        }
+    }
+
+    /** The keys of a transaction share one revision, so the shard as it was at any revision holds it whole or not. */
+    private void requireOneMoment(
+            Beginning began, Map<Key, NavigableMap<Long, KvObject>> histories, Map<Key, KvObject> cut) {
+        TreeSet<Long> revisions = new TreeSet<>();
+        histories.values().forEach(states -> revisions.addAll(states.keySet()));
+        long moment = revisions.descendingSet().stream()
+                .filter(revision -> histories.entrySet().stream()
+                        .allMatch(one ->
+                                shows(cut.getOrDefault(one.getKey(), KvObject.ABSENT), one.getValue(), revision)))
+                .findFirst()
+                .orElseThrow(() -> new Violation("B2: a cut shows the leader bucket as it never was: " + cut));
+        for (Key key : histories.keySet()) {
+            long owed = answeredBefore(key, began.us());
+            Violation.unless(moment >= owed, "B1: a cut of %s is at revision %d, before %d", key, moment, owed);
+        }
+    }
+
+    /** A state that can be dead may have been removed, and an older dead one may then have returned. */
+    private static boolean shows(KvObject found, NavigableMap<Long, KvObject> states, long revision) {
+        KvObject state = Objects.requireNonNull(states.floorEntry(revision)).getValue();
+        return found.equals(state)
+                || (found.highestHlc() < state.highestHlc()
+                        && found.newest(Long.MAX_VALUE) == null
+                        && state.newest(Long.MAX_VALUE) == null);
+    }
+}
