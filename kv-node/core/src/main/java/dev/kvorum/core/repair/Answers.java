@@ -20,6 +20,7 @@ import dev.kvorum.core.shard.Replica;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers other replicas that compare their data with this node's. Keeps no state between their requests. */
@@ -76,7 +77,9 @@ final class Answers {
         int first = asked.request.slots().first();
         int shard = here.ring().shardOf(first);
         if (replica.shows(asked.from, asked.request.id(), shard)) {
-            List<Long> trusted = rehashes.trusted(first, leaves);
+            List<Long> trusted = IntStream.range(0, leaves.size())
+                    .mapToObj(i -> rehashes.has(first + i) ? CopyHashAnswer.UNKNOWN : leaves.get(i))
+                    .toList();
             here.send(asked.from, new CopyHashAnswer(asked.request.id(), trusted, here.horizons.ms(shard)));
         }
     }

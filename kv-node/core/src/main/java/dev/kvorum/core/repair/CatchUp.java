@@ -2,14 +2,16 @@ package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
-import dev.kvorum.core.lane.ReplicationMessage.CopyHashAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,18 +20,20 @@ import org.jspecify.annotations.Nullable;
  * passes over each slot once, so later writes cannot keep it from ending. A voter that fails is replaced by the next.
  */
 final class CatchUp {
+    /** Writes in flight make slots differ, but seldom the same ones a tick later. So few are left to be fetched. */
+    private static final int MOST_COMPARISONS = 4;
+
     private final LaneState here;
     private final LocalObjects objects;
-    private final Rehashes rehashes;
     private final CutOrder order;
     private final List<NodeId> untried;
     private int missing;
+    private int comparisons;
     private @Nullable Exchange exchange;
 
-    CatchUp(LaneState here, LocalObjects objects, Rehashes rehashes, CutOrder order) {
+    CatchUp(LaneState here, LocalObjects objects, CutOrder order) {
         this.here = here;
         this.objects = objects;
-        this.rehashes = rehashes;
         this.order = order;
         Row row = here.table().row(order.shard());
         untried = new ArrayList<>(row.voters());
@@ -51,18 +55,26 @@ final class CatchUp {
         while (missing > 0 && exchange == null && !untried.isEmpty()) {
             NodeId peer = untried.removeFirst();
             if (here.view().isVoting(peer)) {
-                Sifting sifting = new Sifting(here, peer, order, rehashes);
-                exchange = sifting;
-                sifting.goOn();
+                comparisons = 0;
+                compare(peer, List.of(order.slots()));
             }
         }
+    }
+
+    private void compare(NodeId peer, List<SlotRange> ranges) {
+        comparisons++;
+        Descent descent = new Descent(here, peer);
+        exchange = descent;
+        descent.compare(ranges);
     }
 
     void onTick() {
         if (exchange != null && (exchange.isOverdue() || !counts(exchange))) {
             next();
-        } else if (exchange instanceof Sifting sifting) {
-            sifting.goOn();
+        } else if (exchange instanceof Descent descent && descent.isDone()) {
+            compare(
+                    descent.peer,
+                    descent.found.keySet().stream().map(SlotRange::ofSlot).toList());
         } else if (exchange instanceof Fetch fetch) {
             fetch.goOn();
         }
@@ -70,15 +82,15 @@ final class CatchUp {
 
     /** A merging node answers too, but may lack writes. A fetch may be long, and is not given up for a late probe. */
     private boolean counts(Exchange with) {
-        return with instanceof Fetch
-                ? here.view().isOpenVoting(with.peer)
-                : here.view().isVoting(with.peer);
+        return with instanceof Descent
+                ? here.view().isVoting(with.peer)
+                : here.view().isOpenVoting(with.peer);
     }
 
-    void onHashAnswer(CopyHashAnswer answer) {
-        if (exchange instanceof Sifting sifting && sifting.awaits(answer.id())) {
-            if (counts(sifting)) {
-                sifting.onAnswer(answer);
+    void onHashAnswer(HashAnswer answer) {
+        if (exchange instanceof Descent descent && descent.awaits(answer.id())) {
+            if (counts(descent)) {
+                descent.onAnswer(answer);
             } else {
                 next();
             }
@@ -86,15 +98,21 @@ final class CatchUp {
     }
 
     void onHashesRead(HashesRead read) {
-        if (exchange instanceof Sifting sifting && sifting.awaits(read.id())) {
-            sifting.onOwnHashes(read.hashes());
-            if (sifting.isDone()) {
-                Fetch fetch = new Fetch(here, sifting.peer, objects, new Fetch.Work(sifting.differing, slot -> {}));
-                exchange = fetch;
-                fetch.goOn();
-                countIfDone(fetch);
+        if (exchange instanceof Descent descent && descent.awaits(read.id())) {
+            descent.onOwnHashes(read.hashes());
+            if (descent.isDone() && (descent.found.isEmpty() || comparisons == MOST_COMPARISONS)) {
+                onCompared(descent);
             }
         }
+    }
+
+    private void onCompared(Descent descent) {
+        BitSet slots = new BitSet();
+        descent.found.keySet().forEach(slots::set);
+        Fetch fetch = new Fetch(here, descent.peer, objects, new Fetch.Work(slots, slot -> {}));
+        exchange = fetch;
+        fetch.goOn();
+        vouchIfDone(fetch);
     }
 
     void onScanned(Scanned page) {
@@ -107,7 +125,7 @@ final class CatchUp {
         if (exchange instanceof Fetch fetch && fetch.awaits(answer.id())) {
             if (counts(fetch) && here.serves() && (answer.objects().isEmpty() || !here.isDiskFull())) {
                 fetch.onAnswer(answer);
-                countIfDone(fetch);
+                vouchIfDone(fetch);
             } else {
                 next();
             }
@@ -117,12 +135,20 @@ final class CatchUp {
     void onMerged(long id) {
         if (exchange instanceof Fetch fetch && fetch.awaits(id)) {
             fetch.onMerged();
-            countIfDone(fetch);
+            vouchIfDone(fetch);
         }
     }
 
-    private void countIfDone(Fetch fetch) {
+    private void vouchIfDone(Fetch fetch) {
         if (fetch.isDone()) {
+            Vouching vouching = new Vouching(here, fetch.peer);
+            exchange = vouching;
+            vouching.ask(order.shard());
+        }
+    }
+
+    void onVouched(long id) {
+        if (exchange instanceof Vouching vouching && vouching.awaits(id)) {
             missing--;
             next();
         }

@@ -16,14 +16,12 @@ import java.util.function.Consumer;
 final class Cuts {
     private final LaneState here;
     private final LocalObjects objects;
-    private final Rehashes rehashes;
     private final Leading leading;
     private final TreeMap<Integer, Cut> byShard = new TreeMap<>();
 
-    Cuts(LaneState here, LocalObjects objects, Rehashes rehashes, Leading leading) {
+    Cuts(LaneState here, LocalObjects objects, Leading leading) {
         this.here = here;
         this.objects = objects;
-        this.rehashes = rehashes;
         this.leading = leading;
     }
 
@@ -35,7 +33,7 @@ final class Cuts {
         } else if (!isSource(order.shard())) {
             here.emit(new ReplicationEffect.CutEnded(asked.id(), Refused.NOT_SOURCE));
         } else {
-            Cut cut = new Cut(here, leading, asked, new CatchUp(here, objects, rehashes, order));
+            Cut cut = new Cut(here, leading, asked, new CatchUp(here, objects, order));
             byShard.put(order.shard(), cut);
             cut.begin();
             cut.goOn();

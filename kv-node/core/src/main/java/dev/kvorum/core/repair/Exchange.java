@@ -7,7 +7,7 @@ import dev.kvorum.core.shard.LaneState;
  * One phase of anti-entropy or of a cut with another replica: comparing hashes, or fetching objects. It waits for one
  * answer at a time, from that replica or from the local store.
  */
-abstract sealed class Exchange permits Descent, Fetch, Sifting {
+abstract sealed class Exchange permits Descent, Fetch, Vouching {
 
     /** The timeout for an answer. Without it, a request lost on a broken connection would stall anti-entropy. */
     static final int PATIENCE_MS = 10_000;

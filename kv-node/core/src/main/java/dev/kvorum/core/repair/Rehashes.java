@@ -2,13 +2,10 @@ package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
-import dev.kvorum.core.lane.ReplicationMessage.CopyHashAnswer;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.Throttle;
 import java.util.BitSet;
-import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the store recompute leaves of its hash tree from the stored objects, a few slots at a time. */
@@ -44,13 +41,6 @@ final class Rehashes {
     /** Whether the hash of this slot is yet to be recomputed, and so may be wrong. */
     boolean has(int slot) {
         return wanted.get(slot) || (piece != null && piece.slots.contains(slot));
-    }
-
-    /** The hashes of the slots from {@code first} on, with {@link CopyHashAnswer#UNKNOWN} where one may be wrong. */
-    List<Long> trusted(int first, List<Long> leaves) {
-        return IntStream.range(0, leaves.size())
-                .mapToObj(i -> has(first + i) ? CopyHashAnswer.UNKNOWN : leaves.get(i))
-                .toList();
     }
 
     void add(SlotRange slots) {

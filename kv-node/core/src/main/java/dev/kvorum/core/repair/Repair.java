@@ -54,7 +54,7 @@ public final class Repair implements Fetching {
         rehashes = new Rehashes(here, here.throttle);
         antiEntropy = new AntiEntropy(here, objects, lane, rehashes);
         answers = new Answers(here, replica, rehashes);
-        cuts = new Cuts(here, objects, rehashes, leading);
+        cuts = new Cuts(here, objects, leading);
     }
 
     public Staging staging() {
@@ -154,11 +154,14 @@ public final class Repair implements Fetching {
     public void onMessage(NodeId from, Comparing message) {
         switch (message) {
             case HashRequest request -> answers.onHashRequest(from, request);
-            case HashAnswer answer -> antiEntropy.onHashAnswer(answer);
+            case HashAnswer answer -> {
+                antiEntropy.onHashAnswer(answer);
+                cuts.tell(catchUp -> catchUp.onHashAnswer(answer));
+            }
             case CopyHashRequest request -> answers.onCopyHashRequest(from, request);
             case CopyHashAnswer answer -> {
                 missingShards.copies.onHashAnswer(from, answer);
-                cuts.tell(catchUp -> catchUp.onHashAnswer(answer));
+                cuts.tell(catchUp -> catchUp.onVouched(answer.id()));
             }
             case FetchRequest request -> answers.onFetchRequest(from, request);
             case FetchAnswer answer -> {

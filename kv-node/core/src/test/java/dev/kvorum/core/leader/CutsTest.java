@@ -51,7 +51,7 @@ class CutsTest {
     }
 
     @Test
-    void equalReplicasCostOneRoundTripAndOneNodeMayBeAway() {
+    void equalReplicasReadNoObjectAndOneNodeMayBeAway() {
         ThreeLanes nodes = cluster(ThreeLanes.QUORUM);
         write(nodes, KEY);
         nodes.kill(0);
@@ -59,7 +59,7 @@ class CutsTest {
         ask(nodes, 2, 2, Extent.PARTIAL);
 
         assertThat(extentAfterPin(nodes, 2)).isEqualTo(Extent.WHOLE);
-        assertThat(nodes.count(ReplicationMessage.CopyHashRequest.class)).isOne();
+        assertThat(nodes.count(ReplicationMessage.HashRequest.class)).isOne();
         assertThat(nodes.count(ReplicationMessage.FetchRequest.class)).isZero();
     }
 
@@ -85,6 +85,17 @@ class CutsTest {
         ask(nodes, 1, 2, Extent.WHOLE);
 
         assertThat(results).containsExactly(Refused.LACKS_REPLICAS, Refused.LACKS_REPLICAS);
+    }
+
+    @Test
+    void equalHashesOfAReplicaWithALaterEpochDoNotCount() {
+        ThreeLanes nodes = cluster(ThreeLanes.QUORUM);
+        nodes.kill(0);
+        nodes.tell(1, ThreeLanes.ring(ThreeLanes.QUORUM, 2, 0));
+
+        ask(nodes, 2, 2, Extent.WHOLE);
+
+        assertThat(results).containsExactly(Refused.LACKS_REPLICAS);
     }
 
     @Test
