@@ -27,6 +27,14 @@ final class CopyOptions {
                     + " this build took")
     private @Nullable String giveUp;
 
+    @Option(
+            names = "--backup",
+            arity = "0..1",
+            paramLabel = "KEYS",
+            description = "after --copy move, measures a backup, an increment and a restore: in a temporary"
+                    + " directory, or in the store that this keys directory names")
+    private @Nullable String backupKeys;
+
     boolean isChosen() {
         return !copies.isEmpty();
     }
@@ -34,6 +42,7 @@ final class CopyOptions {
     void check(Subject subject) {
         Subject.require(giveUp == null || isChosen(), "--give-up needs --copy");
         Subject.require(!giveUp().isRelative() || subject.hasOtherBuild(), "--give-up with a multiple needs --against");
+        Subject.require(backupKeys == null || copies.contains("move"), "--backup needs --copy move");
         if (isChosen()) {
             copies.forEach(Copy::parse);
             subject.checkCopy();
@@ -47,7 +56,7 @@ final class CopyOptions {
                 workload.perSecond(),
                 Duration.ofSeconds(warmUpSeconds),
                 Duration.ofSeconds(workload.seconds()));
-        return new Copies(plan, giveUp());
+        return new Copies(plan, giveUp(), backupKeys);
     }
 
     private GiveUp giveUp() {

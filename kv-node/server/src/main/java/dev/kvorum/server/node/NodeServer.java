@@ -110,6 +110,10 @@ public final class NodeServer {
         return process;
     }
 
+    ServerConfig config() {
+        return config;
+    }
+
     public Metrics metrics() {
         return metrics;
     }

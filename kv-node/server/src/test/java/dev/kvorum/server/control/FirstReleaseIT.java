@@ -58,7 +58,7 @@ public class FirstReleaseIT {
         unpack("/first-release.zip", directory);
     }
 
-    static void unpack(String name, Path directory) throws IOException {
+    public static void unpack(String name, Path directory) throws IOException {
         try (InputStream resource = FirstReleaseIT.class.getResourceAsStream(name);
                 ZipInputStream packed = new ZipInputStream(Objects.requireNonNull(resource))) {
             for (ZipEntry entry = packed.getNextEntry(); entry != null; entry = packed.getNextEntry()) {

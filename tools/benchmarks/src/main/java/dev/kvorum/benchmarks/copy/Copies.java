@@ -27,9 +27,14 @@ public final class Copies {
 
     private final Plan plan;
     private final GiveUp giveUp;
+    private final @Nullable String backupKeys;
     private final List<String> summary = new ArrayList<>(List.of(Outcome.HEAD));
 
-    public Copies(Plan plan, GiveUp giveUp) {
+    private boolean isBackupClean = true;
+
+    /** @param backupKeys null to measure no backup; otherwise see {@link BackupTrial#run} */
+    public Copies(Plan plan, GiveUp giveUp, @Nullable String backupKeys) {
+        this.backupKeys = backupKeys;
         this.plan = plan;
         this.giveUp = giveUp;
     }
@@ -43,7 +48,9 @@ public final class Copies {
         }
         System.out.println();
         summary.forEach(System.out::println);
-        return own.stream().allMatch(Copies::isClean) && others.stream().allMatch(other -> other.lost() == 0);
+        return isBackupClean
+                && own.stream().allMatch(Copies::isClean)
+                && others.stream().allMatch(other -> other.lost() == 0);
     }
 
     private List<Outcome> measureOwn(Supplier<KvorumCluster> build) {
@@ -51,7 +58,13 @@ public final class Copies {
             Filling.fillAndSave("kvorum", cluster, plan.dataset());
             report(limit("files", cluster.withSavedData(Limits::sendFiles)));
             report(limit("RocksDB", cluster.withSavedData(Limits::exportAndImport)));
-            return measure("kvorum", cluster, number -> giveUp.seconds());
+            List<Outcome> outcomes = measure("kvorum", cluster, number -> giveUp.seconds());
+            if (backupKeys != null) {
+                System.out.println("kvorum: backup");
+                Transfer move = outcomes.get(plan.copies().indexOf(Copy.MOVE)).transfer();
+                isBackupClean = new BackupTrial(cluster, plan, move, summary::add).run(backupKeys);
+            }
+            return outcomes;
         }
     }
 

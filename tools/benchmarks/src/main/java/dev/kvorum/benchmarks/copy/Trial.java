@@ -49,14 +49,14 @@ final class Trial {
 
     Outcome run(double mostSeconds) {
         cluster.restore(Map.of());
-        warmUp();
+        warmUp(cluster, plan);
         Traffic traffic =
                 Traffic.start(cluster.addresses().subList(0, copy.targets().getFirst()), ledger, plan.perSecond());
         Histogram atRest;
         Histogram during;
         Transfer transfer;
         try (traffic) {
-            atRest = rest(traffic);
+            atRest = rest(traffic, plan);
             Supplier<Optional<Copy.Progress>> watch = copy.begin(cluster);
             during = traffic.nextPhase();
             transfer = await(watch, mostSeconds, traffic);
@@ -69,7 +69,7 @@ final class Trial {
     }
 
     /** Reads any keys, and writes some with the values that they have, through all nodes. */
-    private void warmUp() {
+    static void warmUp(KvorumCluster cluster, Copies.Plan plan) {
         Dataset dataset = plan.dataset();
         Sweep sweep = new Sweep(
                 "warming up",
@@ -93,7 +93,7 @@ final class Trial {
         Filling.awaitRest(cluster);
     }
 
-    private Histogram rest(Traffic traffic) {
+    static Histogram rest(Traffic traffic, Copies.Plan plan) {
         Pause.of(plan.perSecond() > 0 ? LEAD : Duration.ZERO);
         Histogram atRest = traffic.nextPhase();
         Pause.of(plan.perSecond() > 0 ? plan.rest() : Duration.ZERO);
@@ -131,7 +131,7 @@ final class Trial {
                 counts.failed());
     }
 
-    private static double p99Ms(Histogram latencies) {
+    static double p99Ms(Histogram latencies) {
         return latencies.getTotalCount() == 0 ? Double.NaN : latencies.getValueAtPercentile(99) / 1e6;
     }
 }

@@ -158,6 +158,47 @@ public final class KvorumCluster implements Servers {
         IntStream.range(0, shape.nodes()).forEach(this::awaitSteady);
     }
 
+    /** A directory that is deleted with the cluster. */
+    public Path directory(String name) {
+        return processes.directory(name).toAbsolutePath();
+    }
+
+    /** Replaces all nodes by empty ones, for {@link #foundFrom}. */
+    public void startEmpty() {
+        IntStream.range(0, pids().size()).forEach(processes::kill);
+        processes.stopAll();
+        processes.withFiles(all -> Directories.delete(all.resolve(NODES)));
+        IntStream.range(0, shape.nodes()).forEach(this::startNode);
+        document = document(
+                IntStream.range(0, shape.nodes()).mapToObj(this::awaitIdentity).toList(), shape.read());
+    }
+
+    /** Founds a new cluster from this backup, and returns when it serves clients. */
+    public void foundFrom(String backup) {
+        JsonObject origin = awaitPhase(0, "cluster/search", JsonObject.of("backup", backup), "found")
+                .getJsonObject("origin");
+        JsonObject load =
+                JsonObject.of("founding", document.put("clusterId", "restored").put("origin", origin));
+        List<Integer> nodes = IntStream.range(0, shape.nodes()).boxed().toList();
+        nodes.forEach(node -> admin.send(node, "POST", "cluster/load", load));
+        nodes.forEach(node -> awaitPhase(node, "cluster/load", load, "loaded"));
+        origin.put("restoredAtMs", System.currentTimeMillis());
+        nodes.forEach(node -> admin.found(node, document));
+        nodes.forEach(node -> processes.await(node, patience(), () -> admin.isReady(node)));
+    }
+
+    private JsonObject awaitPhase(int node, String path, JsonObject order, String phase) {
+        JsonObject state = admin.send(node, "POST", path, order);
+        while (!state.getString("phase").equals(phase)) {
+            if (state.getValue("cause") != null) {
+                throw new IllegalStateException("the restore has failed: " + state);
+            }
+            Pause.of(Duration.ofMillis(200));
+            state = admin.send(node, "POST", path, order);
+        }
+        return state;
+    }
+
     /** Hands {@code work} a copy of the first node's saved data directory, and an empty directory. Deletes both. */
     public <T> T withSavedData(BiFunction<Path, Path, T> work) {
         return processes.withFiles(all -> {

@@ -1,0 +1,106 @@
+package dev.kvorum.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A running cluster with a chain of two backups, against harmed files and stores that refuse. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class BackupIT {
+
+    private BackupSite site;
+    private String full;
+    private String increment;
+
+    @BeforeAll
+    void backUp(@TempDir Path directory) throws Exception {
+        site = new BackupSite(directory, 3);
+        site.found(site.document("it", 4));
+        assertThat(site.ask(0, "MSET a 1 b 2 c 3 d 4")).isEqualTo("+OK");
+        full = site.job("backups", JsonObject.of("name", "full"), "completed").getString("id");
+        assertThat(site.ask(0, "DEL a")).isEqualTo(":1");
+        JsonObject second = site.job("backups", JsonObject.of("name", "increment"), "completed");
+        assertThat(second.getString("parent")).isEqualTo(full);
+        increment = second.getString("id");
+    }
+
+    @AfterAll
+    void stop() {
+        site.close();
+    }
+
+    @Test
+    void theUnharmedChainIsRehearsedAndRestored() throws IOException {
+        assertThat(site.ask(0, "DEL b")).isEqualTo(":1");
+
+        assertThat(rehearse("whole", "completed").getLong("keys")).isEqualTo(3);
+        restore("whole", "completed");
+
+        assertThat(site.ask(0, "MGET a b")).isEqualTo("*2 $-1 $1 2");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void harmToTheParentFailsRehearsalAndRestore(BackupSite.Harm harm) throws IOException {
+        site.assertNoticed(harm, full, () -> rehearse(harm.name(), "failed"));
+        site.assertNoticed(harm, full, () -> restore(harm.name(), "failed"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET PUT, 403, SignatureDoesNotMatch, store_denied",
+        "GET PUT, 404, NoSuchBucket, store_missing",
+        "PUT, 507, XMinioStorageFull, store_full",
+        "PUT, 503, ServiceUnavailable, store_unavailable"
+    })
+    void aStoreThatRefusesIsNamedAndCostsNeitherClientsNorBackups(String methods, int status, String word, String code)
+            throws IOException {
+        try (var s3 = new RefusingS3(site.store, methods, status, word)) {
+            site.use(s3.settings() + "\nkeep: 1ms");
+            JsonObject order = JsonObject.of("name", code, "full", true);
+
+            JsonObject job = site.await("backups", order, seen -> seen.encode().contains(word));
+
+            assertThat(job.getJsonObject("cause").getString("code")).isEqualTo(code);
+            assertThat(job.getJsonObject("cause").getString("message"))
+                    .contains("s3://b/", word)
+                    .doesNotContain("made-up");
+            assertThat(site.ask(0, "SET served yes")).isEqualTo("+OK");
+            site.admin.ask(0, "DELETE", "jobs/" + job.getString("id"), "");
+            site.job("backups", order, "failed");
+            site.useDirectory();
+            assertThat(s3.deletions).noneMatch(path -> path.contains(full) || path.contains(increment));
+        }
+    }
+
+    @Test
+    void aBadBackupFileLeavesTheOtherKeysInForce() {
+        site.use("directory: nowhere");
+        JsonObject keys = site.admin.get(0, "node").getJsonObject("keys");
+        site.useDirectory();
+
+        assertThat(keys.getString("backupProblem")).startsWith("backup.yaml: directory must");
+        assertThat(keys.getString("problem")).isNull();
+        assertThat(site.admin.get(0, "node").getJsonObject("keys").getMap())
+                .containsEntry("hash", keys.getString("hash"))
+                .doesNotContainKey("backupProblem");
+    }
+
+    private JsonObject rehearse(String name, String phase) {
+        return site.job("backups/" + increment + "/rehearsals", JsonObject.of("name", name), phase);
+    }
+
+    private JsonObject restore(String name, String phase) {
+        return site.job("restores", JsonObject.of("name", name, "backup", increment, "bucket", "default"), phase);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.kvorum.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.keys.KeyFiles;
+import dev.kvorum.keys.Policy;
+import dev.kvorum.server.json.BootstrapJson;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Real nodes with an encrypted backup store in a directory, and the ways to harm it. */
+final class BackupSite implements AutoCloseable {
+
+    /** Named by the cause that it must give. */
+    enum Harm {
+        FILE_DAMAGED,
+        FILE_MISSING,
+        WRONG_KEY
+    }
+
+    private static final String KEY = "7".repeat(64);
+
+    final Path store;
+    final LoopbackNodes nodes;
+    final Administrator admin;
+
+    private final Path keys;
+    private final int count;
+
+    BackupSite(Path directory, int count) throws Exception {
+        this.count = count;
+        store = Files.createDirectories(directory.resolve("backups"));
+        keys = directory.resolve("keys");
+        writeKeys("directory: " + store, KEY);
+        nodes = new LoopbackNodes(directory, Map.of("KV_NODE_KEYS", keys.toString(), "KVORUM_LOOPS", "1"), count);
+        nodes.buckets.add(BucketSettings.led("led").withDatabase(1));
+        admin = new Administrator(nodes);
+    }
+
+    JsonObject document(String clusterId, int shards) {
+        return new JsonObject(new String(BootstrapJson.write(nodes.document(clusterId)), StandardCharsets.UTF_8))
+                .put("shards", shards);
+    }
+
+    void found(JsonObject document) throws IOException {
+        IntStream.range(0, count).forEach(node -> admin.ask(node, "POST", "cluster", document.encode()));
+        nodes.awaitLinked();
+        nodes.awaitFirstHomes();
+    }
+
+    void useDirectory() {
+        use("directory: " + store);
+    }
+
+    void use(String settings) {
+        use(settings, KEY);
+    }
+
+    private void use(String settings, String key) {
+        writeKeys(settings, key);
+        IntStream.range(0, count)
+                .forEach(node -> nodes.server(node).config().doors().keyring().reread());
+    }
+
+    private void writeKeys(String settings, String key) {
+        var files = new TreeMap<String, byte[]>();
+        Map.of(
+                        "policy.yaml",
+                        Policy.OPEN.text(),
+                        "backup.yaml",
+                        settings,
+                        "backup-key-current",
+                        key,
+                        "backup-access-key-id",
+                        "tester",
+                        "backup-secret-access-key",
+                        "made-up")
+                .forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
+        KeyFiles.write(keys, files);
+    }
+
+    /** Harms a piece of this backup for the time of the work, whose outcome must name cause and file. */
+    void assertNoticed(Harm harm, String backup, Supplier<JsonObject> work) throws IOException {
+        Path piece = files().stream()
+                .filter(file -> file.toString().matches(".*/" + backup + "/.*sst"))
+                .findFirst()
+                .orElseThrow();
+        byte[] whole = Files.readAllBytes(piece);
+        byte[] flipped = whole.clone();
+        flipped[whole.length / 2] ^= 1;
+        switch (harm) {
+            case FILE_DAMAGED -> Files.write(piece, flipped);
+            case FILE_MISSING -> Files.delete(piece);
+            case WRONG_KEY -> use("directory: " + store, "8".repeat(64));
+        }
+        try {
+            JsonObject cause = work.get().getJsonObject("cause");
+            assertThat(cause.getString("code")).isEqualToIgnoringCase(harm.name());
+            assertThat(cause.getString("message"))
+                    .containsPattern(
+                            harm == Harm.WRONG_KEY
+                                    ? "/[-.\\w]+\\.hashes"
+                                    : store.relativize(piece).toString());
+        } finally {
+            Files.write(piece, whole);
+            useDirectory();
+        }
+    }
+
+    List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.walk(store)) {
+            return all.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    /** Repeats a request that changes nothing the second time, until its answer is as wanted. */
+    JsonObject await(String path, JsonObject body, Predicate<JsonObject> wanted) {
+        var answer = new JsonObject();
+        try {
+            LoopbackNodes.awaitTrue(
+                    path,
+                    () -> wanted.test(answer.clear()
+                            .mergeIn(new JsonObject(admin.send(0, "POST", ":9600/admin/v1/" + path, body.encode())
+                                    .body()))));
+        } catch (AssertionError late) {
+            throw new AssertionError(path + " still answers " + answer, late);
+        }
+        return answer;
+    }
+
+    /** Runs a job to its end, which must be this phase. */
+    JsonObject job(String path, JsonObject order, String phase) {
+        JsonObject job = await(path, order, seen -> seen.getValue("endedAtMs") != null);
+        assertThat(job.getString("phase")).as("%s", job).isEqualTo(phase);
+        return job;
+    }
+
+    /** The reply to a command in a database: 0 is a quorum bucket, 1 a leader bucket. */
+    String ask(int database, String line) throws IOException {
+        try (var talk = new RedisTalk(new InetSocketAddress(nodes.host(0), 6380))) {
+            return talk.ask(List.of(List.of("SELECT", "" + database), List.of(line.split(" ", -1))))
+                    .getLast();
+        }
+    }
+
+    @Override
+    public void close() {
+        admin.close();
+        nodes.close();
+    }
+}
