@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The rules for {@code spec.backup} and {@code spec.restore}, as constants for the CRD and as Java for the operator. */
+/** The rules for {@code spec.backup} and {@code spec.restore}: constants for the CRD, and Java for the operator. */
 public final class BackupRules {
 
     public static final String NO_STORE = "spec.restore has no store; set spec.restore.store or spec.backup.store";

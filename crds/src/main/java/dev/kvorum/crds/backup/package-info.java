@@ -1,6 +1,6 @@
 /**
- * What a KVCluster says about backups, and the specs and the status of KVBackup and KVRestore, as immutable records. May
- * import {@code status} and Fabric8.
+ * What a KVCluster says about backups, and the specs and the status of KVBackup and KVRestore, as immutable records.
+ * May import {@code status} and Fabric8.
  */
 @NullMarked
 package dev.kvorum.crds.backup;

@@ -43,8 +43,8 @@ final class Schedule {
     }
 
     /**
-     * Whether one of the times has come since {@code until}. A new schedule is due at once. So is one whose note lies in
-     * the future, because a clock that was a year ahead would otherwise stop it for a year.
+     * Whether one of the times has come since {@code until}. A new schedule is due at once. So is one whose note lies
+     * in the future, because a clock that was a year ahead would otherwise stop it for a year.
      */
     boolean isDue(@Nullable String until, Instant now) {
         return until == null
