@@ -85,7 +85,7 @@ public final class BackupFiles {
                         fields.bytes("bytesPerSecondPerNode", BackupSettings.USUAL_BYTES_PER_SECOND)));
     }
 
-    /** The store from which a cluster is founded: that of backups, unless it has its own. Throws {@link InvalidKeys}. */
+    /** The store from which a cluster is founded; by default that of backups. Throws {@link InvalidKeys}. */
     public Optional<StoreSettings> restore() {
         return parsed(RESTORE, fields -> store(RESTORE, fields)).or(() -> backup().map(BackupSettings::store));
     }

@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Writes and reads a {@code .hashes} file: runs of {@code slot u16, count i8, hashes}. Those of a negative count are gone. */
+/** A {@code .hashes} file: runs of {@code slot u16, count i8, hashes}. Those of a negative count are gone. */
 final class HashList implements HashChanges, AutoCloseable {
 
     private static final int HEADER_BYTES = 3;

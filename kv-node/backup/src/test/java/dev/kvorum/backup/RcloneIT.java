@@ -53,8 +53,8 @@ class RcloneIT {
             Files.createFile(many.resolve("file-" + i));
         }
         Files.createDirectory(directory.resolve("s3/backups"));
-        String command =
-                "rclone serve s3 s3 --config /dev/null --addr 127.0.0.1:0 --auth-key tester,made-up --cert crt --key key";
+        String command = "rclone serve s3 s3 --config /dev/null --addr 127.0.0.1:0 --auth-key tester,made-up"
+                + " --cert crt --key key";
         try {
             STARTED.add(new ProcessBuilder(command.split(" ", -1))
                     .directory(directory.toFile())

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that this build opens a volume in version 7 of the on-disk format. The sample is of a node that was founded from
- * a backup, has run three jobs, and was stopped within a fourth.
+ * Tests that this build opens a volume in version 7 of the on-disk format. The sample is of a node that was founded
+ * from a backup, has run three jobs, and was stopped within a fourth.
  */
 class SeventhFormatIT {
 

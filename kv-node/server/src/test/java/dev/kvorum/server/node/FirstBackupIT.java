@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Founds a cluster from a kept backup in format 1, which every release must restore. The sample is an encrypted chain of
- * two, taken by three nodes with four shards. Never make it anew.
+ * Founds a cluster from a kept backup in format 1, which every release must restore. The sample is an encrypted chain
+ * of two, taken by three nodes with four shards. Never make it anew.
  */
 class FirstBackupIT {
 

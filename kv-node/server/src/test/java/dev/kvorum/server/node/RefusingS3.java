@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An S3 server on loopback that shows a directory as the bucket {@code b}, and refuses some methods. It never writes. */
+/** A read-only S3 server on loopback that shows a directory as the bucket {@code b}, and refuses some methods. */
 final class RefusingS3 implements AutoCloseable {
 
     /** The paths that clients have asked to delete. */

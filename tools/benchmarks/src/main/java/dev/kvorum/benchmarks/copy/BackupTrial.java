@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
-/** Measures a full backup under load, an increment after 1 % of the keys have changed, and a cluster founded from them. */
+/** Measures a full backup under load, an increment of 1 % of the keys, and a cluster founded from them. */
 final class BackupTrial {
 
     private static final Duration LOOK = Duration.ofMillis(200);
@@ -141,10 +141,10 @@ final class BackupTrial {
         report.accept(String.format(Locale.ROOT, format, values));
     }
 
-    /** The size of the table files and write-ahead logs. */
+    /** The size of the table files. The write-ahead logs would count some objects twice. */
     private static long storedBytes(Path volume) {
         try (Stream<Path> files = Files.walk(volume)) {
-            return files.filter(file -> file.toString().matches(".*\\.(sst|log)"))
+            return files.filter(file -> file.toString().endsWith(".sst"))
                     .mapToLong(file -> file.toFile().length())
                     .sum();
         } catch (IOException unread) {

@@ -12,7 +12,7 @@ import java.util.function.LongFunction;
  */
 public final class LiveHashes implements HashChanges {
 
-    /** An entry is the hash, then a mark: the count above 16 bits that hold the slot plus one. A free one has mark 0. */
+    /** An entry is the hash, then a mark: the count above 16 bits that hold the slot plus one. Mark 0 is free. */
     private static final int COUNT_SHIFT = 16;
 
     private final LongFunction<MemorySegment> memory;
