@@ -163,11 +163,9 @@ public class Actor {
             case Action.Grow grow -> grow(grow, seen.cluster());
             case Action.Restore restore -> api.overwrite(restore.patch());
             case Action.MarkClaim mark -> api.applyFirmly(mark.mark());
-            case Action.Load load ->
-                fence.during(() -> nodes.resizing().load(door(load.address(), seen), load.order()));
+            case Action.Load load -> load(load, seen);
             case Action.Found found -> fence.during(() -> nodes.found(door(found.address(), seen), found.document()));
-            case Action.ChangeSettings change ->
-                fence.during(() -> nodes.changeSettings(door(change.address(), seen), change.settings()));
+            case Action.ChangeSettings change -> changeSettings(change, seen);
             case Action.OpenSession open -> fence.during(() -> open(open, seen));
             case Action.DeclareBucket declare -> fence.during(() -> declare(declare, door(declare.address(), seen)));
             case Action.Join join -> fence.during(() -> join(join, seen));
@@ -177,6 +175,14 @@ public class Actor {
             case Action.NoteClaim(PersistentVolumeClaim patch) -> annotate(patch);
             case Action.Replace replace -> replace(replace, seen);
         }
+    }
+
+    private void load(Action.Load load, Observed seen) {
+        fence.during(() -> nodes.resizing().load(door(load.address(), seen), load.order()));
+    }
+
+    private void changeSettings(Action.ChangeSettings change, Observed seen) {
+        fence.during(() -> nodes.changeSettings(door(change.address(), seen), change.settings()));
     }
 
     private void join(Action.Join join, Observed seen) {

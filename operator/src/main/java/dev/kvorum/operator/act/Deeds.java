@@ -84,6 +84,10 @@ final class Deeds {
         return repair.because().startsWith("metadata.annotations.kvorum.dev/");
     }
 
+    private static String growth(Action.Grow grow) {
+        return grow.claim().name() + " to " + ClaimSize.text(grow.request().wantedBytes());
+    }
+
     static String name(Action action) {
         return switch (action) {
             case Action.Create(HasMetadata object) -> name(object);
@@ -93,8 +97,7 @@ final class Deeds {
             case Action.Repair repair -> name(repair.object()) + cause(repair);
             case Action.Remove remove -> name(remove.object()) + " (" + remove.because() + ")";
             case Action.Evict evict -> names(evict);
-            case Action.Grow grow ->
-                grow.claim().name() + " to " + ClaimSize.text(grow.request().wantedBytes());
+            case Action.Grow grow -> growth(grow);
             case Action.Restore restore -> name(restore.patch());
             case Action.MarkClaim mark -> mark.mark().getMetadata().getName();
             case Action.Load load -> load.pod();

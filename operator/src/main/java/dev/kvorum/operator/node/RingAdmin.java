@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 
 /**
- * The calls of the nodes' admin API that fill and resize a cluster. A call may block for some seconds, and throws {@link
+ * The admin calls that fill and resize a cluster. A call may block for some seconds, and throws {@link
  * NodeAdminException} if the node cannot be reached or refuses.
  */
 public interface RingAdmin {

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads a backup into a node that belongs to no cluster yet. A cluster is thus founded only by nodes that hold all
- * their data, and until then everything about it can still be changed. One thread does the work that was asked for last.
+ * their data, and until then everything about it can still be changed. One thread does the latest work.
  */
 public final class Loader implements RestoreControl {
 

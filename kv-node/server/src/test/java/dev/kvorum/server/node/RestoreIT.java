@@ -95,10 +95,8 @@ class RestoreIT {
 
     @Test
     void aNewClusterIsFoundedOnlyWithAllItsDataAndNeverReadsTheBackupAgain() throws Exception {
-        String laterContext = source.http(0, "PUT", "default/keys/later")
-                .headers()
-                .firstValue("Kvorum-Context")
-                .orElseThrow();
+        var later = source.http(0, "PUT", "default/keys/later").headers();
+        String laterContext = later.firstValue("Kvorum-Context").orElseThrow();
         try (var nodes = new LoopbackNodes(directory.resolve("restored"), variables);
                 var admin = new Administrator(nodes)) {
             nodes.buckets.addAll(List.of(CARTS, WIDE));

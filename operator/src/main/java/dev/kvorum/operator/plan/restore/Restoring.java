@@ -34,7 +34,7 @@ public final class Restoring {
     private final List<PodSeen> pods;
     private final String searchName;
 
-    /** For a spec with {@code restore}, when all nodes of the document {@code plain} have answered that they are empty. */
+    /** For a spec with {@code restore}, when all nodes of the document {@code plain} are empty. */
     public Restoring(Observed seen, BootstrapDocument plain) {
         this.wish = Objects.requireNonNull(seen.spec().restore());
         this.plain = plain;
@@ -118,7 +118,7 @@ public final class Restoring {
                         new LoadOrder.Search(searchName, wish.backup(), wish.before(), Founding.word(wish.ifNone())));
     }
 
-    /** Every loading node reports the origin, so {@code latest} keeps its meaning when the one that found it restarts. */
+    /** Every loading node reports the origin, so {@code latest} keeps its meaning when its finder restarts. */
     private Optional<Origin> origin() {
         return reports().flatMap(report -> Stream.ofNullable(report.origin())).findFirst();
     }
