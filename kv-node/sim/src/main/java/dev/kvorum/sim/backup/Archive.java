@@ -122,7 +122,9 @@ final class Archive {
         manifests.remove(ref);
     }
 
+    /** Deletes all that a listing of the directory shows. */
     void deleteFiles(BackupRef ref) {
+        manifests.remove(ref);
         files.remove(ref);
     }
 }

@@ -35,6 +35,10 @@ final class BackupChecker {
     private final Archive archive;
     private final Map<String, CutChecker.Beginning> beginnings = new HashMap<>();
     private final Set<String> ended = new HashSet<>();
+
+    /** A late request may write the manifest of one of these again, until its files are gone. Nothing uses it. */
+    private final Set<String> condemned = new HashSet<>();
+
     private int completed;
     private long newestUs = -1;
 
@@ -57,6 +61,7 @@ final class BackupChecker {
     }
 
     void onAgreed(AuthorityState state, long nowUs) {
+        condemned.addAll(state.jobs().condemned());
         int replicas = state.charter().factor() - state.weakestWrite() + 1;
         state.jobs()
                 .runningBackup()
@@ -78,6 +83,9 @@ final class BackupChecker {
     }
 
     void onManifest(BackupRef ref) {
+        if (condemned.contains(ref.id())) {
+            return;
+        }
         requireFiles(ref);
         Heading heading = archive.manifest(ref).heading();
         var whole = heading.partial() ? heading.parentRef() : Optional.of(ref);
@@ -127,7 +135,7 @@ final class BackupChecker {
         try {
             var _ = archive.chain(ref);
         } catch (BackupFailure failure) {
-            throw new Violation("B4: " + ref + " has a manifest, but " + failure.message());
+            Violation.unless(condemned.contains(ref.id()), "B4: %s has a manifest, but %s", ref, failure.message());
         }
     }
 

@@ -87,7 +87,7 @@ public final class CutChecker {
                         .allMatch(one ->
                                 shows(cut.getOrDefault(one.getKey(), KvObject.ABSENT), one.getValue(), revision)))
                 .findFirst()
-                .orElseThrow(() -> new Violation("B2: a cut shows the leader bucket as it never was: " + cut));
+                .orElseThrow(() -> new Violation("B2: a cut shows the leader bucket as it never was"));
         for (Key key : histories.keySet()) {
             long owed = answeredBefore(key, began.us());
             Violation.unless(moment >= owed, "B1: a cut of %s is at revision %d, before %d", key, moment, owed);

@@ -5,6 +5,7 @@ import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.sim.engine.Violation;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,7 +17,7 @@ public final class Pins {
         void onCut(CutResult result, SortedMap<Key, byte[]> snapshot);
     }
 
-    private record Asked(Asker asker, long pinUs, SortedMap<Key, byte[]> snapshot) {}
+    private record Asked(Asker asker, int shard, long pinUs, SortedMap<Key, byte[]> snapshot) {}
 
     private final Node node;
     private final Loop loop;
@@ -32,7 +33,7 @@ public final class Pins {
     public static void ask(Node node, CutOrder order, long pinUs, Asker asker) {
         node.later(node.handUs(), () -> {
             Pins pins = node.loop(0).ofShard(order.shard()).pins;
-            pins.cuts.put(++pins.lastId, new Asked(asker, pinUs, new TreeMap<>(Key.STORE_ORDER)));
+            pins.cuts.put(++pins.lastId, new Asked(asker, order.shard(), pinUs, new TreeMap<>(Key.STORE_ORDER)));
             pins.loop.step(new ReplicationInput.CutAsked(pins.lastId, order));
         });
     }
@@ -43,6 +44,9 @@ public final class Pins {
             case ReplicationEffect.Pin pin -> pin(pin, Objects.requireNonNull(cuts.get(pin.id())));
             case ReplicationEffect.CutEnded(long id, CutResult result) -> {
                 Asked asked = Objects.requireNonNull(cuts.remove(id), "a cut ends twice");
+                if (result instanceof CutResult.Taken && !node.decided().isComplete(asked.shard, node.id())) {
+                    throw new Violation("rows: " + node + " cuts shard " + asked.shard + " while it is incomplete");
+                }
                 node.later(node.handUs(), () -> asked.asker.onCut(result, asked.snapshot));
             }
         }
