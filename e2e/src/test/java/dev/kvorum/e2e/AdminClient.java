@@ -29,7 +29,12 @@ final class AdminClient implements AutoCloseable {
     record Answer(int status, JsonNode body) {}
 
     AdminClient(Ground ground, String cluster) {
-        String encoded = ground.kubectl("get", "secret", cluster + "-admin", "-o", "jsonpath={.data.token}")
+        this(ground, "default", cluster);
+    }
+
+    AdminClient(Ground ground, String namespace, String cluster) {
+        String encoded = ground.kubectl(
+                        "get", "secret", cluster + "-admin", "-n", namespace, "-o", "jsonpath={.data.token}")
                 .mustSucceed()
                 .out();
         this.token = new String(Base64.getDecoder().decode(encoded.strip()), StandardCharsets.UTF_8).strip();

@@ -16,8 +16,9 @@ record ClusterObjects(JsonNode items) {
     static final String LABEL = "kvorum.dev/cluster";
 
     /** Needs one call of kubectl, for which the KVCluster itself must have the {@link #LABEL}. */
-    static ClusterObjects of(Ground ground, String cluster) {
-        String list = ground.kubectl("get", "kvc,sts,pods,pvc", "-l", LABEL + "=" + cluster, "-o", "json")
+    static ClusterObjects of(Ground ground, String namespace, String cluster) {
+        String list = ground.kubectl(
+                        "get", "kvc,sts,pods,pvc", "-n", namespace, "-l", LABEL + "=" + cluster, "-o", "json")
                 .mustSucceed()
                 .out();
         return new ClusterObjects(Ground.json(list).path("items"));

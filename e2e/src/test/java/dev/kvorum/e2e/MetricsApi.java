@@ -10,8 +10,6 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.e2e.ground.Shell;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.file.Path;
@@ -62,7 +60,7 @@ final class MetricsApi implements AutoCloseable {
         this.ground = ground;
         this.cluster = cluster;
         server = HttpsServer.create(
-                new InetSocketAddress(ownAddress(cluster.nodes().getFirst()), 0), 0);
+                new InetSocketAddress(cluster.nodes().getFirst().addressOfTests(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls(scratch.resolve("key.p12"))));
         server.setExecutor(threads);
         server.createContext("/", this::serve);
@@ -170,14 +168,6 @@ final class MetricsApi implements AutoCloseable {
                 {"metadata":{"namespace":"default","name":"%s"},"timestamp":"%s","window":"%dms",
                  "containers":[{"name":"kv-node","usage":{"cpu":"%dm"}}]}
                 """.formatted(node.name(), Instant.now(), windowMs, Math.round(seconds * 1e6 / (double) windowMs));
-    }
-
-    /** The address of this computer in the cluster's network. Connecting a datagram socket sends nothing. */
-    private static InetAddress ownAddress(Node pod) throws IOException {
-        try (var socket = new DatagramSocket()) {
-            socket.connect(InetAddress.ofLiteral(pod.address()), 9600);
-            return socket.getLocalAddress();
-        }
     }
 
     private static SSLContext tls(Path store) throws IOException, GeneralSecurityException {

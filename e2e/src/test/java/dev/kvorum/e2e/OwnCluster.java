@@ -27,17 +27,29 @@ final class OwnCluster implements AutoCloseable {
     private static final Filling FILLING = new Filling(1_000, 200);
 
     private final Ground ground;
+    private final String namespace;
     private final String name;
     private volatile ClusterObjects seen = new ClusterObjects(MissingNode.getInstance());
     private volatile List<String> doors = List.of();
 
     OwnCluster(Ground ground, String name) {
+        this(ground, "default", name);
+    }
+
+    OwnCluster(Ground ground, String namespace, String name) {
+        this.namespace = namespace;
         this.ground = ground;
         this.name = name;
     }
 
-    /** Creates three nodes in three zones, unless the spec says otherwise, and writes the data. */
+    /** Creates the cluster, and writes the data. */
     void found(String spec) throws Exception {
+        create(spec);
+        FILLING.write(doors);
+    }
+
+    /** Creates three nodes in three zones, unless the spec says otherwise. */
+    void create(String spec) {
         JsonNode manifest = json("""
             {'apiVersion':'kvorum.dev/v1alpha1','kind':'KVCluster',
              'metadata':{'name':'%1$s','labels':{'%2$s':'%1$s'}},
@@ -46,9 +58,8 @@ final class OwnCluster implements AutoCloseable {
                      'resources':{'requests':{'cpu':'100m','memory':'384Mi'},'limits':{'memory':'1Gi'}}}}
             """.formatted(name, ClusterObjects.LABEL, SHARDS));
         merge(manifest.withObjectProperty("spec"), json(spec));
-        ground.apply(manifest.toString());
+        ground.apply(manifest.toString(), "-n", namespace);
         awaitWhole(manifest.at("/spec/replicas").asInt());
-        FILLING.write(doors);
     }
 
     private static void merge(ObjectNode into, JsonNode patch) {
@@ -69,6 +80,8 @@ final class OwnCluster implements AutoCloseable {
         ground.kubectl(
                         "patch",
                         "kvc/" + name,
+                        "-n",
+                        namespace,
                         "--type=merge",
                         "-p",
                         json("{'spec':" + spec + "}").toString())
@@ -179,7 +192,7 @@ final class OwnCluster implements AutoCloseable {
 
     /** What each ready node answers at this path of the admin API; an empty object for one that is silent. */
     List<JsonNode> ask(String path) {
-        try (AdminClient admin = new AdminClient(ground, name)) {
+        try (AdminClient admin = new AdminClient(ground, namespace, name)) {
             return seen.readyNodes().stream()
                     .map(node -> admin.look(node, path))
                     .toList();
@@ -187,7 +200,7 @@ final class OwnCluster implements AutoCloseable {
     }
 
     private ClusterObjects look() {
-        ClusterObjects now = ClusterObjects.of(ground, name);
+        ClusterObjects now = ClusterObjects.of(ground, namespace, name);
         seen = now;
         if (!now.readyNodes().isEmpty()) {
             doors = now.readyNodes().stream().map(Node::address).toList();
@@ -200,14 +213,16 @@ final class OwnCluster implements AutoCloseable {
                 "\n",
                 name + ": " + what,
                 seen.cluster().path("status").toPrettyString(),
-                ground.kubectl("get", "nodes,sts,pods,pvc", "-o", "wide").both(),
+                ground.kubectl("get", "nodes,sts,pods,pvc", "-n", namespace, "-o", "wide")
+                        .both(),
                 ground.kubectl("logs", "-n", "kvorum-system", ground.operator(), "--tail=40")
                         .both()));
     }
 
     @Override
     public void close() {
-        ground.kubectl("delete", "kvc/" + name, "--ignore-not-found").mustSucceed();
+        ground.kubectl("delete", "kvc/" + name, "-n", namespace, "--ignore-not-found")
+                .mustSucceed();
         await("its objects are gone", now -> now.items().isEmpty());
     }
 }

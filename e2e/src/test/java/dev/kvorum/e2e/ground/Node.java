@@ -1,5 +1,9 @@
 package dev.kvorum.e2e.ground;
 
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+
 /**
  * One run of a node of the store, from the start of its process to its end.
  *
@@ -8,6 +12,14 @@ package dev.kvorum.e2e.ground;
  * @param address the address at which tests can reach the node
  */
 public record Node(String name, String process, String address) {
+
+    /** The address of this computer in the node's network. Connecting a datagram socket sends nothing. */
+    public InetAddress addressOfTests() throws IOException {
+        try (var socket = new DatagramSocket()) {
+            socket.connect(InetAddress.ofLiteral(address), 9600);
+            return socket.getLocalAddress();
+        }
+    }
 
     /** The zone, cut out of the pod name {@code <cluster>-<zone>-<ordinal>}. Assumes no dash in the cluster's name. */
     public String zone() {
