@@ -1,0 +1,113 @@
+package dev.kvorum.cli.connection;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kvorum.cli.kube.Kind;
+import dev.kvorum.cli.kube.Resources;
+import dev.kvorum.cli.output.FailedException;
+import dev.kvorum.cli.output.Json;
+import dev.kvorum.keys.Policy;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes from a cluster's Secrets what the user has not given, and reads each at most once. A Secret that the user may
+ * not read counts as empty, because a developer's own binding is enough for the data.
+ */
+final class Secrets {
+
+    private final Resources resources;
+    private final Given given;
+    private final Map<String, Map<String, String>> read = new ConcurrentHashMap<>();
+    private @Nullable Boolean isClosed;
+
+    Secrets(Resources resources, Given given) {
+        this.resources = resources;
+        this.given = given;
+    }
+
+    Login login() {
+        Login login = given.login();
+        if (login.user().isEmpty() || !login.password().isEmpty() || given.hasCertificate()) {
+            return login;
+        }
+        if (binding("password").isEmpty()) {
+            throw new FailedException("the Secret " + login.user() + "-kvuser is missing, or is another cluster's, or"
+                    + " you may not read it, and KVORUM_PASSWORD is not set.\n" + advice(Port.HTTP));
+        }
+        return new Login(binding("username"), binding("password"));
+    }
+
+    String bearer() {
+        return given.bearer(entry(resources.name() + "-admin", "token"));
+    }
+
+    /** Empty for an open cluster, whose nodes may have no keys yet. Kubernetes encrypts the tunnel in any case. */
+    Optional<Tls> tls(Port port) {
+        if (!isClosed() && !given.hasCertificate()) {
+            return Optional.empty();
+        }
+        String stored = entry(resources.name() + (port == Port.ADMIN ? "-admin" : "-keys"), "ca.crt");
+        return Optional.of(given.tls(port, stored.isEmpty() && port != Port.ADMIN ? binding("ca.crt") : stored));
+    }
+
+    private synchronized boolean isClosed() {
+        if (isClosed == null) {
+            String policy = entry(resources.name() + "-keys", "policy.yaml");
+            isClosed = policy.isEmpty()
+                    ? isClosedBySpec()
+                    : Policy.parse(policy.getBytes(UTF_8)).isClosed();
+        }
+        return isClosed;
+    }
+
+    private boolean isClosedBySpec() {
+        JsonNode security = resources.cluster().at("/spec/security");
+        return Json.text(security, "tls").equals("Required")
+                || !security.path("anonymous").asBoolean(true);
+    }
+
+    String advice(Port port) {
+        if (port == Port.ADMIN) {
+            return "You need to read the Secret " + resources.name() + "-admin, or a --user with an admin role.";
+        }
+        try {
+            List<String> users = resources.list(Kind.KVUSERS).stream()
+                    .map(Resources::nameOf)
+                    .limit(10)
+                    .toList();
+            return users.isEmpty()
+                    ? "Make a user with: kvorum user create NAME --bucket BUCKET. Then add --user NAME."
+                    : "Add --user " + String.join(" or --user ", users)
+                            + "; the password is read from the user's Secret.";
+        } catch (FailedException mayNotList) {
+            return "Add --user with the name of a KVUser; the password is read from its Secret.";
+        }
+    }
+
+    private String binding(String key) {
+        String secret = given.login().user() + "-kvuser";
+        boolean isOurs = secret.matches("[a-z0-9][-a-z0-9]*")
+                && entry(secret, "host").startsWith(resources.name() + "-kv." + resources.namespace() + ".");
+        return isOurs ? entry(secret, key) : "";
+    }
+
+    private String entry(String secret, String key) {
+        return read.computeIfAbsent(secret, this::ifAllowed).getOrDefault(key, "");
+    }
+
+    private Map<String, String> ifAllowed(String secret) {
+        try {
+            return resources.secret(secret);
+        } catch (FailedException e) {
+            if (FailedException.describe(e).contains("(Forbidden)")) {
+                return Map.of();
+            }
+            throw e;
+        }
+    }
+}

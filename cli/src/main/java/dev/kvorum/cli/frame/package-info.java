@@ -1,0 +1,5 @@
+/** What all subcommands share: options, connection, terminal and exit codes. */
+@NullMarked
+package dev.kvorum.cli.frame;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,127 @@
+package dev.kvorum.cli.kube;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.cli.output.FailedException;
+import dev.kvorum.cli.output.Json;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The KVCluster of this name, and the objects in its namespace. Each call asks Kubernetes anew. */
+public record Resources(KubeApi api, String namespace, String name) {
+
+    /** The KVClusters of a namespace, or of all if that is empty, by name. */
+    public static List<Resources> clusters(KubeApi api, String namespace) {
+        String list = api.get(Kind.KVCLUSTERS.path(namespace))
+                .orElseThrow(
+                        () -> new FailedException("this Kubernetes cluster knows no KVClusters: install the operator"));
+        return Json.items(Json.parse(list), "items").stream()
+                .map(each -> new Resources(api, Json.text(each, "metadata", "namespace"), nameOf(each)))
+                .sorted(Comparator.comparing(Resources::name))
+                .toList();
+    }
+
+    public static String nameOf(JsonNode object) {
+        return Json.text(object, "metadata", "name");
+    }
+
+    /** The condition of this type, or a missing node. */
+    public static JsonNode condition(JsonNode object, String type) {
+        return Json.items(object, "status", "conditions").stream()
+                .filter(each -> Json.text(each, "type").equals(type))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    /** Whether {@code Ready} is true, and was not judged for an earlier spec. */
+    public static boolean isReady(JsonNode object) {
+        JsonNode ready = condition(object, "Ready");
+        return Json.text(ready, "status").equals("True")
+                && ready.path("observedGeneration").asLong(Long.MAX_VALUE)
+                        >= object.at("/metadata/generation").asLong();
+    }
+
+    public JsonNode cluster() {
+        return require(Kind.KVCLUSTERS, name);
+    }
+
+    public Optional<JsonNode> get(Kind kind, String object) {
+        return api.get(kind.path(namespace, object)).map(Json::parse);
+    }
+
+    public JsonNode require(Kind kind, String object) {
+        return get(kind, object)
+                .orElseThrow(() -> new FailedException(
+                        kind.plural() + "/" + object + " does not exist in the namespace " + namespace));
+    }
+
+    /** The objects that belong to the cluster; of events, all in its namespace. */
+    public List<JsonNode> list(Kind kind) {
+        return switch (kind) {
+            case KVCLUSTERS -> List.of(cluster());
+            case EVENTS -> items(kind.path(namespace));
+            case KVUSERS, KVBACKUPS, KVRESTORES ->
+                items(kind.path(namespace)).stream().filter(this::isNamedBy).toList();
+            case STATEFULSETS, PODS, SERVICES, PERSISTENTVOLUMECLAIMS, SECRETS ->
+                items(kind.path(namespace) + "?labelSelector=kvorum.dev%2Fcluster%3D" + Kind.checked(name));
+        };
+    }
+
+    /** Whether {@code spec.cluster} of the object is this cluster. */
+    public boolean isNamedBy(JsonNode object) {
+        JsonNode cluster = object.at("/spec/cluster");
+        return cluster.path("name").asText(cluster.asText()).equals(name)
+                && cluster.path("namespace").asText(namespace).equals(namespace);
+    }
+
+    private List<JsonNode> items(String path) {
+        return Json.items(Json.parse(api.get(path).orElse("")), "items");
+    }
+
+    /** The entries of a Secret as texts; none if it does not exist. */
+    public Map<String, String> secret(String secret) {
+        Map<String, String> entries = new TreeMap<>();
+        get(Kind.SECRETS, secret)
+                .ifPresent(found -> found.path("data")
+                        .forEachEntry((key, value) ->
+                                entries.put(key, new String(Base64.getDecoder().decode(value.asText("")), UTF_8))));
+        return entries;
+    }
+
+    /** Creates an object of Kvorum's group; {@code kind} is spelled as in a manifest. */
+    public JsonNode create(String kind, String object, JsonNode spec) {
+        ObjectNode manifest =
+                Json.object().put("apiVersion", "kvorum.dev/v1alpha1").put("kind", kind);
+        manifest.putObject("metadata").put("name", object).put("namespace", namespace);
+        manifest.set("spec", spec);
+        return Json.parse(
+                api.create(Kind.valueOf(kind.toUpperCase(Locale.ROOT) + "S").path(namespace), manifest));
+    }
+
+    public void patch(Kind kind, String object, JsonNode patch) {
+        api.patch(kind, namespace, object, patch);
+    }
+
+    /** Sets the annotation {@code kvorum.dev/WORD}, and returns a document that says so. */
+    public JsonNode annotate(Kind kind, String object, String word, String text) {
+        ObjectNode patch = Json.object();
+        patch.withObject("/metadata/annotations").put("kvorum.dev/" + word, text);
+        patch(kind, object, patch);
+        return Json.object()
+                .put("object", kind.plural() + "/" + object)
+                .put("annotation", "kvorum.dev/" + word)
+                .put("value", text);
+    }
+
+    public void delete(Kind kind, String object) {
+        api.delete(kind.path(namespace, object));
+    }
+}
