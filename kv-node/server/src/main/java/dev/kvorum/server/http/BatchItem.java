@@ -116,6 +116,9 @@ record BatchItem(Target target, Operation operation, Options options) {
 
     private static JsonText value(Sibling value, ValueText.Form form, JsonText json) {
         form.field(value, json);
+        if (value.expiresAtMs() != 0) {
+            json.field("expiresAtMs", value.expiresAtMs());
+        }
         return json.field("contentType", ContentTypes.shown(value));
     }
 

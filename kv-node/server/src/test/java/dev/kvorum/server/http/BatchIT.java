@@ -35,6 +35,7 @@ class BatchIT extends HttpTalk {
                 .contains("'value':{'n':1e400}", "'keyBase64':'/w==','status':200,'valueBase64':'/g=='");
         assertThat(column(send(client, request("POST", PATH + "?values=base64", body(GET))), "valueBase64"))
                 .containsExactly("eyJuIjoxZTQwMH0=");
+        assertThat(answer.body()).containsOnlyOnce("\"expiresAtMs\":");
         assertThat(batch("").body()).isEqualTo("{\"results\":[]}");
     }
 
