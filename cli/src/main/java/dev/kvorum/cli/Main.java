@@ -2,6 +2,7 @@ package dev.kvorum.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.cli.console.ConsoleCommand;
 import dev.kvorum.cli.frame.Invocation;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.MisuseException;
@@ -30,6 +31,7 @@ import picocli.CommandLine.ParameterException;
         sortOptions = false,
         subcommands = {
             // Looking
+            ConsoleCommand.class,
             // Keys and values
             // Acting
             CommandLine.HelpCommand.class,

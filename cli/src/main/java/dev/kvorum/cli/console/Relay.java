@@ -1,0 +1,90 @@
+package dev.kvorum.cli.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.cli.connection.Answer;
+import dev.kvorum.cli.connection.Connection;
+import dev.kvorum.cli.connection.Request;
+import dev.kvorum.cli.kube.Kind;
+import dev.kvorum.cli.kube.Resources;
+import dev.kvorum.cli.output.FailedException;
+import dev.kvorum.cli.output.Json;
+import dev.kvorum.cli.output.MisuseException;
+import java.util.List;
+
+/** Gets the answers to the pages' questions. Any thread may call. */
+final class Relay {
+
+    private final Connection connection;
+    private final ConsoleServer.Access access;
+    private volatile List<String> nodes = List.of();
+
+    Relay(Connection connection, ConsoleServer.Access access) {
+        this.connection = connection;
+        this.access = access;
+    }
+
+    Reply answer(Question question) {
+        try {
+            return switch (question) {
+                case Question.About() -> reply(about());
+                case Question.Admin(String path) -> reply(connection.send(Request.admin("GET", path)));
+                case Question.Stats(String node) -> stats(node);
+                case Question.Resource() -> reply(resources().cluster());
+                case Question.Decisions() -> reply(decisions());
+                case Question.Listing(String path) -> reply(connection.send(Request.door("GET", path)));
+                case Question.Batch(String path, String body) ->
+                    reply(connection.send(Request.door("POST", path).body("application/json", body.getBytes(UTF_8))));
+            };
+        } catch (FailedException | MisuseException failed) {
+            // A node may have come back at another address.
+            nodes = List.of();
+            return Reply.refusal(502, String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private JsonNode about() {
+        return Json.object()
+                .put(
+                        "name",
+                        connection
+                                .resources()
+                                .map(all -> all.namespace() + "/" + all.name())
+                                .orElse(""))
+                .put("kubernetes", connection.resources().isPresent())
+                .put("write", access == ConsoleServer.Access.WRITE);
+    }
+
+    private Reply stats(String node) {
+        List<String> known = nodes;
+        if (!known.contains(node)) {
+            known = connection.nodes();
+            nodes = known;
+        }
+        return known.contains(node)
+                ? reply(connection.send(node, Request.admin("GET", "stats")))
+                : Reply.refusal(404, "No such node runs.");
+    }
+
+    private JsonNode decisions() {
+        ObjectNode list = Json.object();
+        resources().list(Kind.EVENTS).stream()
+                .filter(event -> Json.text(event, "reason").equals("AutoscalerDecided"))
+                .forEach(list.putArray("items")::add);
+        return list;
+    }
+
+    private Resources resources() {
+        return connection.resources().orElseThrow(() -> new FailedException("This needs Kubernetes."));
+    }
+
+    private static Reply reply(Answer answer) {
+        return Reply.json(answer.status(), answer.text());
+    }
+
+    private static Reply reply(JsonNode document) {
+        return Reply.json(200, document.toString());
+    }
+}
