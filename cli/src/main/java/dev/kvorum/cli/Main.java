@@ -2,6 +2,13 @@ package dev.kvorum.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.cli.bucket.DelCommand;
+import dev.kvorum.cli.bucket.ExportCommand;
+import dev.kvorum.cli.bucket.GetCommand;
+import dev.kvorum.cli.bucket.ImportCommand;
+import dev.kvorum.cli.bucket.PutCommand;
+import dev.kvorum.cli.bucket.ScanCommand;
+import dev.kvorum.cli.bucket.WatchCommand;
 import dev.kvorum.cli.console.ConsoleCommand;
 import dev.kvorum.cli.frame.Invocation;
 import dev.kvorum.cli.output.FailedException;
@@ -33,6 +40,13 @@ import picocli.CommandLine.ParameterException;
             // Looking
             ConsoleCommand.class,
             // Keys and values
+            GetCommand.class,
+            PutCommand.class,
+            DelCommand.class,
+            ScanCommand.class,
+            WatchCommand.class,
+            ImportCommand.class,
+            ExportCommand.class,
             // Acting
             CommandLine.HelpCommand.class,
         })

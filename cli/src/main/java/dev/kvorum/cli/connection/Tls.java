@@ -23,9 +23,9 @@ import javax.net.ssl.TrustManagerFactory;
  * @param cas verify certificate and name; if empty, those of the Java runtime do
  * @param pinned if not empty, exactly these certificates are trusted instead, as the operator does at the admin door
  */
-record Tls(String cas, String pinned, String certificate, String key) {
+public record Tls(String cas, String pinned, String certificate, String key) {
 
-    SSLContext context() {
+    public SSLContext context() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(identity(), trust(), null);

@@ -1,0 +1,75 @@
+package dev.kvorum.cli.bucket;
+
+import dev.kvorum.cli.pairs.PairFormat;
+import dev.kvorum.cli.transfer.Export;
+import dev.kvorum.cli.transfer.Session;
+import dev.kvorum.cli.transfer.Tally;
+import dev.kvorum.cli.transfer.Walk;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code kvorum export}. */
+@Command(name = "export", description = "Write the keys of a bucket as JSON lines or CSV.")
+public final class ExportCommand extends TransferCommand {
+
+    @Option(names = "--to", paramLabel = "FILE", description = "Instead of the standard output.")
+    String to = "-";
+
+    @Option(names = "--format", paramLabel = "jsonl|csv", description = "By default csv for a file *.csv, else jsonl.")
+    @Nullable
+    PairFormat format;
+
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only the keys that begin so.")
+    String prefix = "";
+
+    @Override
+    void transfer(Tally tally) throws IOException {
+        Path file = Path.of(to).toAbsolutePath();
+        if (printsPairs()) {
+            write(printed(), tally);
+        } else if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            // A pipe, device or link must not be replaced.
+            write(new BufferedOutputStream(Files.newOutputStream(file)), tally);
+        } else {
+            replace(file, tally);
+        }
+    }
+
+    /** An export that fails leaves the former file, and no part that could pass for the whole. */
+    private void replace(Path file, Tally tally) throws IOException {
+        Path directory = Objects.requireNonNull(file.getParent()).toRealPath();
+        Path partial = Files.createTempFile(directory, file.getFileName() + ".", ".partial");
+        partial.toFile().deleteOnExit();
+        write(new BufferedOutputStream(Files.newOutputStream(partial, StandardOpenOption.DSYNC), 1 << 20), tally);
+        Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private void write(OutputStream out, Tally tally) throws IOException {
+        PairFormat byName = to.toLowerCase(Locale.ROOT).endsWith(".csv") ? PairFormat.CSV : PairFormat.JSONL;
+        try (out;
+                Session session = session()) {
+            Walk.bucket(session, prefix, new Export(out, format == null ? byName : format, tally));
+        }
+    }
+
+    @Override
+    String verb() {
+        return "exported";
+    }
+
+    @Override
+    boolean printsPairs() {
+        return to.equals("-");
+    }
+}

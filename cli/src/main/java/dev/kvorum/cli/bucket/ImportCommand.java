@@ -1,0 +1,154 @@
+package dev.kvorum.cli.bucket;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.cli.connection.SecretFile;
+import dev.kvorum.cli.connection.Tls;
+import dev.kvorum.cli.output.FailedException;
+import dev.kvorum.cli.output.MisuseException;
+import dev.kvorum.cli.pairs.PairFormat;
+import dev.kvorum.cli.pairs.PairReader;
+import dev.kvorum.cli.transfer.Export;
+import dev.kvorum.cli.transfer.Import;
+import dev.kvorum.cli.transfer.RedisAddress;
+import dev.kvorum.cli.transfer.RedisSource;
+import dev.kvorum.cli.transfer.Session;
+import dev.kvorum.cli.transfer.Tally;
+import java.io.File;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code kvorum import}. */
+@Command(name = "import", description = "Store keys from JSON lines, CSV or a running Redis.")
+public final class ImportCommand extends TransferCommand {
+
+    private static final String ADDRESS = "redis[s]://[user@]host[:port][/database]";
+
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "SOURCE",
+            description = "A file, - for the standard input, or " + ADDRESS + ".")
+    String from = "";
+
+    @Option(names = "--resume", paramLabel = "FILE", description = "Keep the progress there, and go on from it.")
+    @Nullable
+    Path progress;
+
+    @Option(names = "--dry-run", description = "Store nothing; print what is read as JSON lines.")
+    boolean isDry;
+
+    @Option(names = "--encoding", paramLabel = "NAME", description = "Of a file that is not Unicode: windows-1252, …")
+    Charset encoding = UTF_8;
+
+    @Option(names = "--cluster", description = "Fail unless it is a Redis Cluster. One is also found without this.")
+    boolean mustBeCluster;
+
+    @Option(names = "--redis-password-file", paramLabel = "FILE", description = "Instead of REDISCLI_AUTH.")
+    String passwordFile = "";
+
+    @Option(names = "--redis-ca", paramLabel = "FILE", description = "The CA of Redis's certificate.")
+    String caFile = "";
+
+    @Option(names = "--redis-certificate", paramLabel = "FILE", description = "A client certificate for Redis.")
+    String certificateFile = "";
+
+    @Option(names = "--redis-key", paramLabel = "FILE", description = "The key of that certificate.")
+    String keyFile = "";
+
+    private long readBytes;
+    private long fileBytes;
+
+    @Override
+    void transfer(Tally tally) throws IOException {
+        if (from.contains("://")) {
+            fromRedis(tally);
+        } else if (mustBeCluster || !(passwordFile + caFile + certificateFile + keyFile).isEmpty()) {
+            throw new MisuseException("--cluster and --redis-… need --from " + ADDRESS);
+        } else {
+            fromFile(tally);
+        }
+    }
+
+    private void fromFile(Tally tally) throws IOException {
+        fileBytes = new File(from).length();
+        try (InputStream in = counting(open(from));
+                OutputStream out = printed()) {
+            if (isDry) {
+                PairReader.read(in, encoding, new Export(out, PairFormat.JSONL, tally));
+                return;
+            }
+            try (Session session = session()) {
+                new Import(session, bucket(), progress, tally).from(in, encoding);
+            }
+        }
+    }
+
+    private void fromRedis(Tally tally) throws IOException {
+        try (RedisSource redis = redis();
+                OutputStream out = printed()) {
+            if (mustBeCluster && !redis.isCluster()) {
+                throw new FailedException("this Redis belongs to no cluster; leave out --cluster");
+            } else if (isDry) {
+                redis.read(new Export(out, PairFormat.JSONL, tally));
+                return;
+            }
+            try (Session session = session()) {
+                new Import(session, bucket(), progress, tally).from(redis);
+            }
+        }
+    }
+
+    private RedisSource redis() {
+        RedisAddress address = RedisAddress.parse(from)
+                .orElseThrow(
+                        () -> new MisuseException(
+                                "the address of a Redis is " + ADDRESS
+                                        + ". Other users can see arguments, so give a password in REDISCLI_AUTH or --redis-password-file"));
+        if (!address.isTls() && !(caFile + certificateFile).isEmpty()) {
+            throw new MisuseException("certificates need TLS: begin the address with rediss://");
+        } else if (certificateFile.isEmpty() != keyFile.isEmpty()) {
+            throw new MisuseException("--redis-certificate and --redis-key go together");
+        }
+        String password = passwordFile.isEmpty() ? terminal().streams().variable("REDISCLI_AUTH") : text(passwordFile);
+        Tls tls = new Tls(text(caFile), "", text(certificateFile), text(keyFile));
+        return new RedisSource(address, password, address.isTls() ? tls.context() : null);
+    }
+
+    private static String text(String file) {
+        return file.isEmpty() ? "" : SecretFile.read(file);
+    }
+
+    private InputStream counting(InputStream file) {
+        return new FilterInputStream(file) {
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                int count = super.read(into, offset, length);
+                readBytes += Math.max(0, count);
+                return count;
+            }
+        };
+    }
+
+    @Override
+    Share share() {
+        return new Share(readBytes, fileBytes);
+    }
+
+    @Override
+    String verb() {
+        return isDry ? "read" : "imported";
+    }
+
+    @Override
+    boolean printsPairs() {
+        return isDry;
+    }
+}

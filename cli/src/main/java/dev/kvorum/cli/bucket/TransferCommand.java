@@ -1,0 +1,112 @@
+package dev.kvorum.cli.bucket;
+
+import dev.kvorum.cli.connection.Login;
+import dev.kvorum.cli.output.FailedException;
+import dev.kvorum.cli.output.Json;
+import dev.kvorum.cli.pairs.FormatException;
+import dev.kvorum.cli.transfer.Session;
+import dev.kvorum.cli.transfer.Tally;
+import dev.kvorum.cli.transfer.TransferException;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.util.Arrays;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+
+/** What import and export share: their session, their progress line and their summary. */
+abstract class TransferCommand extends BucketCommand implements Callable<Integer> {
+
+    /** Moves the keys, and counts them in the tally. */
+    abstract void transfer(Tally tally) throws IOException;
+
+    /** What has happened to the counted keys, such as "imported". */
+    abstract String verb();
+
+    /** Whether the standard output is taken, so that the summary must go to the standard error. */
+    abstract boolean printsPairs();
+
+    /** The progress bar's end, and how far it has come; no bar without a total. */
+    record Share(long done, long total) {}
+
+    Share share() {
+        return new Share(0, 0);
+    }
+
+    @Override
+    public final Integer call() throws IOException {
+        Tally tally = new Tally(terminal()::note, this::showProgress);
+        try {
+            transfer(tally);
+        } catch (TransferException | FormatException e) {
+            String cause = FailedException.describe(e);
+            throw new FailedException(
+                    cause + advice(cause) + (tally.keys() > 0 ? "\nStopped with " + summary(tally) : ""), e);
+        }
+        String json = Json.object()
+                .put("keys", tally.keys())
+                .put("expired", tally.expired())
+                .put("problems", tally.problems())
+                .toString();
+        Consumer<String> print = printsPairs() ? terminal()::note : terminal()::line;
+        print.accept(terminal().isJson() ? json : summary(tally));
+        return tally.problems() > 0 ? 1 : 0;
+    }
+
+    private String advice(String cause) {
+        if (!cause.matches(".* refuses: (NOAUTH|WRONGPASS).*")) {
+            return "";
+        }
+        return "\n"
+                + (cause.startsWith("Redis")
+                        ? "Give its password in REDISCLI_AUTH or --redis-password-file."
+                        : connection().loginAdvice());
+    }
+
+    private void showProgress(Tally tally) {
+        if (tally.keys() % 100 == 0) {
+            Share share = share();
+            terminal().progress(share.done(), share.total(), summary(tally));
+        }
+    }
+
+    private String summary(Tally tally) {
+        return counted(tally.keys(), "key") + " " + verb()
+                + (tally.expired() > 0 ? ", " + tally.expired() + " already expired" : "")
+                + (tally.problems() > 0 ? ", " + counted(tally.problems(), "problem") : "");
+    }
+
+    private static String counted(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    final Session session() {
+        Login login = connection().login();
+        return Session.inBucket(bucket(), this::dial, login.user(), login.password());
+    }
+
+    private Socket dial() throws IOException {
+        try {
+            return connection().dialResp();
+        } catch (FailedException e) {
+            // Kubernetes may list no pod for a moment.
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** The standard output, which fails when it is closed or full. */
+    final OutputStream printed() {
+        return new BufferedOutputStream(new OutputStream() {
+            @Override
+            public void write(int one) {
+                terminal().value(new byte[] {(byte) one});
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                terminal().value(Arrays.copyOfRange(bytes, offset, offset + length));
+            }
+        });
+    }
+}

@@ -1,0 +1,137 @@
+package dev.kvorum.cli.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.cli.pairs.Pair;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One RESP2 connection. Unlike a client library, it skips a reply that is too large instead of holding it. */
+final class Wire implements AutoCloseable {
+
+    static final String TOO_LARGE = "it has more than 8 MB, at 16 bytes more for each element, name and score";
+
+    private static final int SILENCE_MOST_MS = 20_000;
+    private static final int LINE_MOST_BYTES = 16_384;
+    private static final int DEPTH_MOST = 8;
+
+    private final Socket socket;
+    private final InputStream in;
+    private final OutputStream out;
+    private long roomBytes;
+
+    Wire(Socket socket) throws IOException {
+        this.socket = socket;
+        socket.setSoTimeout(SILENCE_MOST_MS);
+        socket.setTcpNoDelay(true);
+        in = new BufferedInputStream(socket.getInputStream());
+        out = new BufferedOutputStream(socket.getOutputStream(), 65_536);
+    }
+
+    /** Writes on another thread: a server may wait until replies are read, and only reads have a time limit. */
+    void send(List<Words> commands) {
+        Thread.startVirtualThread(() -> {
+            try {
+                for (Words command : commands) {
+                    command.writeTo(out);
+                }
+                out.flush();
+            } catch (IOException _) {
+                close();
+            }
+        });
+    }
+
+    /** The next replies, as the items of one. */
+    Reply read(int count) throws IOException {
+        List<Reply> replies = new ArrayList<>();
+        while (replies.size() < count) {
+            roomBytes = Pair.MOST_BYTES;
+            Reply reply = next(0);
+            replies.add(roomBytes < 0 ? new Reply(Reply.Type.ERROR, TOO_LARGE.getBytes(UTF_8), List.of()) : reply);
+        }
+        return Reply.of(replies);
+    }
+
+    private Reply next(int depth) throws IOException {
+        require(depth < DEPTH_MOST);
+        roomBytes -= Pair.PART_BYTES;
+        int mark = nextByte();
+        require("+:-$*".indexOf(mark) >= 0);
+        Reply line = new Reply(mark == '-' ? Reply.Type.ERROR : Reply.Type.VALUE, line(), List.of());
+        if (mark != '$' && mark != '*') {
+            return line;
+        }
+        int length = length(line);
+        return length < 0 ? Reply.NULL : mark == '$' ? bulk(length) : array(length, depth);
+    }
+
+    private Reply bulk(int length) throws IOException {
+        roomBytes -= length;
+        byte[] bytes = in.readNBytes(roomBytes < 0 ? 0 : length);
+        in.skipNBytes(2L + length - bytes.length);
+        return new Reply(Reply.Type.VALUE, bytes, List.of());
+    }
+
+    private Reply array(int length, int depth) throws IOException {
+        List<Reply> items = new ArrayList<>();
+        for (int i = 0; i < length; i++) {
+            Reply item = next(depth + 1);
+            if (roomBytes >= 0) {
+                items.add(item);
+            }
+        }
+        return Reply.of(items);
+    }
+
+    private byte[] line() throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        for (int next = nextByte(); next != '\r'; next = nextByte()) {
+            require(line.size() < LINE_MOST_BYTES);
+            line.write(next);
+        }
+        require(nextByte() == '\n');
+        return line.toByteArray();
+    }
+
+    private int nextByte() throws IOException {
+        int next = in.read();
+        if (next < 0) {
+            throw new EOFException("the connection was closed");
+        }
+        return next;
+    }
+
+    private static int length(Reply line) throws ProtocolException {
+        try {
+            return Integer.parseInt(line.text());
+        } catch (NumberFormatException _) {
+            throw new ProtocolException("a length in the answer is no number");
+        }
+    }
+
+    private static void require(boolean holds) throws ProtocolException {
+        if (!holds) {
+            throw new ProtocolException("the answer is not RESP; check the port, and whether it wants TLS");
+        }
+    }
+
+    @Override
+    public void close() {
+        try (socket) {
+            // Otherwise TLS would wait for a blocked write, to send its closing notice behind it.
+            socket.setSoLinger(true, 0);
+        } catch (IOException _) {
+            // It is closed already.
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.kvorum.cli.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Level;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ports;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.server.node.NodeServer;
+import java.io.IOException;
+import java.io.Writer;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+
+/** A real node in this JVM, and a real Redis beside it. */
+final class Servers {
+
+    static final String HOST = "127.68.38.1";
+    static final int REDIS_PORT = 6390;
+    static final String PASSWORD = "made up";
+
+    private final Process redis;
+    private final NodeServer node;
+
+    Servers(Path directory) throws IOException {
+        node = new NodeServer(
+                ServerConfig.load(
+                        null,
+                        Map.of(
+                                "KVORUM_NAME",
+                                "n",
+                                "KVORUM_ZONE",
+                                "z",
+                                "KVORUM_DATA_DIR",
+                                directory.resolve("node").toString(),
+                                "KVORUM_BIND_HOST",
+                                HOST,
+                                "KVORUM_LOOPS",
+                                "1",
+                                "KVORUM_OBJECT_CACHE_BYTES",
+                                "33554432",
+                                "KVORUM_REQUEST_TIMEOUT_MS",
+                                "30000")),
+                () -> {});
+        redis = new ProcessBuilder("env", "LC_ALL=C", "redis-server", "-")
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("redis.log").toFile())
+                .start();
+        try (Writer settings = redis.outputWriter(UTF_8)) {
+            settings.write("bind %s%nport %s%nrequirepass '%s'%nsave ''%n".formatted(HOST, REDIS_PORT, PASSWORD));
+        }
+    }
+
+    void start() {
+        node.start().await();
+        NodeId id = Objects.requireNonNull(node.process().identity()).id();
+        var nodes = List.of(new RingNode(id, "n", "z", 1, HOST, new Ports(8080, 6379, 7600, 7601, 9600)));
+        var buckets = Stream.concat(
+                        Stream.of("default", "first", "second", "resumed").map(BucketSettings::named),
+                        Stream.of("led", "led-copy").map(BucketSettings::led))
+                .toList();
+        node.process()
+                .found(new Bootstrap(
+                        "it", 1, 4, 1, Level.QUORUM, Level.QUORUM, Durability.FSYNC, nodes, List.of(id), buckets))
+                .await();
+        await(() -> {
+            try (Session source = redis(0);
+                    Session target = bucket("led")) {
+                return source.ask("LLEN", "a").number()
+                        == target.ask("LLEN", "a").number();
+            }
+        });
+    }
+
+    static void await(Callable<Boolean> condition) {
+        Awaitility.await().atMost(Duration.ofSeconds(90)).ignoreExceptions().until(condition);
+    }
+
+    static Session redis(int database) {
+        return new Session(
+                "Redis",
+                () -> new Socket(HOST, REDIS_PORT),
+                Words.login("", PASSWORD),
+                List.of(Words.of("SELECT", database)));
+    }
+
+    static Session bucket(String name) {
+        return Session.inBucket(name, () -> new Socket(HOST, 6379), "", "");
+    }
+
+    void stop() {
+        redis.destroyForcibly().onExit().join();
+        node.stop().toCompletionStage().toCompletableFuture().join();
+    }
+}

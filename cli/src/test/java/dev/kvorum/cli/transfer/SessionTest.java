@@ -1,0 +1,64 @@
+package dev.kvorum.cli.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class SessionTest {
+
+    private final List<String> seen = new ArrayList<>();
+
+    @Test
+    void onlyWhatWasOverloadedOrUnansweredIsRepeated() {
+        run("+OK|+1|-BUSY overloaded wait|-ERR value_too_large|$5|cu", "-LOADING starting now|", "+OK|+2|+4|");
+        assertThat(seen).containsExactly("a 1", "c ERR value_too_large", "b 2", "d 4");
+    }
+
+    @Test
+    void aHugeReplyIsSkippedAndTheNextIsRead() {
+        run("+OK|*2|$9000000|" + "x".repeat(9_000_000) + "|:1|+2|+3|+4|");
+        assertThat(seen).containsExactly("a " + Wire.TOO_LARGE, "b 2", "c 3", "d 4");
+    }
+
+    @Test
+    void aFullDiskOrAWrongPortEndsTheRunAtOnce() {
+        assertThatThrownBy(() -> run("+OK|-READONLY storage_full here|")).hasMessageContaining("storage_full");
+        assertThatThrownBy(() -> run("HTTP/1.1 400 Bad Request|")).hasMessageContaining("not RESP");
+    }
+
+    /** Each script is all that one connection answers before it breaks. */
+    private void run(String... scripts) {
+        Iterator<String> next = List.of(scripts).iterator();
+        try (Session session = Session.inBucket("shop", () -> answering(next.next()), "", "")) {
+            session.run(Stream.of("a", "b", "c", "d")
+                    .map(key -> new Session.Call(
+                            List.of(Words.of("GET", key)),
+                            reply -> seen.add(key + " " + reply.item(0).text())))
+                    .toList());
+        }
+    }
+
+    private static Socket answering(String script) {
+        return new Socket() {
+            @Override
+            public InputStream getInputStream() {
+                return new ByteArrayInputStream(script.replace("|", "\r\n").getBytes(UTF_8));
+            }
+
+            @Override
+            public OutputStream getOutputStream() {
+                return OutputStream.nullOutputStream();
+            }
+        };
+    }
+}
