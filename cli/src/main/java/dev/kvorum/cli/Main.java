@@ -48,7 +48,6 @@ import picocli.CommandLine.ParameterException;
             ImportCommand.class,
             ExportCommand.class,
             // Acting
-            CommandLine.HelpCommand.class,
         })
 public final class Main {
 
