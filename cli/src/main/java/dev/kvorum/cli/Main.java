@@ -2,6 +2,14 @@ package dev.kvorum.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.cli.acting.ApproveCommand;
+import dev.kvorum.cli.acting.BackupCommand;
+import dev.kvorum.cli.acting.KeysCommand;
+import dev.kvorum.cli.acting.RecoverCommand;
+import dev.kvorum.cli.acting.ReplaceCommand;
+import dev.kvorum.cli.acting.RestartCommand;
+import dev.kvorum.cli.acting.RestoreCommand;
+import dev.kvorum.cli.acting.UserCommand;
 import dev.kvorum.cli.bucket.DelCommand;
 import dev.kvorum.cli.bucket.ExportCommand;
 import dev.kvorum.cli.bucket.GetCommand;
@@ -10,23 +18,27 @@ import dev.kvorum.cli.bucket.PutCommand;
 import dev.kvorum.cli.bucket.ScanCommand;
 import dev.kvorum.cli.bucket.WatchCommand;
 import dev.kvorum.cli.console.ConsoleCommand;
+import dev.kvorum.cli.frame.Frame;
 import dev.kvorum.cli.frame.Invocation;
-import dev.kvorum.cli.output.FailedException;
-import dev.kvorum.cli.output.MisuseException;
+import dev.kvorum.cli.looking.CapacityCommand;
+import dev.kvorum.cli.looking.MembersCommand;
+import dev.kvorum.cli.looking.PlanCommand;
+import dev.kvorum.cli.looking.ReportCommand;
+import dev.kvorum.cli.looking.RingCommand;
+import dev.kvorum.cli.looking.StatusCommand;
+import dev.kvorum.cli.looking.TransitionsCommand;
 import dev.kvorum.cli.output.Streams;
 import dev.kvorum.cli.output.Terminal;
-import dev.kvorum.keys.InvalidKeys;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine.ParameterException;
 
 /** The command {@code kvorum}. It exits with 0 when done, 1 after a failure and 2 after a mistake in its arguments. */
 @Command(
@@ -38,6 +50,13 @@ import picocli.CommandLine.ParameterException;
         sortOptions = false,
         subcommands = {
             // Looking
+            StatusCommand.class,
+            RingCommand.class,
+            MembersCommand.class,
+            PlanCommand.class,
+            TransitionsCommand.class,
+            CapacityCommand.class,
+            ReportCommand.class,
             ConsoleCommand.class,
             // Keys and values
             GetCommand.class,
@@ -48,6 +67,16 @@ import picocli.CommandLine.ParameterException;
             ImportCommand.class,
             ExportCommand.class,
             // Acting
+            BackupCommand.class,
+            RestoreCommand.class,
+            UserCommand.class,
+            ReplaceCommand.class,
+            RestartCommand.class,
+            ApproveCommand.class,
+            RecoverCommand.class,
+            KeysCommand.class,
+            Completion.class,
+            Version.class,
         })
 public final class Main {
 
@@ -70,20 +99,28 @@ public final class Main {
     public static int run(Streams streams, Optional<Path> checkout, String... arguments) {
         try (var invocation = new Invocation(streams, checkout)) {
             boolean hasColour = new Terminal(streams, Terminal.Format.TABLE).hasColour();
-            CommandLine line = new CommandLine(new Main(invocation))
-                    .setExpandAtFiles(false)
-                    .setCaseInsensitiveEnumValuesAllowed(true)
-                    .setUsageHelpWidth(100)
-                    .setUsageHelpLongOptionsMaxWidth(28)
+            CommandLine line = Frame.around(new Main(invocation), invocation::terminal)
                     .setColorScheme(CommandLine.Help.defaultColorScheme(
                             hasColour ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF))
                     .setOut(new PrintWriter(streams.out().stream(), true, UTF_8))
-                    .setErr(new PrintWriter(streams.err().stream(), true, UTF_8))
-                    .setParameterExceptionHandler((mistake, _) -> misused(mistake, invocation.terminal()))
-                    .setExecutionExceptionHandler((failure, _, _) -> failed(failure, invocation.terminal()));
+                    .setErr(new PrintWriter(streams.err().stream(), true, UTF_8));
+            if (arguments.length > 0 && arguments[0].equals("__complete")) {
+                Completion.candidates(line, List.of(arguments).subList(1, arguments.length))
+                        .forEach(invocation.terminal()::line);
+                return 0;
+            }
             line.getSubcommands().values().forEach(Main::shortenHelp);
-            return line.execute(arguments);
+            return line.execute(spelledOut(arguments));
         }
+    }
+
+    private static String[] spelledOut(String... arguments) {
+        return switch (arguments.length == 0 ? "" : arguments[0]) {
+            case "help" ->
+                Stream.concat(Stream.of(arguments).skip(1), Stream.of("--help")).toArray(String[]::new);
+            case "--version" -> new String[] {"version"};
+            default -> arguments;
+        };
     }
 
     /** Leaves the options of all commands out of a subcommand's help, where they would bury its own. */
@@ -100,31 +137,5 @@ public final class Main {
                         UsageMessageSpec.SECTION_KEY_FOOTER,
                         help -> help.footer() + "\nkvorum --help lists the options for cluster, login and output.\n");
         line.getSubcommands().values().forEach(Main::shortenHelp);
-    }
-
-    private static int misused(ParameterException mistake, Terminal terminal) {
-        CommandLine line = mistake.getCommandLine();
-        String message = FailedException.describe(mistake).replaceFirst("^Error: ", "");
-        if (message.matches("(?s)Unknown option.*'--(password|token)['=].*")) {
-            message = "other users can see arguments, so use KVORUM_PASSWORD or KVORUM_TOKEN, or a file";
-        }
-        terminal.note("kvorum: " + message);
-        if (message.startsWith("Missing required subcommand")) {
-            line.usage(line.getErr(), CommandLine.Help.Ansi.OFF);
-        } else {
-            CommandLine.UnmatchedArgumentException.printSuggestions(mistake, line.getErr());
-            terminal.note("See " + line.getCommandSpec().qualifiedName() + " --help.");
-        }
-        return 2;
-    }
-
-    private static int failed(Exception failure, Terminal terminal) throws Exception {
-        int code = switch (failure) {
-            case MisuseException _ -> 2;
-            case FailedException _, InvalidKeys _, IOException _, UncheckedIOException _ -> 1;
-            default -> throw failure;
-        };
-        terminal.note("kvorum: " + FailedException.describe(failure));
-        return code;
     }
 }

@@ -108,7 +108,7 @@ public final class Connection implements AutoCloseable {
         return send(node, Request.admin("GET", path)).json();
     }
 
-    /** The first answer whose status is below 500. */
+    /** The first answer whose status is below 500, or that blames the backup store, which all nodes share. */
     public Answer send(Request request) {
         return atAnyNode(request.port, node -> send(node, request));
     }
@@ -252,7 +252,7 @@ public final class Connection implements AutoCloseable {
             throw new Missed(what + ".\n" + route.loginAdvice(request.port), true);
         } else if (answer.status() == 403 && answer.code().equals("tls_required")) {
             throw new Missed("the cluster serves only over TLS: use https:// in its address", true);
-        } else if (answer.status() >= 500) {
+        } else if (answer.status() >= 500 && !answer.code().equals("backup_store_failed")) {
             boolean isUnapplied =
                     Json.text(Json.parse(answer.text()), "outcome").equals("not_applied");
             throw failure(node + ": " + answer.detail(), request.isRepeatable || isUnapplied);
@@ -265,10 +265,14 @@ public final class Connection implements AutoCloseable {
                 : new FailedException(message + "; the request may have taken effect");
     }
 
-    private static String silence(String node, Port port, Throwable failure) {
+    private String silence(String node, Port port, Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateException) {
-                return "the certificate of " + node + " is not trusted (" + cause.getMessage() + ").\n"
+                // After the pod's name, the JDK tries the tunnel's address, and reports only that.
+                boolean lacksPod = resources().isPresent()
+                        && FailedException.describe(cause).contains("matching IP address");
+                String why = lacksPod ? "it does not name the pod" : cause.getMessage();
+                return "the certificate of " + node + " is not trusted (" + why + ").\n"
                         + (port == Port.ADMIN
                                 ? "Give --admin-ca with peer-N.crt, or with ca.crt of the Secret CLUSTER-admin."
                                 : "Give --ca with the cluster's ca.crt, and use a name that the certificate has.");

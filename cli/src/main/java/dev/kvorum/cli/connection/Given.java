@@ -2,24 +2,24 @@ package dev.kvorum.cli.connection;
 
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.MisuseException;
-import dev.kvorum.cli.output.Streams;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /** The credentials and certificates that the user gave in files and variables. What was not given is empty. */
 final class Given {
 
     private final Target target;
-    private final Streams streams;
+    private final Function<String, String> variables;
     private final Map<String, String> files = new ConcurrentHashMap<>();
 
-    Given(Target target, Streams streams) {
+    Given(Target target, Function<String, String> variables) {
         this.target = target;
-        this.streams = streams;
+        this.variables = variables;
     }
 
     Login login() {
-        String user = target.user.isEmpty() ? streams.variable("KVORUM_USER") : target.user;
+        String user = target.user.isEmpty() ? variables.apply("KVORUM_USER") : target.user;
         if (user.contains(":")) {
             throw new MisuseException("--user takes only a name; put the password into KVORUM_PASSWORD");
         }
@@ -34,6 +34,10 @@ final class Given {
             throw new FailedException("the admin token must be one line of ASCII");
         }
         return token.isEmpty() ? "" : "Bearer " + token;
+    }
+
+    boolean hasAdminCa() {
+        return !target.adminCa.isEmpty();
     }
 
     boolean hasCertificate() {
@@ -55,7 +59,7 @@ final class Given {
     }
 
     private String secret(String file, String variable) {
-        return file.isEmpty() ? streams.variable(variable) : read(file);
+        return file.isEmpty() ? variables.apply(variable) : read(file);
     }
 
     /** Remembers the content, because a pipe such as {@code <(pass show kv)} can be read only once. */

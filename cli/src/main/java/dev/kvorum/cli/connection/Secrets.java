@@ -52,6 +52,10 @@ final class Secrets {
             return Optional.empty();
         }
         String stored = entry(resources.name() + (port == Port.ADMIN ? "-admin" : "-keys"), "ca.crt");
+        if (stored.isEmpty() && port == Port.ADMIN && !given.hasAdminCa()) {
+            throw new FailedException("to verify the admin door you need to read the Secret " + resources.name()
+                    + "-admin, or give its ca.crt as --admin-ca");
+        }
         return Optional.of(given.tls(port, stored.isEmpty() && port != Port.ADMIN ? binding("ca.crt") : stored));
     }
 

@@ -116,7 +116,7 @@ public final class Target {
 
     /** Finds the cluster. Inside a checkout that is the local one, unless the options name another. */
     public Connection connect(Terminal terminal, Optional<Path> checkout) {
-        var given = new Given(this, terminal.streams());
+        var given = new Given(this, terminal.streams()::variable);
         if (!servers.isEmpty() || !adminServers.isEmpty()) {
             if (!(cluster + namespace + context + kubeconfig).isEmpty()) {
                 throw new MisuseException("name the cluster either by its address or through Kubernetes");
@@ -126,6 +126,11 @@ public final class Target {
         boolean isLocal = checkout.isPresent() && (context + kubeconfig).isEmpty();
         KubeApi api = isLocal ? new StandInApi(checkout.get()) : kubectl(terminal.streams());
         return new Connection(new Pods(find(api, terminal), given));
+    }
+
+    /** A connection whose credentials all come from the cluster's Secrets. */
+    public static Connection bySecrets(Resources cluster) {
+        return new Connection(new Pods(cluster, new Given(new Target(), _ -> "")));
     }
 
     private KubeApi kubectl(Streams streams) {

@@ -2,9 +2,11 @@ package dev.kvorum.cli.frame;
 
 import dev.kvorum.cli.connection.Connection;
 import dev.kvorum.cli.kube.Resources;
+import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.MisuseException;
 import dev.kvorum.cli.output.Terminal;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,15 @@ public abstract class Subcommand {
     /** The checkout, if {@code ./kvorum} runs this command. */
     protected final Optional<Path> checkout() {
         return invocation().checkout;
+    }
+
+    /** Waits between two looks at something that takes a while. */
+    protected static void pause() {
+        try {
+            Thread.sleep(Duration.ofSeconds(1));
+        } catch (InterruptedException e) {
+            throw FailedException.interrupted(e);
+        }
     }
 
     protected final CommandSpec root() {

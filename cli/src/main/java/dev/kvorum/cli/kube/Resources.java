@@ -86,6 +86,23 @@ public record Resources(KubeApi api, String namespace, String name) {
         return Json.items(Json.parse(api.get(path).orElse("")), "items");
     }
 
+    /** The operator's pods in a namespace; fails if there are none. */
+    public List<JsonNode> operators(String where) {
+        List<JsonNode> pods =
+                items(Kind.PODS.path(where) + "?labelSelector=app.kubernetes.io%2Fcomponent%3Doperator").stream()
+                        .filter(pod -> nameOf(pod).contains("kvorum"))
+                        .toList();
+        if (pods.isEmpty()) {
+            throw new FailedException("the namespace " + where + " has no pod of the operator");
+        }
+        return pods;
+    }
+
+    public String log(JsonNode pod, String query) {
+        return api.get(Kind.PODS.path(Json.text(pod, "metadata", "namespace"), nameOf(pod)) + "/log?" + query)
+                .orElseThrow(() -> new FailedException("the pod is gone"));
+    }
+
     /** The entries of a Secret as texts; none if it does not exist. */
     public Map<String, String> secret(String secret) {
         Map<String, String> entries = new TreeMap<>();

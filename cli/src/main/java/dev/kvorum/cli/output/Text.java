@@ -1,5 +1,6 @@
 package dev.kvorum.cli.output;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -75,6 +76,11 @@ public final class Text {
             amount /= 1_000;
         }
         return amount + " " + UNITS.get(unit);
+    }
+
+    /** Milliseconds since 1970 as a time in UTC; empty for 0, which a missing field reads as. */
+    public static String moment(long epochMs) {
+        return epochMs == 0 ? "" : Instant.ofEpochSecond(epochMs / 1_000).toString();
     }
 
     public static String time(long seconds) {

@@ -3,7 +3,10 @@ package dev.kvorum.sim;
 import dev.kvorum.sim.swarm.Scenario;
 import java.util.Arrays;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /**
  * The parsed command line of the simulator.
@@ -46,55 +49,79 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
      * @throws IllegalArgumentException naming the wrong argument
      */
     static Options parse(String... arguments) {
-        Options options = new Options(Mode.SEEDS, Scenario.SWARM, 1, 0, 0, "", 1);
-        for (int i = 0; i < arguments.length; i++) {
-            String name = arguments[i];
-            Mode flag = flag(name);
-            if (flag != null) {
-                options = options.with(flag);
-                continue;
-            }
-            if (i + 1 == arguments.length) {
-                throw new IllegalArgumentException(name + " needs a value, or is no option");
-            }
-            options = options.with(name, arguments[++i]);
+        var given = new Given();
+        try {
+            new CommandLine(given)
+                    .setExpandAtFiles(false)
+                    .setOverwrittenOptionsAllowed(true)
+                    .parseArgs(arguments);
+        } catch (ParameterException wrong) {
+            throw wrong.getCause() instanceof IllegalArgumentException own
+                    ? own
+                    : new IllegalArgumentException(wrong.getMessage(), wrong);
         }
-        long seeds = options.seeds > 0 ? options.seeds : options.mode == Mode.BUGS ? BUG_SEEDS : SEEDS;
-        return new Options(
-                options.mode,
-                options.scenario,
-                options.firstSeed,
-                seeds,
-                options.seconds,
-                options.bug,
-                options.catches);
+        long seeds = given.seeds > 0 ? given.seeds : given.mode == Mode.BUGS ? BUG_SEEDS : SEEDS;
+        return new Options(given.mode, given.scenario, given.firstSeed, seeds, given.seconds, given.bug, given.catches);
     }
 
-    private static @Nullable Mode flag(String name) {
-        return switch (name) {
-            case "--bugs" -> Mode.BUGS;
-            case "--exhaustive" -> Mode.EXHAUSTIVE;
-            default -> null;
-        };
-    }
+    /** What picocli fills in, in the order of the arguments. */
+    @Command
+    static final class Given {
+        private Mode mode = Mode.SEEDS;
+        private Scenario scenario = Scenario.SWARM;
+        private long firstSeed = 1;
+        private long seeds;
+        private int seconds;
+        private String bug = "";
+        private int catches = 1;
 
-    private Options with(Mode next) {
-        return new Options(next, scenario, firstSeed, seeds, seconds, bug, catches);
-    }
+        @Option(names = "--seeds")
+        void setSeeds(String value) {
+            seeds = number("--seeds", value, 1);
+        }
 
-    private Options with(String name, String value) {
-        return switch (name) {
-            case "--seeds" -> new Options(mode, scenario, firstSeed, number(name, value, 1), seconds, bug, catches);
-            case "--first-seed" -> new Options(mode, scenario, number(name, value, 0), seeds, seconds, bug, catches);
-            case "--seed" -> new Options(Mode.REPLAY, scenario, number(name, value, 0), 1, seconds, bug, catches);
-            case "--seconds" ->
-                new Options(mode, scenario, firstSeed, seeds, (int) number(name, value, 1), bug, catches);
-            case "--scenario" -> new Options(mode, scenario(value), firstSeed, seeds, seconds, bug, catches);
-            case "--bug" -> new Options(Mode.BUGS, scenario, firstSeed, seeds, seconds, bug(value), catches);
-            case "--catches" ->
-                new Options(mode, scenario, firstSeed, seeds, seconds, bug, (int) number(name, value, 1));
-            default -> throw new IllegalArgumentException("there is no option " + name);
-        };
+        @Option(names = "--first-seed")
+        void setFirstSeed(String value) {
+            firstSeed = number("--first-seed", value, 0);
+        }
+
+        @Option(names = "--seed")
+        void replay(String value) {
+            mode = Mode.REPLAY;
+            firstSeed = number("--seed", value, 0);
+            seeds = 1;
+        }
+
+        @Option(names = "--seconds")
+        void setSeconds(String value) {
+            seconds = (int) number("--seconds", value, 1);
+        }
+
+        @Option(names = "--scenario")
+        void setScenario(String value) {
+            scenario = Options.scenario(value);
+        }
+
+        @Option(names = "--bug")
+        void plant(String value) {
+            mode = Mode.BUGS;
+            bug = Options.bug(value);
+        }
+
+        @Option(names = "--bugs")
+        void plantAll(boolean isAsked) {
+            mode = isAsked ? Mode.BUGS : mode;
+        }
+
+        @Option(names = "--exhaustive")
+        void exhaust(boolean isAsked) {
+            mode = isAsked ? Mode.EXHAUSTIVE : mode;
+        }
+
+        @Option(names = "--catches")
+        void setCatches(String value) {
+            catches = (int) number("--catches", value, 1);
+        }
     }
 
     private static long number(String name, String value, long least) {

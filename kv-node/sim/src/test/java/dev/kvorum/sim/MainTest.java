@@ -49,12 +49,12 @@ class MainTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--seeds,,--seeds needs a value",
+        "--seeds,,Missing required parameter for option '--seeds'",
         "--seeds,0,--seeds is a whole number of at least 1",
         "--seed,x,--seed is a whole number",
         "--scenario,storm,there is no scenario \"storm\"",
         "--bug,typo,there is no bug \"typo\" to plant",
-        "--speed,1,there is no option --speed",
+        "--speed,1,Unknown options: '--speed'",
     })
     void refusesWhatItDoesNotKnowAndSaysHowItIsUsed(String name, String value, String message) {
         assertThat(value == null ? run(name) : run(name, value)).isEqualTo(2);

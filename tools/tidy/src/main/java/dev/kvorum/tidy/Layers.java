@@ -107,7 +107,8 @@ final class Layers {
     static final ArchRule SIM_STANDS_ON_CORE_ALONE = classes()
             .that(resideInAPackage(SIM))
             .should()
-            .onlyDependOnClassesThat(resideInAnyPackage(SIM, CORE, "java..", "javax.tools..", "org.jspecify.."))
+            .onlyDependOnClassesThat(
+                    resideInAnyPackage(SIM, CORE, "java..", "javax.tools..", "picocli..", "org.jspecify.."))
             .because("it is the second shell around the same machines")
             .allowEmptyShould(true);
 
@@ -157,7 +158,7 @@ final class Layers {
             .allowEmptyShould(true);
 
     static final ArchRule KUBERNETES_SIDE_KNOWS_NO_STORE = noClasses()
-            .that(resideInAnyPackage(CRDS, OPERATOR, LOCAL))
+            .that(resideInAnyPackage(CRDS, OPERATOR, LOCAL, "dev.kvorum.cli.."))
             .should()
             .dependOnClassesThat(resideInAnyPackage(CORE, STORAGE, BACKUP, SERVER, SIM))
             .because("they share no class path with a node, only its admin door")

@@ -102,6 +102,18 @@ class LauncherTest {
     }
 
     @Test
+    void theCommandGetsWhatConcernsNodesAndKeys() throws Exception {
+        Files.createDirectories(checkout.resolve(".kvorum"));
+        Files.writeString(
+                Files.createDirectories(checkout.resolve("cli/target")).resolve("kvorum.jar"), "");
+
+        assertThat(run("ring", "-o", "json").said()).contains("kvorum.jar ring -o json");
+        assertThat(run("status", "demo").said()).contains("kvorum.jar status demo");
+        assertThat(run("get", "a", "-u", "shop").said()).contains("kvorum.jar get a -u shop");
+        assertThat(directory.resolve("maven-calls")).doesNotExist();
+    }
+
+    @Test
     void afterAPullTheBuildOfTheFormerVersionAnswersAndStopsItsCluster() throws Exception {
         Files.writeString(checkout.resolve("pom.xml"), POM.replace("kv-node/sim", "tools/local"));
         Files.createDirectories(checkout.resolve(".kvorum"));

@@ -1,7 +1,7 @@
 package dev.kvorum.local.launch;
 
+import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.local.kubelet.Programs;
-import dev.kvorum.local.launch.command.FailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ record Builds(Program node, Program operator) {
 
     private static final List<String> OPERATOR = List.of("-Xmx256m", "-XX:TieredStopAtLevel=1");
 
-    static Builds find(Home home) throws FailedException, IOException {
+    static Builds find(Home home) throws IOException {
         Path operator = home.checkout().resolve("operator/target/quarkus-app/quarkus-run.jar");
         if (!Files.exists(operator)) {
             throw new FailedException("the operator is not built (" + operator + " is missing): mvn package");
@@ -42,7 +42,7 @@ record Builds(Program node, Program operator) {
         return home.checkout().resolve("tools/images/src/main/resources/dev/kvorum/images/" + program + ".classes");
     }
 
-    private static Path nodeJar(Path target) throws FailedException, IOException {
+    private static Path nodeJar(Path target) throws IOException {
         if (Files.isDirectory(target)) {
             try (Stream<Path> files = Files.list(target)) {
                 List<Path> jars = files.filter(
@@ -66,7 +66,7 @@ record Builds(Program node, Program operator) {
      * Writes the CDS archives with which the JVMs of node and operator start faster. This is the last step when
      * {@code ./kvorum} builds the project.
      */
-    void prepare() throws FailedException, IOException, InterruptedException {
+    void prepare() throws IOException, InterruptedException {
         Process ofOperator = operator.archiveClasses();
         Process ofNode = node.archiveClasses();
         if (ofOperator.waitFor() + ofNode.waitFor() != 0) {

@@ -1,9 +1,8 @@
 package dev.kvorum.local.launch;
 
+import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.local.kubelet.Children;
 import dev.kvorum.local.kubelet.Children.Child;
-import dev.kvorum.local.launch.command.Command;
-import dev.kvorum.local.launch.command.FailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,14 +22,19 @@ final class Down {
 
     private final Home home;
 
+    enum Volumes {
+        KEEP,
+        PURGE
+    }
+
     Down(Home home) {
         this.home = home;
     }
 
-    int run(Command.Volumes volumes) throws FailedException, IOException, InterruptedException {
+    int run(Volumes volumes) throws IOException, InterruptedException {
         int ended = endAll();
         System.err.println(ended == 0 ? "Nothing was running." : "Stopped " + ended + " processes.");
-        if (volumes == Command.Volumes.PURGE) {
+        if (volumes == Volumes.PURGE) {
             delete(home.state());
             System.err.println("Deleted " + home.state() + ".");
         }
@@ -42,7 +46,7 @@ final class Down {
      * stand-in, which shuts the operator and the nodes down in order. Then it stops any that are left, for example
      * because the parent had been killed.
      */
-    int endAll() throws FailedException, InterruptedException {
+    int endAll() throws InterruptedException {
         Children children = home.children();
         int before = children.running().size();
         end(children.running().stream()

@@ -1,58 +1,83 @@
 package dev.kvorum.local.launch;
 
-import dev.kvorum.local.launch.command.Command;
-import dev.kvorum.local.launch.command.CommandLine;
-import dev.kvorum.local.launch.command.FailedException;
-import dev.kvorum.local.launch.command.MisuseException;
+import dev.kvorum.cli.frame.Frame;
+import dev.kvorum.cli.output.MisuseException;
+import dev.kvorum.cli.output.Streams;
+import dev.kvorum.cli.output.Terminal;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
 
-/** Runs one command of {@code ./kvorum} that concerns the local cluster. */
+/** The commands of {@code ./kvorum} that start, stop and list the processes of the local cluster. */
+@Command(name = "./kvorum")
 public final class Launcher {
+
+    private final Home home = Home.find();
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            hidden = true,
+            scope = ScopeType.INHERIT)
+    boolean wantsHelp;
 
     private Launcher() {}
 
     /** Runs a command. Returns the exit code of the process: 0 done, 1 failed, 2 wrong usage. */
     public static int run(String... arguments) {
-        try {
-            return run(CommandLine.parse(List.of(arguments)), Home.find());
-        } catch (MisuseException e) {
-            System.err.println("kvorum: " + e.getMessage());
-            return 2;
-        } catch (FailedException e) {
-            System.err.println("kvorum: " + e.getMessage());
-            return 1;
-        } catch (IOException | UncheckedIOException e) {
-            System.err.println("kvorum: " + e);
-            return 1;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return 1;
-        }
+        return Frame.around(new Launcher(), () -> new Terminal(Streams.ofProcess(), Terminal.Format.TABLE))
+                .execute(arguments);
     }
 
-    private static int run(Command command, Home home) throws FailedException, IOException, InterruptedException {
-        return switch (command) {
-            case Command.Up(String file) -> new Up(home, file.isEmpty() ? null : Manifest.read(Path.of(file))).run();
-            case Command.Down(Command.Volumes volumes) -> new Down(home).run(volumes);
-            case Command.Status(Command.Output output) -> new Status(home).print(output);
-            case Command.Ring(Command.Output output) -> new NodeDoor(home).print("ring", output, Tables::ring);
-            case Command.Members(Command.Output output) -> new NodeDoor(home).print("members", output, Tables::members);
-            case Command.Recover(Command.Consent consent) -> new NodeDoor(home).recover(consent);
-            case Command.Plan plan -> new RingCommands(new NodeDoor(home)).plan(plan);
-            case Command.Transitions asked -> new RingCommands(new NodeDoor(home)).transitions(asked);
-            case Command.Logs(String name) -> Logs.print(home, name);
-            case Command.Get(String key) -> new Keys(home).get(key);
-            case Command.Put(String key, String value) -> new Keys(home).put(key, value);
-            case Command.Delete(String key) -> new Keys(home).delete(key);
-            case Command.WriteKeys asked -> KeysCommand.run(asked);
-            case Command.Serve() -> Serve.run(home);
-            case Command.Prepare() -> {
-                Builds.find(home).prepare();
-                yield 0;
-            }
-        };
+    @Command(description = "Start the local cluster unless it runs, and apply the manifest.")
+    int up(
+            @Option(
+                            names = {"-f", "--file"},
+                            paramLabel = "MANIFEST")
+                    @Nullable
+                    String file)
+            throws IOException, InterruptedException {
+        if ("".equals(file)) {
+            throw new MisuseException("--file needs a manifest");
+        }
+        return new Up(home, file == null ? null : Manifest.read(Path.of(file))).run();
+    }
+
+    @Command(description = "Stop the local cluster.")
+    int down(@Option(names = "--purge", description = "Delete its data too.") boolean purges)
+            throws IOException, InterruptedException {
+        return new Down(home).run(purges ? Down.Volumes.PURGE : Down.Volumes.KEEP);
+    }
+
+    @Command(description = "List the processes. ./kvorum status KVCLUSTER shows conditions and nodes instead.")
+    int status(
+            @Option(
+                            names = {"-o", "--output"},
+                            paramLabel = "table|json",
+                            defaultValue = "table")
+                    Terminal.Format format)
+            throws IOException, InterruptedException {
+        return new Status(home).print(format);
+    }
+
+    @Command(description = "Show the whole log of one process, or the end of all logs.")
+    int logs(@Parameters(arity = "0..1", paramLabel = "NAME", defaultValue = "") String name) throws IOException {
+        return Logs.print(home, name);
+    }
+
+    /** Runs the stand-in in this process, which {@code up} has started. */
+    @Command(hidden = true)
+    int serve() throws IOException, InterruptedException {
+        return Serve.run(home);
+    }
+
+    /** Writes the CDS archives with which operator and nodes start faster. The script runs this after a build. */
+    @Command(hidden = true)
+    void prepare() throws IOException, InterruptedException {
+        Builds.find(home).prepare();
     }
 }

@@ -1,6 +1,6 @@
 package dev.kvorum.local.launch;
 
-import dev.kvorum.local.launch.command.FailedException;
+import dev.kvorum.cli.output.FailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ final class Logs {
 
     private Logs() {}
 
-    static int print(Home home, String name) throws FailedException, IOException {
+    static int print(Home home, String name) throws IOException {
         Path directory = home.layout().logs();
         if (!Files.isDirectory(directory)) {
             throw new FailedException("no logs yet: ./kvorum up");

@@ -2,8 +2,8 @@ package dev.kvorum.local.launch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.local.json.Json;
-import dev.kvorum.local.launch.command.FailedException;
 import dev.kvorum.local.objects.Meta;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
 
     private static final int PAIR_STANDARD_BYTES = 10_240;
 
-    static Manifest read(Path file) throws FailedException, IOException {
+    static Manifest read(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new FailedException("there is no file " + file);
         }
@@ -36,7 +36,7 @@ record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
     }
 
     /** Applies the objects without kubectl. */
-    void apply(ApiClient api) throws FailedException, IOException, InterruptedException {
+    void apply(ApiClient api) throws IOException, InterruptedException {
         for (ObjectNode object : objects) {
             String kind = Json.text(object, "kind");
             String namespace = object.at("/metadata/namespace").asText("default");
@@ -58,7 +58,7 @@ record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
      *
      * @throws FailedException if it never will
      */
-    boolean isInForce(JsonNode report) throws FailedException {
+    boolean isInForce(JsonNode report) {
         boolean hasAll = true;
         for (JsonNode asked : cluster.at("/spec/buckets")) {
             Optional<JsonNode> held = Json.items(report, "buckets").stream()
@@ -69,7 +69,7 @@ record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
         return hasAll;
     }
 
-    private static boolean isInForce(JsonNode asked, JsonNode held) throws FailedException {
+    private static boolean isInForce(JsonNode asked, JsonNode held) {
         if (!asked.path("mode").asText("quorum").equals(Json.text(held, "mode"))
                 || !agree("oneSlot", asked, held)
                 || pairBytes(asked) < pairBytes(held)) {

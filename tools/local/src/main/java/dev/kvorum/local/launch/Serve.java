@@ -1,7 +1,7 @@
 package dev.kvorum.local.launch;
 
+import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.local.api.ApiServer;
-import dev.kvorum.local.launch.command.FailedException;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.channels.FileChannel;
@@ -16,7 +16,7 @@ final class Serve {
 
     private Serve() {}
 
-    static int run(Home home) throws FailedException, IOException, InterruptedException {
+    static int run(Home home) throws IOException, InterruptedException {
         Files.createDirectories(home.state());
         Builds builds = Builds.find(home);
         try (FileChannel lock =

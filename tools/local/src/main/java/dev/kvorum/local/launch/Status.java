@@ -3,10 +3,11 @@ package dev.kvorum.local.launch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.cli.looking.Overview;
+import dev.kvorum.cli.output.Terminal;
 import dev.kvorum.local.json.Json;
 import dev.kvorum.local.kubelet.Children.Child;
 import dev.kvorum.local.kubelet.Layout;
-import dev.kvorum.local.launch.command.Command;
 import dev.kvorum.local.objects.Conditions;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,16 +30,17 @@ final class Status {
     /** One line of the table that {@code ./kvorum status} prints. The pid is 0 for a pod without a process. */
     record Line(String name, long pid, String address, boolean ready, int restarts) {}
 
-    int print(Command.Output output) throws IOException, InterruptedException {
+    int print(Terminal.Format output) throws IOException, InterruptedException {
         List<Line> lines = lines();
         boolean ready = !lines.isEmpty() && lines.stream().allMatch(Line::ready);
         switch (output) {
             case TABLE -> printTable(lines);
             case JSON -> System.out.println(Json.pretty(json(lines, ready)));
         }
-        if (ready && output == Command.Output.TABLE) {
+        if (ready && output == Terminal.Format.TABLE) {
             // Not on the standard output, where scripts expect only the table.
-            System.err.println("Clients: " + new NodeDoor(home).clients().orElse("not all nodes tell"));
+            System.err.println("Clients: "
+                    + NodeReports.of(home, _ -> true).flatMap(Overview::clients).orElse("not all nodes tell"));
         }
         return ready ? 0 : 1;
     }

@@ -1,9 +1,10 @@
 package dev.kvorum.local.launch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kvorum.cli.kube.Resources;
+import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.local.json.Json;
 import dev.kvorum.local.kubelet.Children.Child;
-import dev.kvorum.local.launch.command.FailedException;
 import dev.kvorum.local.objects.Conditions;
 import dev.kvorum.local.objects.Meta;
 import java.io.File;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +42,7 @@ final class Up {
         this.api = new ApiClient(home);
     }
 
-    int run() throws FailedException, IOException, InterruptedException {
+    int run() throws IOException, InterruptedException {
         requireLinux();
         Builds.find(home);
         Process started = null;
@@ -58,7 +60,7 @@ final class Up {
         return 0;
     }
 
-    private static void requireLinux() throws FailedException {
+    private static void requireLinux() {
         if (!System.getProperty("os.name").startsWith("Linux")) {
             throw new FailedException("the local cluster needs Linux: only there is all of 127.0.0.0/8 on the loopback"
                     + " interface; elsewhere use a real cluster and the chart");
@@ -95,7 +97,7 @@ final class Up {
                 .start();
     }
 
-    private void awaitApi(@Nullable Process started) throws FailedException, InterruptedException {
+    private void awaitApi(@Nullable Process started) throws InterruptedException {
         while (!api.answers()) {
             requireAlive(started);
             pause("starting the API server");
@@ -103,7 +105,7 @@ final class Up {
     }
 
     /** Applies the given manifest. Without one, creates the example KVCluster unless some KVCluster exists. */
-    private void apply() throws FailedException, IOException, InterruptedException {
+    private void apply() throws IOException, InterruptedException {
         if (given == null && !api.list(CLUSTERS).isEmpty()) {
             return;
         }
@@ -118,7 +120,7 @@ final class Up {
         progress.done("applied " + (given == null ? home.checkout().relativize(manifest.file()) : manifest.file()));
     }
 
-    private void kubectlApply(Path file) throws FailedException, IOException, InterruptedException {
+    private void kubectlApply(Path file) throws IOException, InterruptedException {
         ProcessBuilder builder =
                 new ProcessBuilder("kubectl", "apply", "-f", file.toString()).redirectErrorStream(true);
         builder.environment().put("KUBECONFIG", home.kubeconfig().toString());
@@ -131,7 +133,7 @@ final class Up {
         }
     }
 
-    private JsonNode awaitReady(@Nullable Process started) throws FailedException, IOException, InterruptedException {
+    private JsonNode awaitReady(@Nullable Process started) throws IOException, InterruptedException {
         while (true) {
             requireAlive(started);
             List<JsonNode> pods = api.list("/api/v1/pods");
@@ -142,7 +144,7 @@ final class Up {
                     .findFirst()
                     .orElseGet(clusters::getFirst);
             boolean operatorReady = tellProgress(pods);
-            if (operatorReady && isReady(cluster, pods) && hasBuckets(cluster, pods)) {
+            if (operatorReady && isReady(cluster, pods) && hasBuckets(cluster)) {
                 return cluster;
             }
             requireHope(pods, cluster);
@@ -150,18 +152,14 @@ final class Up {
         }
     }
 
-    private boolean hasBuckets(JsonNode cluster, List<JsonNode> pods) throws FailedException, InterruptedException {
-        if (given == null) {
-            return true;
-        }
-        NodeDoor door = new NodeDoor(home);
-        for (JsonNode pod : pods.stream().filter(each -> isOf(cluster, each)).toList()) {
-            Optional<JsonNode> report = door.report(pod);
-            if (report.isEmpty() || !given.isInForce(report.get())) {
-                return false;
-            }
-        }
-        return true;
+    private boolean hasBuckets(JsonNode cluster) {
+        Manifest manifest = given;
+        Predicate<Resources> isMeant = each ->
+                each.name().equals(Meta.name(cluster)) && each.namespace().equals(Meta.namespace(cluster));
+        return manifest == null
+                || NodeReports.of(home, isMeant)
+                        .filter(reports -> reports.stream().allMatch(manifest::isInForce))
+                        .isPresent();
     }
 
     private boolean tellProgress(List<JsonNode> pods) throws InterruptedException {
@@ -204,7 +202,7 @@ final class Up {
                 .toList();
     }
 
-    private void requireAlive(@Nullable Process started) throws FailedException {
+    private void requireAlive(@Nullable Process started) {
         boolean isGone = started != null
                 && !started.isAlive()
                 && home.children().running(Status.STAND_IN).isEmpty();
@@ -217,7 +215,7 @@ final class Up {
         }
     }
 
-    private void requireHope(List<JsonNode> pods, JsonNode cluster) throws FailedException {
+    private void requireHope(List<JsonNode> pods, JsonNode cluster) {
         for (JsonNode pod : pods) {
             Optional<String> why = isOf(cluster, pod) ? endings.hopeless(pod) : Optional.empty();
             if (why.isPresent()) {
@@ -227,7 +225,7 @@ final class Up {
         }
     }
 
-    private void pause(String what) throws FailedException, InterruptedException {
+    private void pause(String what) throws InterruptedException {
         progress.waiting(what);
         requireAlive(null);
         TimeUnit.NANOSECONDS.sleep(BETWEEN_LOOKS.toNanos());

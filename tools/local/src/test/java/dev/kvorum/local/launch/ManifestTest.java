@@ -3,8 +3,8 @@ package dev.kvorum.local.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.local.json.Json;
-import dev.kvorum.local.launch.command.FailedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,14 +1,12 @@
-package dev.kvorum.local.launch;
+package dev.kvorum.cli.acting;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.cli.Run;
 import dev.kvorum.keys.KeyFiles;
 import dev.kvorum.keys.Keys;
 import dev.kvorum.keys.Pem;
 import dev.kvorum.keys.Policy;
-import dev.kvorum.local.launch.command.Command;
-import dev.kvorum.local.launch.command.CommandLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -49,13 +47,14 @@ class KeysCommandTest {
     @Test
     void initOverwritesNothing() throws Exception {
         run("init", "a.example");
-        assertThatThrownBy(() -> run("init", "a.example")).hasMessageContaining("is not empty");
+        assertThat(Run.of("keys", "init", directory.toString(), "a.example").err())
+                .contains("is not empty");
     }
 
     private Keys run(String change, String... hosts) throws Exception {
         List<String> words = new ArrayList<>(List.of("keys", change, directory.toString()));
         words.addAll(List.of(hosts));
-        KeysCommand.run((Command.WriteKeys) CommandLine.parse(words));
+        assertThat(Run.of(words.toArray(String[]::new)).code()).isZero();
         return Keys.read(KeyFiles.read(directory.resolve("nodes")));
     }
 }

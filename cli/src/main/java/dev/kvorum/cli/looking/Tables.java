@@ -1,7 +1,8 @@
-package dev.kvorum.local.launch;
+package dev.kvorum.cli.looking;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.kvorum.local.json.Json;
+import dev.kvorum.cli.output.Json;
+import dev.kvorum.cli.output.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Formats the nodes' JSON answers as the tables that {@code ./kvorum ring} (placement of shards) and {@code ./kvorum
+ * Formats the nodes' JSON answers as the tables that {@code kvorum ring} (placement of shards) and {@code kvorum
  * members} (state of each node) print.
  */
 final class Tables {
@@ -35,10 +36,10 @@ final class Tables {
         text.append(
                 "%s shards with %s replicas each%n".formatted(Json.text(ring, "shards"), Json.text(ring, "factor")));
         text.append("voters %s; %s%n%n".formatted(named(ring, "voters", names), leader(ring, names)));
-        text.append(columns(holders(ring)));
+        text.append(Text.columns(holders(ring)));
         List<List<String>> lacking = lacking(ring, names);
         if (lacking.size() > 1) {
-            text.append(System.lineSeparator()).append(columns(lacking));
+            text.append(System.lineSeparator()).append(Text.columns(lacking));
         }
         return text.toString();
     }
@@ -105,7 +106,7 @@ final class Tables {
                     Json.text(member, "boot"),
                     Json.text(member, "score")));
         }
-        return columns(lines);
+        return Text.columns(lines);
     }
 
     private static String part(JsonNode member) {
@@ -116,8 +117,7 @@ final class Tables {
     }
 
     private static String shown(JsonNode node, String name) {
-        String text = Json.textOrNull(node, name);
-        return text == null ? "-" : text;
+        return node.path(name).asText("-");
     }
 
     private static String cut(String id) {
@@ -132,24 +132,5 @@ final class Tables {
 
     private static List<String> texts(JsonNode node, String name) {
         return Json.items(node, name).stream().map(JsonNode::asText).toList();
-    }
-
-    /** Joins the cells of each line, with spaces so that the columns are aligned. */
-    static String columns(List<List<String>> lines) {
-        StringBuilder text = new StringBuilder();
-        for (List<String> line : lines) {
-            StringBuilder row = new StringBuilder();
-            for (int column = 0; column < line.size(); column++) {
-                int at = column;
-                int width = lines.stream()
-                        .mapToInt(other -> other.get(at).length())
-                        .max()
-                        .orElse(0);
-                row.append(line.get(column))
-                        .repeat(' ', width - line.get(column).length() + 2);
-            }
-            text.append(row.toString().stripTrailing()).append(System.lineSeparator());
-        }
-        return text.toString();
     }
 }

@@ -1,13 +1,12 @@
-package dev.kvorum.local.launch;
+package dev.kvorum.cli.acting;
 
+import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.keys.Credential;
 import dev.kvorum.keys.InvalidKeys;
 import dev.kvorum.keys.Issuer;
 import dev.kvorum.keys.KeyFiles;
 import dev.kvorum.keys.Keys;
 import dev.kvorum.keys.Policy;
-import dev.kvorum.local.launch.command.Command;
-import dev.kvorum.local.launch.command.FailedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,33 +22,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs {@code ./kvorum keys}, for clusters without Kubernetes. The nodes' keys directory is {@code nodes} in the given
+ * The keys of a cluster without Kubernetes. The nodes' keys directory is {@code nodes} in the given
  * directory; the CA stays outside of it, so that its key reaches no node.
  */
-record KeysCommand(Path directory) {
+record KeysDirectory(Path directory) {
 
     private static final Duration CERTIFICATE_LIFE = Duration.ofDays(365);
 
-    static int run(Command.WriteKeys asked) throws FailedException, IOException {
-        var command = new KeysCommand(Path.of(asked.directory()));
-        try {
-            Keys keys = switch (asked.change()) {
-                case INIT -> command.first(asked.hosts());
-                case ROTATE -> nextStep(command.present());
-                case RENEW -> command.withNewCertificate(command.present(), asked.hosts());
-            };
-            KeyFiles.write(command.nodes(), keys.files());
-            System.out.println(keys.policy().text().strip());
-            System.out.println(
-                    "Copy " + command.nodes() + " to all nodes. Change nothing more until each reports the hash\n"
-                            + KeyFiles.hash(keys.files()) + " and linksBehind 0 under keys in GET /admin/v1/node.");
-            return 0;
-        } catch (InvalidKeys invalid) {
-            throw new FailedException(String.valueOf(invalid.getMessage()));
-        }
+    Keys rotated() {
+        return nextStep(present());
     }
 
-    private Keys first(List<String> hosts) throws FailedException, IOException {
+    Keys renewed(List<String> hosts) throws IOException {
+        return withNewCertificate(present(), hosts);
+    }
+
+    Keys first(List<String> hosts) throws IOException {
         if (Files.isDirectory(directory)) {
             try (Stream<Path> files = Files.list(directory)) {
                 if (files.findAny().isPresent()) {
@@ -112,7 +100,7 @@ record KeysCommand(Path directory) {
         return Keys.read(KeyFiles.read(nodes()));
     }
 
-    private Path nodes() {
+    Path nodes() {
         return directory.resolve("nodes");
     }
 }

@@ -1,11 +1,11 @@
-package dev.kvorum.local.launch;
+package dev.kvorum.cli.acting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.kvorum.local.json.Json;
-import dev.kvorum.local.launch.command.FailedException;
+import dev.kvorum.cli.output.FailedException;
+import dev.kvorum.cli.output.Json;
 import java.io.IOException;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class RecoveryPlanTest {
     }
 
     private static JsonNode ring(long generation, long applied, String leader) throws IOException {
-        return Json.parseObject("{\"clusterId\":\"c-1\",\"generation\":" + generation + ",\"applied\":" + applied
+        return Json.parse("{\"clusterId\":\"c-1\",\"generation\":" + generation + ",\"applied\":" + applied
                 + ",\"leader\":" + leader + ",\"voters\":[\"id-a\",\"id-b\",\"id-c\"],\"nodes\":["
                 + "{\"id\":\"id-a\",\"name\":\"demo-a-0\"},{\"id\":\"id-b\",\"name\":\"demo-b-0\"},"
                 + "{\"id\":\"id-c\",\"name\":\"demo-c-0\"}]}");

@@ -1,8 +1,8 @@
-package dev.kvorum.local.launch;
+package dev.kvorum.cli.looking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.local.json.Json;
+import dev.kvorum.cli.output.Json;
 import org.junit.jupiter.api.Test;
 
 final class TablesTest {
@@ -20,7 +20,7 @@ final class TablesTest {
 
     @Test
     void ringSaysWhoDecidesWhoHoldsAndWhatIsMissing() {
-        assertThat(Tables.ring(Json.parseObject(RING))).isEqualToNormalizingNewlines("""
+        assertThat(Tables.ring(Json.parse(RING))).isEqualToNormalizingNewlines("""
                 cluster c-1, generation 1, epoch 7, hash 0f0f
                 2 shards with 2 replicas each
                 voters demo-zone-a-0, demo-b-0; demo-b-0 leads
@@ -40,9 +40,7 @@ final class TablesTest {
                 .replace("\"awaited\": [\"aa\", \"bb\"]", "\"awaited\": []")
                 .replace("possible", "none")
                 .replace("\"leader\": \"bb\"", "\"leader\": null");
-        assertThat(Tables.ring(Json.parseObject(whole)))
-                .contains("; nobody leads")
-                .doesNotContain("INCOMPLETE");
+        assertThat(Tables.ring(Json.parse(whole))).contains("; nobody leads").doesNotContain("INCOMPLETE");
     }
 
     @Test
@@ -54,7 +52,7 @@ final class TablesTest {
                   {"name": "demo-b-0", "zone": "b", "state": "dead", "score": 60, "authority": null,
                    "volumeId": null, "boot": 0, "votes": false, "leads": false}]}
                 """;
-        assertThat(Tables.members(Json.parseObject(members))).isEqualToNormalizingNewlines("""
+        assertThat(Tables.members(Json.parse(members))).isEqualToNormalizingNewlines("""
                 NAME      ZONE  SEEN   AUTHORITY  PART    VOLUME    STARTS  SCORE
                 demo-a-0  a     alive  active     leads   01234567  3       100
                 demo-b-0  b     dead   -          learns  -         0       60

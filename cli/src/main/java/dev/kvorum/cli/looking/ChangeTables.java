@@ -1,7 +1,8 @@
-package dev.kvorum.local.launch;
+package dev.kvorum.cli.looking;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.kvorum.local.json.Json;
+import dev.kvorum.cli.output.Json;
+import dev.kvorum.cli.output.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,12 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Formats the output of {@code ./kvorum plan} and {@code ./kvorum transitions}: planned, running and past ring changes.
+ * Formats the output of {@code kvorum plan} and {@code kvorum transitions}: planned, running and past ring changes.
  */
 final class ChangeTables {
-    private static final int BAR = 30;
-    private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
-
     private ChangeTables() {}
 
     static String plan(JsonNode plan) {
@@ -33,7 +31,7 @@ final class ChangeTables {
                     bytes(node, "bytesOut"),
                     bytes(node, "peakBytes")));
         }
-        return text + System.lineSeparator() + Tables.columns(lines);
+        return text + System.lineSeparator() + Text.columns(lines);
     }
 
     static String progress(JsonNode transitions) {
@@ -44,11 +42,10 @@ final class ChangeTables {
         }
         int moves = change.path("moves").asInt();
         int done = Math.max(0, moves - change.path("movesLeft").asInt());
-        int filled = moves == 0 ? BAR : done * BAR / moves;
-        return "%s [%s] %d of %d moves, about %s and %s left%n"
+        return "%s %s %d of %d moves, about %s and %s left%n"
                 .formatted(
                         Json.text(change, "id"),
-                        "#".repeat(filled) + "-".repeat(BAR - filled),
+                        Text.bar(done, moves),
                         done,
                         moves,
                         bytes(change, "bytesLeft"),
@@ -69,7 +66,7 @@ final class ChangeTables {
                     Json.text(move, "stage"),
                     Tables.named(move, "awaited", names)));
         }
-        return progress(transitions) + (lines.size() == 1 ? "" : System.lineSeparator() + Tables.columns(lines));
+        return progress(transitions) + (lines.size() == 1 ? "" : System.lineSeparator() + Text.columns(lines));
     }
 
     static String history(JsonNode history) {
@@ -83,20 +80,14 @@ final class ChangeTables {
                     Integer.toString(change.path("nodes").size()),
                     Json.text(change, "moves")));
         }
-        return lines.size() == 1 ? "The ring has never been changed.%n".formatted() : Tables.columns(lines);
+        return lines.size() == 1 ? "The ring has never been changed.%n".formatted() : Text.columns(lines);
     }
 
     private static String bytes(JsonNode document, String field) {
-        long amount = document.path(field).asLong();
-        int unit = 0;
-        for (; amount >= 10_000; unit++) {
-            amount /= 1_000;
-        }
-        return amount + " " + UNITS.get(unit);
+        return Text.bytes(document.path(field).asLong());
     }
 
     private static String time(JsonNode document, String field) {
-        long seconds = document.path(field).asLong();
-        return seconds < 120 ? seconds + " s" : Math.ceilDiv(seconds, 60) + " min";
+        return Text.time(document.path(field).asLong());
     }
 }

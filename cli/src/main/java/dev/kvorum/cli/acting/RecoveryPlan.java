@@ -1,8 +1,8 @@
-package dev.kvorum.local.launch;
+package dev.kvorum.cli.acting;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.kvorum.local.json.Json;
-import dev.kvorum.local.launch.command.FailedException;
+import dev.kvorum.cli.output.FailedException;
+import dev.kvorum.cli.output.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +26,7 @@ record RecoveryPlan(String pod, String clusterId, long generation, String text) 
      * @param rings the answers to {@code GET /admin/v1/ring}, by pod
      * @throws FailedException if no node answered, or if one still knows a leader, so that no recovery is needed
      */
-    static RecoveryPlan of(SortedMap<String, JsonNode> rings) throws FailedException {
+    static RecoveryPlan of(SortedMap<String, JsonNode> rings) {
         for (Map.Entry<String, JsonNode> each : rings.entrySet()) {
             if (each.getValue().hasNonNull("leader")) {
                 throw new FailedException("nothing to recover: " + each.getKey() + " knows a leader, "

@@ -1,0 +1,67 @@
+package dev.kvorum.cli.acting;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.cli.connection.Request;
+import dev.kvorum.cli.kube.Kind;
+import dev.kvorum.cli.output.Json;
+import dev.kvorum.cli.output.MisuseException;
+import java.time.OffsetDateTime;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Writes keys of a backup into the running cluster. */
+@Command(name = "restore", description = "Write a bucket of a backup into the running cluster. Deletes nothing.")
+public final class RestoreCommand extends JobCommand implements Runnable {
+
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "The backup. Default: latest.")
+    String backup = "latest";
+
+    @Option(names = "--before", paramLabel = "TIME", description = "The latest before, say, 2027-01-05T09:00:00Z.")
+    @Nullable
+    OffsetDateTime before;
+
+    @Option(
+            names = {"-b", "--bucket"},
+            required = true,
+            paramLabel = "BUCKET",
+            description = "The bucket in the backup.")
+    String bucket = "";
+
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys that begin so.")
+    @Nullable
+    String prefix;
+
+    @Option(names = "--into", paramLabel = "BUCKET", description = "The bucket that gets them. Default: the same.")
+    @Nullable
+    String into;
+
+    @Option(names = "--overwrite", description = "Also write keys that exist.")
+    boolean overwrites;
+
+    @Mixin
+    final Waiting waiting = new Waiting();
+
+    @Override
+    public void run() {
+        ObjectNode restore = Json.object()
+                .put("backup", backup)
+                .put("bucket", bucket)
+                .put("prefix", prefix)
+                .put("into", into)
+                .removeNulls();
+        if (before != null && !backup.equals("latest")) {
+            throw new MisuseException("give either an ID or --before");
+        } else if (before != null) {
+            restore.put("before", before.withNano(0).toInstant().toString());
+        }
+        if (connection().resources().isPresent()) {
+            create(Kind.KVRESTORES, newName(), restore.put("existing", overwrites ? "Overwrite" : "Keep"), waiting);
+        } else {
+            restore.put("name", newName()).put("existing", overwrites ? "overwrite" : "keep");
+            order(Request.admin("POST", "restores").body(restore), waiting);
+        }
+    }
+}

@@ -1,0 +1,10 @@
+package dev.kvorum.cli.acting;
+
+import picocli.CommandLine.Option;
+
+/** The option of all commands that begin a job. */
+final class Waiting {
+
+    @Option(names = "--no-wait", description = "Return as soon as it is asked for.")
+    boolean returnsAtOnce;
+}

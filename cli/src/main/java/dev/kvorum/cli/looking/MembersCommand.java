@@ -1,0 +1,14 @@
+package dev.kvorum.cli.looking;
+
+import dev.kvorum.cli.frame.ClusterCommand;
+import picocli.CommandLine.Command;
+
+/** Shows the members as the first node that answers sees them. */
+@Command(name = "members", description = "How the nodes see each other.")
+public final class MembersCommand extends ClusterCommand implements Runnable {
+
+    @Override
+    public void run() {
+        terminal().show(connection().admin("members"), Tables::members);
+    }
+}

@@ -1,0 +1,143 @@
+package dev.kvorum.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class CommandsIT {
+
+    @TempDir
+    private Path directory;
+
+    private FakeKubernetes kube;
+
+    @BeforeEach
+    void start() throws Exception {
+        kube = new FakeKubernetes(directory, "*.demo-nodes.shop.svc");
+        kube.answers.put("GET /admin/v1/node", "200 {'state':'ready','clients':{'plain':2,'anonymous':1}}");
+    }
+
+    @AfterEach
+    void stop() {
+        kube.close();
+    }
+
+    @Test
+    void statusSucceedsOnlyIfThePresentSpecIsReady() throws Exception {
+        Run ready = kube.run("status demo -n shop");
+        assertThat(ready.code()).isZero();
+        assertThat(ready.out()).startsWith("shop/demo is ready.").contains("4 plain, 2 anonymous");
+
+        kube.hasCondition("{'type':'Ready','status':'True','observedGeneration':1}");
+        Files.delete(directory.resolve("demo-1.port"));
+        Run stale = kube.run("status");
+        assertThat(stale.code()).isEqualTo(1);
+        assertThat(stale.out()).contains("is not ready", "demo-1 does not answer", "not all nodes tell");
+    }
+
+    @Test
+    void ofSeveralClustersNoneIsGuessed() throws Exception {
+        kube.has("kvclusters", "{'items':[{'metadata':{'name':'demo'}},{'metadata':{'name':'b'}}]}");
+
+        assertThat(kube.run("restart"))
+                .isEqualTo(new Run(2, "", "kvorum: which KVCluster? Give -c with one of b, demo\n"));
+    }
+
+    @Test
+    void aReportHasNeitherSecretsNorKeysAndOverwritesNothing() throws Exception {
+        kube.answers.put("GET /admin/v1/stats", "200 {'uptimeMs':7,'topKeys':[{'key':'private'}]}");
+        kube.answers.put("GET /admin/v1/jobs", "200 {'jobs':[{'kind':'restore','cause':{'message':'private'}}]}");
+        kube.has("kvrestores", "{'items':[{'kind':'KVRestore','spec':{'cluster':'demo','prefix':'private'}}]}");
+        kube.has("pods_demo-0_log", "started\nDEBUG RedisLibrary: a script logs: private\n");
+        Path file = directory.resolve("report.zip");
+
+        assertThat(Run.of(kube.environment(), "", "report", "--file=" + file).code())
+                .isZero();
+        assertThat(Run.of(kube.environment(), "", "report", "--file=" + file).err())
+                .contains("exists already");
+
+        StringBuilder all = new StringBuilder();
+        try (var zip = new ZipFile(file.toFile())) {
+            for (ZipEntry entry : zip.stream().toList()) {
+                all.append(new String(zip.getInputStream(entry).readAllBytes(), UTF_8));
+            }
+        }
+        assertThat(all)
+                .contains("uptimeMs", "started", "KVRestore", "logs/demo-1.log: the pod is gone")
+                .doesNotContain("private", FakeKubernetes.TOKEN, "ca.crt");
+    }
+
+    @Test
+    void replacingNeedsConsentAndApprovingThePlansName() throws Exception {
+        kube.has("persistentvolumeclaims", "{'items':[{'metadata':{'name':'data-demo-0'}}]}");
+        kube.hasCondition("{'type':'ScalingLimited','message':'kvorum.dev/approved-plan=ab12` approves the change'}");
+        for (String refused : List.of("replace demo-0", "replace other-0 --yes", "approve", "approve ff00")) {
+            assertThat(kube.run(refused).code()).as(refused).isEqualTo(1);
+        }
+        assertThat(kube.written()).isEmpty();
+
+        kube.run("replace demo-0 --yes");
+        kube.run("approve ab12");
+
+        assertThat(kube.written())
+                .containsSubsequence("data-demo-0", "'kvorum.dev/replace':'true'", "'kvorum.dev/approved-plan':'ab12'");
+    }
+
+    @Test
+    void underTheOperatorJobsAndUsersAreResources() throws Exception {
+        kube.has("kvbackups_b", "{'kind':'KVBackup','status':{'phase':'Completed','backup':'id','keys':3,'bytes':9}}");
+        kube.has(
+                "kvusers_u",
+                "{'spec':{'cluster':{'name':'demo'}},'status':{'conditions':[{'type':'Ready','status':'True'}]}}");
+
+        assertThat(kube.run("backup now --name b --full").out())
+                .isEqualTo("The backup id is completed: 3 keys, 9 B.\n");
+        assertThat(kube.run("restore -b a --before 2027-01-05T10:00+01:00 --no-wait")
+                        .code())
+                .isZero();
+        assertThat(kube.run("user create u -b a --read a/eu:").code()).isZero();
+
+        assertThat(kube.written())
+                .contains(
+                        "{'full':true,'cluster':'demo'}",
+                        "'before':'2027-01-05T09:00:00Z','existing':'Keep'",
+                        "'rights':[{'bucket':'a','prefix':'eu:','allow':['read']}]");
+        assertThat(kube.requests).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failed", "partial"})
+    void aJobThatDoesNotCompleteFailsWithItsCause(String phase) {
+        kube.answers.put("POST /admin/v1/backups/latest/rehearsals", "200 {'id':'j','phase':'waiting'}");
+        kube.answers.put(
+                "GET /admin/v1/jobs/j", "200 {'phase':'" + phase + "','cause':{'message':'a.sst is damaged'}}");
+
+        Run run = kube.run("backup rehearse");
+
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).isEqualTo("kvorum: a.sst is damaged\n");
+    }
+
+    @Test
+    void recoveryBeginsAtTheNewestNodeAndOnlyWithConsent() {
+        kube.answers.put("demo-1 GET /admin/v1/ring", "200 {'clusterId':'c','generation':1,'applied':9}");
+
+        assertThat(kube.run("recover").code()).isEqualTo(1);
+        assertThat(kube.run("recover --yes").out()).endsWith("demo-1 begins generation 2\n");
+
+        assertThat(kube.requests)
+                .filteredOn(request -> request.contains("POST"))
+                .containsExactly("demo-1 POST /admin/v1/recover {\"clusterId\":\"c\",\"generation\":2}");
+    }
+}

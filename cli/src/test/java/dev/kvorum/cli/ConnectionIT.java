@@ -1,0 +1,133 @@
+package dev.kvorum.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kvorum.cli.connection.Connection;
+import dev.kvorum.cli.connection.Request;
+import dev.kvorum.cli.connection.Target;
+import dev.kvorum.cli.output.Streams;
+import dev.kvorum.cli.output.Terminal;
+import dev.kvorum.keys.Issuer;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+final class ConnectionIT {
+
+    @TempDir
+    private Path directory;
+
+    private FakeKubernetes kube;
+
+    @BeforeEach
+    void start() throws Exception {
+        kube = new FakeKubernetes(directory, "*.demo-nodes.shop.svc");
+    }
+
+    @AfterEach
+    void stop() {
+        kube.close();
+    }
+
+    @Test
+    void aMissingLoginNamesTheUsersAndTheirBindingIsEnough() throws Exception {
+        assertThat(kube.run("capacity").err()).contains("needs a login", "Add --user app;");
+        kube.has("secrets_demo-keys.forbidden", "");
+        kube.has("secrets_demo-admin.forbidden", "");
+
+        assertThat(kube.run("--user app capacity -o json")).isEqualTo(new Run(0, "{ }\n", ""));
+        assertThat(kube.run("ring").err()).contains("Secret demo-admin");
+    }
+
+    @Test
+    void aCertificateForAnotherNameGetsNoPassword() throws Exception {
+        kube.close();
+        kube = new FakeKubernetes(directory, "*.other-nodes.shop.svc");
+
+        assertThat(kube.run("capacity -u app").err()).contains("is not trusted", "does not name the pod");
+        try (Connection connection = connect()) {
+            assertThatThrownBy(connection::dialResp).hasMessageContaining("is not trusted");
+        }
+        assertThat(kube.requests).isEmpty();
+    }
+
+    @Test
+    void anAdminDoorWithAnotherKeyGetsNoToken() throws Exception {
+        kube.hasSecret(
+                "demo-admin",
+                Map.of(
+                        "token",
+                        FakeKubernetes.TOKEN,
+                        "ca.crt",
+                        Issuer.peer(List.of("other")).chainPem()));
+
+        assertThat(kube.run("ring").err()).contains("is not trusted");
+        assertThat(kube.requests).isEmpty();
+    }
+
+    @Test
+    void aConnectionOutlivesAllPodsThatItKnewAndLeavesNoTunnel() throws Exception {
+        try (Connection connection = connect()) {
+            connection.admin("ring");
+            kube.hasPods("demo-2");
+            connection.admin("ring");
+            connection.dialResp().close();
+        }
+
+        assertThat(kube.requests).containsExactly("demo-0 GET /admin/v1/ring", "demo-2 GET /admin/v1/ring");
+        for (String pid : Files.readAllLines(directory.resolve("tunnels"))) {
+            ProcessHandle.of(Long.parseLong(pid))
+                    .ifPresent(tunnel -> assertThat(tunnel.onExit()).succeedsWithin(Duration.ofMinutes(1)));
+        }
+    }
+
+    @Test
+    void aWriteGoesToAnotherNodeOnlyIfItHadNoEffect() {
+        try (Connection connection = connect()) {
+            kube.answers.put("demo-0 POST /v1/x", "503 {'outcome':'unknown'}");
+            assertThatThrownBy(() -> connection.send(Request.door("POST", "/v1/x")))
+                    .hasMessageContaining("may have taken effect");
+            assertThat(kube.requests).hasSize(1);
+
+            kube.answers.put("demo-0 POST /v1/x", "503 {'outcome':'not_applied'}");
+            assertThat(connection.send(Request.door("POST", "/v1/x")).status()).isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void byAddressThePasswordComesFromAFileAsWindowsSavesIt(String encoding) throws Exception {
+        kube.close();
+        kube = new FakeKubernetes(directory, "127.0.0.1");
+        String text = Character.toString(0xfeff) + FakeKubernetes.PASSWORD + "\r\n";
+        String password = "--password-file=" + Files.write(directory.resolve("password"), text.getBytes(encoding));
+        String server = "--server=https://127.0.0.1:" + Files.readString(directory.resolve("demo-0.port"));
+
+        assertThat(Run.of("capacity", server, "-uapp", password).err()).contains("is not trusted", "--ca");
+        assertThat(Run.of("capacity", server, "-uapp", password, "--ca=" + directory.resolve("ca.crt"))
+                        .code())
+                .isZero();
+    }
+
+    private Connection connect() {
+        var nowhere = new Streams.Sink(new PrintStream(OutputStream.nullOutputStream(), true, UTF_8), false);
+        var streams = new Streams(InputStream.nullInputStream(), nowhere, nowhere, kube.environment());
+        return CommandLine.populateCommand(new Target(), "--user", "app")
+                .connect(new Terminal(streams, Terminal.Format.TABLE), Optional.empty());
+    }
+}
