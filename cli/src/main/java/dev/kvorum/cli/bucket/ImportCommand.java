@@ -6,6 +6,7 @@ import dev.kvorum.cli.connection.SecretFile;
 import dev.kvorum.cli.connection.Tls;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.MisuseException;
+import dev.kvorum.cli.pairs.FileHints;
 import dev.kvorum.cli.pairs.PairFormat;
 import dev.kvorum.cli.pairs.PairReader;
 import dev.kvorum.cli.transfer.Export;
@@ -21,6 +22,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,6 +51,9 @@ public final class ImportCommand extends TransferCommand {
     @Option(names = "--encoding", paramLabel = "NAME", description = "Of a file that is not Unicode: windows-1252, …")
     Charset encoding = UTF_8;
 
+    @Option(names = "--ignore", split = ",", paramLabel = "NAME", description = "Columns or fields to leave out.")
+    List<String> ignored = new ArrayList<>();
+
     @Option(names = "--cluster", description = "Fail unless it is a Redis Cluster. One is also found without this.")
     boolean mustBeCluster;
 
@@ -69,6 +75,9 @@ public final class ImportCommand extends TransferCommand {
     @Override
     void transfer(Tally tally) throws IOException {
         if (from.contains("://")) {
+            if (!ignored.isEmpty()) {
+                throw new MisuseException("--ignore is for files");
+            }
             fromRedis(tally);
         } else if (mustBeCluster || !(passwordFile + caFile + certificateFile + keyFile).isEmpty()) {
             throw new MisuseException("--cluster and --redis-… need --from " + ADDRESS);
@@ -78,15 +87,16 @@ public final class ImportCommand extends TransferCommand {
     }
 
     private void fromFile(Tally tally) throws IOException {
+        FileHints hints = new FileHints(encoding, ignored);
         fileBytes = new File(from).length();
         try (InputStream in = counting(open(from));
                 OutputStream out = printed()) {
             if (isDry) {
-                PairReader.read(in, encoding, new Export(out, PairFormat.JSONL, tally));
+                PairReader.read(in, hints, new Export(out, PairFormat.JSONL, tally));
                 return;
             }
             try (Session session = session()) {
-                new Import(session, bucket(), progress, tally).from(in, encoding);
+                new Import(session, bucket(), progress, tally).from(in, hints);
             }
         }
     }

@@ -55,7 +55,9 @@ abstract class TransferCommand extends BucketCommand implements Callable<Integer
     }
 
     private String advice(String cause) {
-        if (!cause.matches(".* refuses: (NOAUTH|WRONGPASS).*")) {
+        if (cause.startsWith("Redis") && cause.contains("PKIX path")) {
+            return "\nGive the CA of its certificate in --redis-ca.";
+        } else if (!cause.matches(".* refuses: (NOAUTH|WRONGPASS).*")) {
             return "";
         }
         return "\n"

@@ -35,9 +35,11 @@ final class Csv {
     private final CSVFormat format;
     private final List<String> header;
     private final long headerLine;
+    private final FileHints hints;
     private final Map<Integer, Field> columns = new TreeMap<>();
 
-    private Csv(CSVFormat format, List<String> header, long headerLine) {
+    private Csv(CSVFormat format, List<String> header, long headerLine, FileHints hints) {
+        this.hints = hints;
         this.format = format;
         this.header = header;
         this.headerLine = headerLine;
@@ -62,7 +64,7 @@ final class Csv {
     }
 
     /** The table under this line, if the line is a header. Blanks around cells count unless the header has some. */
-    static Optional<Csv> under(String line, long number) {
+    static Optional<Csv> under(String line, long number, FileHints hints) {
         if (line.length() > HEADER_MOST_CHARACTERS) {
             return Optional.empty();
         }
@@ -78,7 +80,7 @@ final class Csv {
                     names.stream().flatMap(name -> Field.find(name).stream()).toList();
             if ((known.contains(Field.KEY) || known.contains(Field.KEY_BASE64))
                     && (known.contains(Field.VALUE) || known.contains(Field.VALUE_BASE64))) {
-                return Optional.of(new Csv(format, names, number));
+                return Optional.of(new Csv(format, names, number, hints));
             }
         }
         return Optional.empty();
@@ -119,7 +121,7 @@ final class Csv {
 
     private void nameColumns() {
         for (int i = 0; i < header.size(); i++) {
-            if (!header.get(i).isBlank()) {
+            if (!header.get(i).isBlank() && !ignores(i)) {
                 Field field = Field.named(header.get(i));
                 if (columns.containsValue(field)) {
                     throw new FormatException("the column " + field + " is given twice");
@@ -127,6 +129,20 @@ final class Csv {
                 columns.put(i, field);
             }
         }
+    }
+
+    private boolean ignores(int column) {
+        return column < header.size()
+                && hints.ignores(unguarded(header.get(column).strip()));
+    }
+
+    private static String unguarded(String cell) {
+        if (cell.startsWith(GUARD)) {
+            return cell.substring(1);
+        } else if (PairReader.bare(cell).startsWith(GUARD)) {
+            throw new FormatException("blanks stand before the apostrophe of a cell; remove them");
+        }
+        return cell;
     }
 
     private void take(long line, List<String> cells, PairSink sink) {
@@ -153,8 +169,8 @@ final class Csv {
             Field field = columns.get(i);
             String cell = cells.get(i);
             if (field != null) {
-                row.put(field, header.get(i).startsWith(GUARD) && cell.startsWith(GUARD) ? cell.substring(1) : cell);
-            } else if (!cell.isBlank()) {
+                row.put(field, header.get(i).startsWith(GUARD) ? unguarded(cell) : cell);
+            } else if (!cell.isBlank() && !ignores(i)) {
                 throw new FormatException("cell " + (i + 1)
                         + " has no name in the header; remove it, or put a value that holds the separator in quotes");
             }

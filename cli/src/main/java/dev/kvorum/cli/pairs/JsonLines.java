@@ -33,13 +33,13 @@ final class JsonLines {
         return "{" + String.join(",", fields) + "}\n";
     }
 
-    static Map<Field, String> row(String line) {
+    static Map<Field, String> row(String line, FileHints hints) {
         if (!line.startsWith("{")) {
             throw new FormatException("it is not a JSON object");
         }
         try (JsonParser json = FACTORY.createParser(line.toCharArray())) {
             json.nextToken();
-            Map<Field, String> row = fields(json, line);
+            Map<Field, String> row = fields(json, line, hints);
             if (!PairReader.bare(line.substring((int) json.currentLocation().getCharOffset()))
                     .isEmpty()) {
                 throw new FormatException("something follows the object; a line holds one, and no comma after it");
@@ -59,12 +59,16 @@ final class JsonLines {
         }
     }
 
-    private static Map<Field, String> fields(JsonParser json, String line) throws IOException {
+    private static Map<Field, String> fields(JsonParser json, String line, FileHints hints) throws IOException {
         Map<Field, String> row = new EnumMap<>(Field.class);
         boolean isJson = false;
         while (json.nextToken() == JsonToken.FIELD_NAME) {
-            Field field = Field.named(json.currentName());
             JsonToken token = json.nextToken();
+            if (hints.ignores(json.currentName())) {
+                json.skipChildren();
+                continue;
+            }
+            Field field = Field.named(json.currentName());
             if (field == Field.VALUE) {
                 isJson = token != JsonToken.VALUE_STRING && token != JsonToken.VALUE_NULL;
             } else if (token.isStructStart() || token.isBoolean()) {

@@ -3,7 +3,6 @@ package dev.kvorum.cli.pairs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +23,11 @@ public final class PairReader {
     private final SavedText text;
     private final BufferedReader lines;
     private final PairSink sink;
+    private final FileHints hints;
     private long line;
 
-    private PairReader(SavedText text, PairSink sink) {
+    private PairReader(SavedText text, FileHints hints, PairSink sink) {
+        this.hints = hints;
         this.text = text;
         this.lines = new BufferedReader(text);
         this.sink = sink;
@@ -35,11 +36,10 @@ public final class PairReader {
     /**
      * Gives the sink each pair, and a problem for each line that holds none.
      *
-     * @param encoding of a file whose first bytes show none
      * @throws FormatException if the rest of the file cannot be read
      */
-    public static void read(InputStream file, Charset encoding, PairSink sink) throws IOException {
-        new PairReader(new SavedText(file, encoding), sink).all();
+    public static void read(InputStream file, FileHints hints, PairSink sink) throws IOException {
+        new PairReader(new SavedText(file, hints.encoding()), hints, sink).all();
     }
 
     private void all() throws IOException {
@@ -50,7 +50,7 @@ public final class PairReader {
                 jsonFrom(next);
                 return;
             }
-            Optional<Csv> csv = Csv.under(next, line);
+            Optional<Csv> csv = Csv.under(next, line, hints);
             if (csv.isPresent()) {
                 titles.values().removeIf(title -> title.matches("\\W*(sep=.\\W*)?"));
                 titles.forEach((at, title) -> sink.note("line " + at + ": taken for a title: " + Texts.quoted(title)));
@@ -65,8 +65,10 @@ public final class PairReader {
         refuse(titles.keySet());
     }
 
-    private static void refuse(Set<Long> unknown) {
-        if (!unknown.isEmpty()) {
+    private void refuse(Set<Long> unknown) {
+        if (unknown.isEmpty()) {
+            sink.note("the file is empty");
+        } else {
             throw new FormatException(
                     "line " + Collections.min(unknown)
                             + ": the file begins with neither a JSON object nor a CSV header that names the columns key and value");
@@ -84,7 +86,7 @@ public final class PairReader {
 
     private void json(long at, String object) {
         try {
-            sink.pair(at, Row.read(JsonLines.row(bare(object))));
+            sink.pair(at, Row.read(JsonLines.row(bare(object), hints)));
         } catch (FormatException e) {
             sink.problem(e.at(at));
         }

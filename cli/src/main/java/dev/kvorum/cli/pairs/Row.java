@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Converts between a pair and the texts of its fields, for both formats. */
 final class Row {
+
+    private static final Pattern OFFSET = Pattern.compile(" ?([-+]\\d\\d):?(\\d\\d)$");
 
     private Row() {}
 
@@ -79,12 +82,10 @@ final class Row {
         if (text.isEmpty()) {
             return Pair.NEVER;
         }
+        String iso =
+                OFFSET.matcher(text).replaceFirst("$1:$2").replace(" UTC", "Z").replace(' ', 'T');
         try {
-            return Math.max(
-                    1,
-                    OffsetDateTime.parse(text.replace(" UTC", "Z").replace(' ', 'T'))
-                            .toInstant()
-                            .toEpochMilli());
+            return Math.max(1, OffsetDateTime.parse(iso).toInstant().toEpochMilli());
         } catch (DateTimeException | ArithmeticException _) {
             throw new FormatException("expiresAt " + Texts.quoted(text) + " is not a time with its zone, such as"
                     + " 2040-01-31T12:00:00Z; in a spreadsheet, format the column as text");

@@ -1,10 +1,10 @@
 package dev.kvorum.cli.transfer;
 
+import dev.kvorum.cli.pairs.FileHints;
 import dev.kvorum.cli.pairs.FormatException;
 import dev.kvorum.cli.pairs.PairReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +28,11 @@ public final class Import {
         this.batches = new Batches(session, tally);
     }
 
-    public void from(InputStream file, Charset encoding) throws IOException {
+    public void from(InputStream file, FileHints hints) throws IOException {
         Bookmark bookmark = bookmark("file");
         ResumedFile sink = new ResumedFile(batches, bookmark);
         try {
-            PairReader.read(file, encoding, sink);
+            PairReader.read(file, hints, sink);
         } catch (FormatException e) {
             batches.flush();
             throw e;

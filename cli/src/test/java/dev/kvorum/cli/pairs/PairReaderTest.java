@@ -55,6 +55,8 @@ class PairReaderTest {
         List<String> texts = List.of(
                 LINES,
                 LINES.strip(),
+                LINES.replace("}", json(",`Remarks`:[{}]}")),
+                TABLE.replace("\n", ",Remarks\n"),
                 TABLE,
                 TABLE.replace(',', ';'),
                 TABLE.replace(',', '\t'),
@@ -63,7 +65,7 @@ class PairReaderTest {
                 "Keys of \"May,,\n,,\n" + TABLE + ",,\n",
                 TABLE.replace("\n", ",\n"),
                 TABLE.replace("key,value,expiresAt", "KEY,Value,Expires At"),
-                TABLE.replace("T12:00:00.001Z", " 13:00:00.001+01:00"));
+                TABLE.replace("T12:00:00.001Z", " 13:00:00.001 +0100"));
         for (String text : texts) {
             for (String end : List.of("\n", "\r\n", "\r", "\n \n\n")) {
                 for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)) {
@@ -99,6 +101,7 @@ class PairReaderTest {
         refused(TABLE + "a,\"b", "line 4: a quoted cell");
         refused("key,value\na,1,5\n", "line 2: cell 3");
         refused("key,value,ttl\n", "line 1: \"ttl\" is unknown");
+        refused("'key,'value\n 'a,'b\n", "line 2: blanks");
         refused("a,b\nc,d\n", "line 1: the file begins");
         refused("[\n" + LINES, "line 1: this is a JSON array");
         refused(LINES + json("{`key`:`a`,`value`:`b"), "line 3: it ends within");
@@ -201,7 +204,7 @@ class PairReaderTest {
     private static Read read(byte[] file, Charset encoding) throws IOException {
         Read read = new Read(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         try {
-            PairReader.read(new ByteArrayInputStream(file), encoding, read);
+            PairReader.read(new ByteArrayInputStream(file), new FileHints(encoding, List.of("remarks")), read);
         } catch (FormatException e) {
             read.problem(String.valueOf(e.getMessage()));
         }

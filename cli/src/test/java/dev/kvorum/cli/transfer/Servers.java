@@ -46,6 +46,10 @@ final class Servers {
                                 directory.resolve("node").toString(),
                                 "KVORUM_BIND_HOST",
                                 HOST,
+                                "KVORUM_OVERLOAD_CLIENTS",
+                                "10000",
+                                "KVORUM_PROBE_INTERVAL_MS",
+                                "5000",
                                 "KVORUM_LOOPS",
                                 "1",
                                 "KVORUM_OBJECT_CACHE_BYTES",
@@ -78,6 +82,8 @@ final class Servers {
         await(() -> {
             try (Session source = redis(0);
                     Session target = bucket("led")) {
+                // The walk waits for the leaders of all shards.
+                target.ask("KEYS", "*");
                 return source.ask("LLEN", "a").number()
                         == target.ask("LLEN", "a").number();
             }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kvorum.cli.Run;
+import dev.kvorum.cli.pairs.FileHints;
 import dev.kvorum.cli.pairs.Pair;
 import dev.kvorum.cli.pairs.PairFormat;
 import java.io.ByteArrayInputStream;
@@ -231,7 +232,7 @@ class TransferIT {
         Tally tally = tally();
         try (Session session = Servers.bucket(bucket)) {
             new Import(session, bucket, directory.resolve("progress"), tally)
-                    .from(new ByteArrayInputStream(file.getBytes(UTF_8)), UTF_8);
+                    .from(new ByteArrayInputStream(file.getBytes(UTF_8)), new FileHints(UTF_8, List.of()));
         }
         return tally;
     }
