@@ -118,10 +118,9 @@ public final class ImportCommand extends TransferCommand {
 
     private RedisSource redis() {
         RedisAddress address = RedisAddress.parse(from)
-                .orElseThrow(
-                        () -> new MisuseException(
-                                "the address of a Redis is " + ADDRESS
-                                        + ". Other users can see arguments, so give a password in REDISCLI_AUTH or --redis-password-file"));
+                .orElseThrow(() -> new MisuseException(
+                        "the address of a Redis is " + ADDRESS + ". Other users can see arguments, so give a password"
+                                + " in REDISCLI_AUTH or --redis-password-file"));
         if (!address.isTls() && !(caFile + certificateFile).isEmpty()) {
             throw new MisuseException("certificates need TLS: begin the address with rediss://");
         } else if (certificateFile.isEmpty() != keyFile.isEmpty()) {

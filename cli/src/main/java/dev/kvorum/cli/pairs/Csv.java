@@ -111,8 +111,8 @@ final class Csv {
                 throw e;
             }
             throw new FormatException(
-                    "line " + line
-                            + ": a quoted cell does not end with its quote; the file is cut off, or a quote within is not doubled");
+                    "line " + line + ": a quoted cell does not end with its quote; the file is cut off,"
+                            + " or a quote within is not doubled");
         }
         if ("\r\n\"".indexOf(text.last()) < 0) {
             sink.note("line " + (line - 1) + ": it has no line end; check that the file is not cut off");

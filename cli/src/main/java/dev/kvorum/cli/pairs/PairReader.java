@@ -70,8 +70,8 @@ public final class PairReader {
             sink.note("the file is empty");
         } else {
             throw new FormatException(
-                    "line " + Collections.min(unknown)
-                            + ": the file begins with neither a JSON object nor a CSV header that names the columns key and value");
+                    "line " + Collections.min(unknown) + ": the file begins with neither a JSON object nor a CSV header"
+                            + " that names the columns key and value");
         }
     }
 

@@ -25,8 +25,39 @@ class PairReaderTest {
 
     private static final String TABLE =
             "key,value,expiresAt\nGr\u00fc\u00dfe,'tis 5 \u20ac,2040-01-31T12:00:00.001Z\n007,\"a \"\"b\"\"\",\n";
-    private static final String LINES = json(
-            "{`key`:`Gr\u00fc\u00dfe`,`value`:`'tis 5 \u20ac`,`expiresAt`:`2040-01-31T12:00:00.001Z`}\n{`key`:`007`,`value`:`a \\`b\\``}\n");
+    private static final String LINES =
+            json("{`key`:`Gr\u00fc\u00dfe`,`value`:`'tis 5 \u20ac`,`expiresAt`:`2040-01-31T12:00:00.001Z`}\n"
+                    + "{`key`:`007`,`value`:`a \\`b\\``}\n");
+
+    private static final List<String> SAVED = List.of(
+            LINES,
+            LINES.strip(),
+            LINES.replace("}", json(",`Remarks`:[{}]}")),
+            TABLE.replace("\n", ",Remarks\n"),
+            TABLE,
+            TABLE.replace(',', ';'),
+            TABLE.replace(',', '\t'),
+            TABLE.replace(",", ", "),
+            "sep=;\n" + TABLE.replace(',', ';'),
+            "Keys of \"May,,\n,,\n" + TABLE + ",,\n",
+            TABLE.replace("\n", ",\n"),
+            TABLE.replace("key,value,expiresAt", "KEY,Value,Expires At"),
+            TABLE.replace("T12:00:00.001Z", " 13:00:00.001 +0100"));
+
+    private static final List<String> AWKWARD = List.of(
+            "=A1",
+            "007",
+            "'",
+            "''a",
+            " a ",
+            "a;=A1",
+            "\"",
+            "\\",
+            "a\r\nb\t",
+            "\0",
+            "\u00ff",
+            "key",
+            "\u00ef\u00bb\u00bf");
 
     private record Read(List<Pair> pairs, List<String> problems, List<String> notes) implements PairSink {
         @Override
@@ -52,21 +83,7 @@ class PairReaderTest {
 
     @Test
     void filesAsPeopleSaveThemGiveTheSamePairs() throws IOException {
-        List<String> texts = List.of(
-                LINES,
-                LINES.strip(),
-                LINES.replace("}", json(",`Remarks`:[{}]}")),
-                TABLE.replace("\n", ",Remarks\n"),
-                TABLE,
-                TABLE.replace(',', ';'),
-                TABLE.replace(',', '\t'),
-                TABLE.replace(",", ", "),
-                "sep=;\n" + TABLE.replace(',', ';'),
-                "Keys of \"May,,\n,,\n" + TABLE + ",,\n",
-                TABLE.replace("\n", ",\n"),
-                TABLE.replace("key,value,expiresAt", "KEY,Value,Expires At"),
-                TABLE.replace("T12:00:00.001Z", " 13:00:00.001 +0100"));
-        for (String text : texts) {
+        for (String text : SAVED) {
             for (String end : List.of("\n", "\r\n", "\r", "\n \n\n")) {
                 for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)) {
                     String saved = text.replace("\n", end);
@@ -148,20 +165,7 @@ class PairReaderTest {
 
     private static List<Pair> awkward() {
         List<Pair> pairs = new ArrayList<>();
-        for (String text : List.of(
-                "=A1",
-                "007",
-                "'",
-                "''a",
-                " a ",
-                "a;=A1",
-                "\"",
-                "\\",
-                "a\r\nb\t",
-                "\0",
-                "\u00ff",
-                "key",
-                "\u00ef\u00bb\u00bf")) {
+        for (String text : AWKWARD) {
             byte[] bytes = text.getBytes(ISO_8859_1);
             pairs.add(new Pair(bytes, Kind.STRING, List.of(bytes), "text/plain; charset=latin1", 1L << 47));
             pairs.add(new Pair(bytes, Kind.STRING, List.of(new byte[0]), Pair.OCTETS, Pair.NEVER));

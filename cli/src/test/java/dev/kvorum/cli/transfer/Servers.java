@@ -34,29 +34,7 @@ final class Servers {
     private final NodeServer node;
 
     Servers(Path directory) throws IOException {
-        node = new NodeServer(
-                ServerConfig.load(
-                        null,
-                        Map.of(
-                                "KVORUM_NAME",
-                                "n",
-                                "KVORUM_ZONE",
-                                "z",
-                                "KVORUM_DATA_DIR",
-                                directory.resolve("node").toString(),
-                                "KVORUM_BIND_HOST",
-                                HOST,
-                                "KVORUM_OVERLOAD_CLIENTS",
-                                "10000",
-                                "KVORUM_PROBE_INTERVAL_MS",
-                                "5000",
-                                "KVORUM_LOOPS",
-                                "1",
-                                "KVORUM_OBJECT_CACHE_BYTES",
-                                "33554432",
-                                "KVORUM_REQUEST_TIMEOUT_MS",
-                                "30000")),
-                () -> {});
+        node = new NodeServer(config(directory), () -> {});
         redis = new ProcessBuilder("env", "LC_ALL=C", "redis-server", "-")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -65,6 +43,21 @@ final class Servers {
         try (Writer settings = redis.outputWriter(UTF_8)) {
             settings.write("bind %s%nport %s%nrequirepass '%s'%nsave ''%n".formatted(HOST, REDIS_PORT, PASSWORD));
         }
+    }
+
+    private static ServerConfig config(Path directory) {
+        return ServerConfig.load(
+                null,
+                Map.ofEntries(
+                        Map.entry("KVORUM_NAME", "n"),
+                        Map.entry("KVORUM_ZONE", "z"),
+                        Map.entry("KVORUM_DATA_DIR", directory.resolve("node").toString()),
+                        Map.entry("KVORUM_BIND_HOST", HOST),
+                        Map.entry("KVORUM_OVERLOAD_CLIENTS", "10000"),
+                        Map.entry("KVORUM_PROBE_INTERVAL_MS", "5000"),
+                        Map.entry("KVORUM_LOOPS", "1"),
+                        Map.entry("KVORUM_OBJECT_CACHE_BYTES", "33554432"),
+                        Map.entry("KVORUM_REQUEST_TIMEOUT_MS", "30000")));
     }
 
     void start() {
