@@ -75,9 +75,11 @@ abstract class JobCommand extends Subcommand {
         String told = "";
         JsonNode job = patiently(look);
         for (long seconds = 0; isOpen(job); seconds++) {
-            if (job.hasNonNull("cause") && !Json.text(job, "cause", "code").equals(told)) {
-                told = Json.text(job, "cause", "code");
-                terminal().note(Json.text(job, "cause", "message"));
+            String cause = Json.text(job, "cause", "message");
+            // Seldom, so that only what holds the job up is told, and not each step of a short one.
+            if (seconds % 10 == 9 && !cause.isEmpty() && !cause.equals(told)) {
+                told = cause;
+                terminal().note("The job: " + cause);
             }
             long left = job.path("secondsLeft").asLong();
             terminal()

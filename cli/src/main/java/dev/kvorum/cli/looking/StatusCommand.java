@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 public final class StatusCommand extends ClusterCommand implements Callable<Integer> {
 
     private static final int MOST_ROWS = 12;
-    private static final Set<String> GOOD_IF_FALSE = Set.of("Degraded", "Progressing", "ScalingLimited");
+    private static final Set<String> GOOD_IF_FALSE =
+            Set.of("Degraded", "Progressing", "ScalingLimited", "UpdateAvailable", "Paused", "Asleep");
 
     @Option(names = "--all", description = "List each node, also if there are more than " + MOST_ROWS + ".")
     boolean listsAll;
@@ -136,6 +137,10 @@ public final class StatusCommand extends ClusterCommand implements Callable<Inte
                 .min()
                 .ifPresent(endMs -> lines.add(List.of("Certificate", "valid until " + Text.moment(endMs))));
         lines.add(List.of("Clients", Overview.clients(nodes).orElse("not all nodes tell")));
+        if (!status.has("name")
+                && nodes.stream().anyMatch(node -> Json.text(node, "state").equals("unknown"))) {
+            lines.add(List.of("Hint", "list in --server or --admin-server the nodes that have other addresses here"));
+        }
         return Text.columns(lines);
     }
 }

@@ -10,10 +10,13 @@ final class Greeting {
 
     private static final int HTTP = 8080;
     private static final int RESP = 6380;
+    private static final String WITH_LOGIN = "./kvorum user list\n  ./kvorum put hello world --user NAME";
 
     private Greeting() {}
 
     static void print(Home home, JsonNode cluster, List<String> addresses, String elapsed) {
+        boolean needsTls = cluster.at("/spec/security/tls").asText().equals("Required");
+        boolean isClosed = needsTls || !cluster.at("/spec/security/anonymous").asBoolean(true);
         System.out.printf(
                 """
                 KVCluster %s is Ready: %d nodes, %s.
@@ -23,20 +26,21 @@ final class Greeting {
                   kubeconfig  %s
 
                 Try:
-                  curl -X PUT -d world http://%s:%d/v1/buckets/%s/keys/hello
-                  redis-cli -h %7$s -p %d GET hello
+                  %s
                   ./kvorum kubectl get kvclusters,pods -o wide
                 """,
                 Meta.name(cluster),
                 addresses.size(),
                 elapsed,
-                each(addresses, "http://%s:" + HTTP),
+                each(addresses, (needsTls ? "https://%s:" : "http://%s:") + HTTP),
                 each(addresses, "%s:" + RESP),
                 home.kubeconfig(),
-                addresses.getFirst(),
-                HTTP,
-                firstDatabase(cluster),
-                RESP);
+                isClosed ? WITH_LOGIN : withoutLogin(addresses.getFirst(), firstDatabase(cluster)));
+    }
+
+    private static String withoutLogin(String address, String bucket) {
+        return "curl -X PUT -d world http://%s:%d/v1/buckets/%s/keys/hello%n  redis-cli -h %s -p %d GET hello"
+                .formatted(address, HTTP, bucket, address, RESP);
     }
 
     private static String firstDatabase(JsonNode cluster) {
