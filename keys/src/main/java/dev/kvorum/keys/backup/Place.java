@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Where a backup store is. */
 public sealed interface Place {
 
-    /** @param path absolute, or {@code $NAME} for the value of the node's environment variable. All nodes share it */
+    /** A directory that all nodes share: an absolute path, or {@code $NAME} of an environment variable. */
     record Directory(String path) implements Place {
         public Directory {
             if (!path.matches("/\\P{Cntrl}*|\\$\\w+")) {

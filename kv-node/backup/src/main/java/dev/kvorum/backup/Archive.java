@@ -48,6 +48,8 @@ public final class Archive implements AutoCloseable {
     }
 
     /**
+     * Opens the store that the settings name.
+     *
      * @param environment gives a directory that the settings name as {@code $NAME}
      * @param transfers of the storage on whose volume files wait
      */

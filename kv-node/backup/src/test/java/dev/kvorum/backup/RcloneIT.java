@@ -35,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 class RcloneIT {
 
     private static final String PREFIX = "prod/a b+c";
+
+    @SuppressWarnings("TimeInStaticInitializer") // The certificate outlasts the test.
     private static final Credential CA = Issuer.ca("test", Instant.now());
     private static final List<Process> STARTED = new ArrayList<>();
 

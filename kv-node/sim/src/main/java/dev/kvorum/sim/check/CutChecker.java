@@ -48,7 +48,7 @@ public final class CutChecker {
         answersOf(stored.key()).put(nowUs, highest);
     }
 
-    private TreeMap<Long, Long> answersOf(Key key) {
+    private NavigableMap<Long, Long> answersOf(Key key) {
         return answered.computeIfAbsent(key.slot(), _ -> new TreeMap<>());
     }
 
@@ -57,7 +57,7 @@ public final class CutChecker {
         return last == null ? 0 : last.getValue();
     }
 
-    /** @param cut with its tombstones, so that a missed deletion shows like any other missed write */
+    /** The cut has its tombstones, so that a missed deletion shows like any other missed write. */
     public void onCut(Beginning began, SlotRange slots, Map<Key, KvObject> cut) {
         for (Key key : keys) {
             if (slots.contains(key.slot())) {

@@ -48,7 +48,7 @@ public record BackedUp(Observed seen, JobsSeen jobs, Timetable timetable, Backup
 
     private Optional<Remark> formerFailure() {
         List<Reason> ofAge = List.of(Reason.BACKUP_COMPLETED, Reason.BACKUP_OLD, Reason.NO_BACKUP);
-        return Stream.ofNullable(seen.status())
+        return Optional.ofNullable(seen.status()).stream()
                 .flatMap(last -> last.conditions().stream())
                 .filter(last -> last.type().equals(ConditionType.BACKED_UP.word()))
                 .flatMap(last -> Stream.of(Reason.values())
