@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Where a backup store is. */
 public sealed interface Place {
 
-    /** A directory that all nodes share: an absolute path, or {@code $NAME} of an environment variable. */
+    /** A directory that all nodes share. Its path is absolute, or {@code $NAME} of an environment variable. */
     record Directory(String path) implements Place {
         public Directory {
             if (!path.matches("/\\P{Cntrl}*|\\$\\w+")) {

@@ -48,7 +48,7 @@ public final class Archive implements AutoCloseable {
     }
 
     /**
-     * Opens the store that the settings name.
+     * Does not reach the store yet.
      *
      * @param environment gives a directory that the settings name as {@code $NAME}
      * @param transfers of the storage on whose volume files wait

@@ -35,19 +35,20 @@ import org.junit.jupiter.api.io.TempDir;
 class RcloneIT {
 
     private static final String PREFIX = "prod/a b+c";
-
-    @SuppressWarnings("TimeInStaticInitializer") // The certificate outlasts the test.
-    private static final Credential CA = Issuer.ca("test", Instant.now());
     private static final List<Process> STARTED = new ArrayList<>();
 
     @TempDir
     static Path directory;
 
+    @SuppressWarnings("NullAway.Init") // made by start()
+    private static Credential trusted;
+
     private static String endpoint = "";
 
     @BeforeAll
     static void start() throws IOException {
-        Credential server = Issuer.signed(CA, List.of("127.0.0.1"), Instant.now(), Duration.ofDays(1));
+        trusted = Issuer.ca("test", Instant.now());
+        Credential server = Issuer.signed(trusted, List.of("127.0.0.1"), Instant.now(), Duration.ofDays(1));
         Files.writeString(directory.resolve("crt"), server.chainPem());
         Files.writeString(directory.resolve("key"), server.keyPem());
         Path many = Files.createDirectories(directory.resolve("s3/many/" + PREFIX));
@@ -83,7 +84,9 @@ class RcloneIT {
     void anEncryptedChainIsWrittenListedRestoredAndDeleted() throws IOException {
         try (var replica = new Replica(directory.resolve("node"));
                 var archive = new Archive(
-                        store("backups", "made-up", CA), Replica.keys("current", "1"), replica.storage.transfers())) {
+                        store("backups", "made-up", trusted),
+                        Replica.keys("current", "1"),
+                        replica.storage.transfers())) {
             assertThat(archive.catalogue().isEmpty()).isTrue();
             replica.put(IntStream.range(0, 2_000), 100);
             BackupRef full = replica.backUp(archive, null, 2);
@@ -102,15 +105,15 @@ class RcloneIT {
 
     @Test
     void aListingGoesBeyondItsFirstThousand() {
-        try (BackupStore store = store("many", "made-up", CA)) {
+        try (BackupStore store = store("many", "made-up", trusted)) {
             assertThat(store.list("").fileSizes()).hasSize(1_100);
         }
     }
 
     @Test
     void wrongCredentialsAndAMissingBucketAreToldApart() {
-        assertRefuses(store("backups", "wrong", CA), Code.STORE_DENIED);
-        assertRefuses(store("absent", "made-up", CA), Code.STORE_MISSING);
+        assertRefuses(store("backups", "wrong", trusted), Code.STORE_DENIED);
+        assertRefuses(store("absent", "made-up", trusted), Code.STORE_MISSING);
     }
 
     @Test

@@ -49,7 +49,7 @@ public interface BackupStore extends AutoCloseable {
     /** Empty if the store answers that there is no such file. */
     Optional<InputStream> get(String name);
 
-    /** Lists a directory, whose name is empty or ends in {@code /}. It need not exist. */
+    /** Lists a directory, which need not exist. Its name is empty, or ends in {@code /}. */
     Listing list(String directory);
 
     /** Succeeds also if there is no such file. */
