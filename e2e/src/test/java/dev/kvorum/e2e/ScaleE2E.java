@@ -1,6 +1,7 @@
 package dev.kvorum.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.kvorum.e2e.ground.Ability;
@@ -8,6 +9,7 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.e2e.ground.StandInGround;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,7 @@ class ScaleE2E {
             Integer.getInteger("kvorum.e2e.valueBytes", IS_LARGE ? 100 : 1_000));
     private static final int SHARDS = 16;
     private static final String ZONE = "zone-b";
+    private static final String SHRINKING = "it is scaled to 3 nodes";
 
     private final Ground ground = Grounds.shared();
     private final ScaledCluster cluster =
@@ -70,7 +73,7 @@ class ScaleE2E {
                     // A Service goes on routing to the pods of a dead host until Kubernetes has noticed its silence.
                     underLoad("a zone is lost", cluster::readyNodes, this::loseZone);
                 }),
-                scaleTo(3),
+                dynamicTest(SHRINKING, this::shrink),
                 scene("its shards split", _ -> split()),
                 scene("its nodes roll", _ -> roll()));
     }
@@ -145,6 +148,34 @@ class ScaleE2E {
         cluster.findNodes();
         assertThat(cluster.readyNodes()).hasSize(6);
         traffic.p99MsOfNext(REST);
+    }
+
+    /** On the stand-in, a browser looks at the console meanwhile. */
+    private void shrink() throws Throwable {
+        boolean hasConsole = ground instanceof StandInGround;
+        if (!hasConsole || !Browser.isInstalled()) {
+            scaleTo(3).getExecutable().execute();
+            assumeFalse(hasConsole, "the console needs chromium and chromedriver");
+            return;
+        }
+        try (var browser = new Browser();
+                var visit = new ConsoleVisit(ground, cluster, browser)) {
+            visit.beforeTheChange();
+            underLoad(SHRINKING, cluster::readyDoors, _ -> resize(3, () -> shrinkSlowlyFor(visit)));
+            visit.afterTheChange();
+        }
+    }
+
+    /** At the lowest rate the change would take 40 s, of which the pages need a few. */
+    private void shrinkSlowlyFor(ConsoleVisit visit) {
+        cluster.patch("{'rebalance':{'maxConcurrentMovesPerNode':1,'bytesPerSecondPerNode':'64Ki'}}");
+        cluster.scale(3);
+        long begunNs = System.nanoTime();
+        visit.duringTheChange();
+        int left = cluster.transitions().at("/change/movesLeft").asInt();
+        System.out.printf(Locale.ROOT, "console: %.1f s, %d moves left%n", ScaledCluster.secondsSince(begunNs), left);
+        assertThat(left).as("moves left after the last page").isPositive();
+        cluster.patch("{'rebalance':null}");
     }
 
     private void split() {
