@@ -1,6 +1,7 @@
 package dev.kvorum.benchmarks;
 
 import dev.kvorum.benchmarks.clients.Clients;
+import dev.kvorum.benchmarks.demo.Demo;
 import dev.kvorum.benchmarks.load.Client;
 import dev.kvorum.benchmarks.load.Operation;
 import dev.kvorum.benchmarks.load.Requests;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        subcommands = LookUpCost.class,
+        subcommands = {LookUpCost.class, Demo.class},
         description =
                 "Measures rates, percentiles and cost. Without --server it starts servers of its own and removes them.")
 public final class Main implements Callable<Integer> {
@@ -125,7 +126,7 @@ public final class Main implements Callable<Integer> {
     }
 
     private static int explain(Exception failure, CommandLine command, CommandLine.ParseResult parsed) {
-        System.err.println("bench: " + failure.getMessage());
+        System.err.println(command.getCommandName() + ": " + failure.getMessage());
         return failure instanceof IllegalArgumentException ? CommandLine.ExitCode.USAGE : FAILED;
     }
 

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  * Knows what each key may hold. Writes take turns between overwriting a filled key and making a new one. No key is
  * written twice, so a late write with an unknown outcome cannot replace an acknowledged one. Thread-safe.
  */
-final class Ledger {
+public final class Ledger {
 
     private final Dataset dataset;
     private final BitSet acknowledged = new BitSet();
     private int overwritten;
     private int added;
 
-    Ledger(Dataset dataset) {
+    public Ledger(Dataset dataset) {
         this.dataset = dataset;
     }
 
@@ -42,12 +42,12 @@ final class Ledger {
         return Arrays.stream(acknowledged.stream().toArray());
     }
 
-    synchronized IntStream allKeys() {
+    public synchronized IntStream allKeys() {
         return IntStream.range(0, dataset.keys() + added);
     }
 
     /** Whether a read that begins now may return this. */
-    boolean allows(int key, byte @Nullable [] value) {
+    public boolean allows(int key, byte @Nullable [] value) {
         return isAcknowledged(key) ? Arrays.equals(value, dataset.second(key)) : allowsUnacknowledged(key, value);
     }
 

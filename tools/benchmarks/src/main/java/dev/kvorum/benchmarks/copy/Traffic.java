@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and writes in turn at a fixed rate, whatever the answers. A request that fails is sent once more, to another
  * node. Its latency counts from the time at which it was due, and includes the retry.
  */
-final class Traffic implements AutoCloseable {
+public final class Traffic implements AutoCloseable {
 
     /**
      * What has become of the requests.
@@ -28,7 +28,7 @@ final class Traffic implements AutoCloseable {
      * @param failed requests whose retry failed too
      * @param wrong reads that returned what the {@link Ledger} does not allow
      */
-    record Counts(long requests, long retried, long failed, long wrong) {}
+    public record Counts(long requests, long retried, long failed, long wrong) {}
 
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
     private static final int MOST_FAILURES_SHOWN = 3;
@@ -49,7 +49,7 @@ final class Traffic implements AutoCloseable {
     }
 
     /** Begins to send; nothing at a rate of 0. */
-    static Traffic start(List<SocketAddress> nodes, Ledger ledger, int perSecond) {
+    public static Traffic start(List<SocketAddress> nodes, Ledger ledger, int perSecond) {
         Traffic traffic = new Traffic(nodes, ledger);
         if (perSecond > 0) {
             traffic.threads.execute(() -> traffic.schedule(perSecond));
@@ -66,7 +66,7 @@ final class Traffic implements AutoCloseable {
         return latencies;
     }
 
-    Counts counts() {
+    public Counts counts() {
         return new Counts(requests.get(), retried.get(), failed.get(), wrong.get());
     }
 

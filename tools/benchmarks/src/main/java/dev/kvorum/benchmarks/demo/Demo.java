@@ -1,0 +1,135 @@
+package dev.kvorum.benchmarks.demo;
+
+import dev.kvorum.benchmarks.dataset.RespLink;
+import dev.kvorum.benchmarks.servers.Pause;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import picocli.CommandLine.Command;
+
+/** Runs {@code ./kvorum demo}. It only sends load and kills a process; the operator does all else. */
+@Command(name = "demo", hidden = true)
+public final class Demo implements Callable<Integer> {
+
+    /** Leaves enough of five minutes to read the keys back and to clean up. */
+    private static final Duration LONGEST = Duration.ofSeconds(260);
+
+    private static final Duration TIME_TO_LOOK = Duration.ofSeconds(10);
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
+    private static final int CALM_PER_SECOND = 40;
+    private static final int RUSH_PER_SECOND = 240;
+
+    private final long begunNs = System.nanoTime();
+    private final Visitors visitors = new Visitors();
+    private String decision = "";
+
+    @Override
+    public Integer call() throws IOException, RespLink.ErrorReply {
+        Tour tour = new Tour(Path.of(System.getProperty("kvorum.home", "")).toAbsolutePath());
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(tour)));
+        List<Tour.Node> first = begin(tour);
+        boolean isComplete = true;
+        try {
+            play(tour, first);
+        } catch (TimeoutException late) {
+            say("Out of time while waiting for " + late.getMessage() + ". Is this computer busy?");
+            isComplete = false;
+        }
+        Visitors.Tally tally = visitors.leave(first.getFirst().door());
+        System.out.println("\n" + tally.text() + "\n");
+        return isComplete && tally.isClean() ? 0 : 1;
+    }
+
+    private List<Tour.Node> begin(Tour tour) throws IOException, RespLink.ErrorReply {
+        say("Starting three nodes in three zones, as a cluster of the demo's own.");
+        tour.create();
+        List<Tour.Node> first = tour.readyNodes();
+        // Keys that a killed demo has left behind would hide lost writes.
+        if (Visitors.haveBeenAt(first.getFirst().door())) {
+            tour.delete();
+            tour.create();
+            first = tour.readyNodes();
+        }
+        visitors.fill(first.getFirst().door());
+        say("Watch it in the console: " + tour.openConsole());
+        return first;
+    }
+
+    private void play(Tour tour, List<Tour.Node> first) throws TimeoutException {
+        say("Clients send " + CALM_PER_SECOND + " requests a second, half of them writes.");
+        visitors.send(first, CALM_PER_SECOND);
+        Pause.of(TIME_TO_LOOK);
+        say("The load rises to " + RUSH_PER_SECOND + ".");
+        visitors.send(first, RUSH_PER_SECOND);
+        await("six nodes", () -> restsAt(tour, 6));
+        say("Six nodes share the shards.");
+        List<Tour.Node> all = tour.readyNodes();
+        visitors.send(all, RUSH_PER_SECOND);
+        Pause.of(TIME_TO_LOOK);
+        kill(tour, all.getLast());
+        say("The load falls to " + CALM_PER_SECOND + ".");
+        visitors.send(first, CALM_PER_SECOND);
+        await("three nodes", () -> restsAt(tour, 3));
+        say("Three nodes hold all shards again.");
+    }
+
+    private void kill(Tour tour, Tour.Node victim) throws TimeoutException {
+        say("Killing " + victim.name() + " with SIGKILL.");
+        ProcessHandle.of(victim.pid()).orElseThrow().destroyForcibly();
+        Pause.of(TIME_TO_LOOK);
+        await(victim.name(), () -> restsAt(tour, 6) && isBack(tour, victim));
+        say(victim.name() + " is back.");
+    }
+
+    private static boolean isBack(Tour tour, Tour.Node victim) {
+        return tour.readyNodes().stream().anyMatch(node -> node.name().equals(victim.name()) && !node.equals(victim));
+    }
+
+    /** Also tells what the autoscaler has decided since the last look. */
+    private boolean restsAt(Tour tour, int nodes) {
+        JsonObject status = tour.status();
+        JsonObject autoscaler = status.getJsonObject("autoscaler", new JsonObject());
+        String reason = autoscaler.getString("reason", decision);
+        if (!reason.equals(decision)) {
+            decision = reason;
+            say("  The autoscaler wants " + autoscaler.getInteger("targetReplicas") + " nodes. " + reason);
+        }
+        return status.getString("phase", "").equals("Ready")
+                && status.getInteger("replicas", 0) == nodes
+                && status.getInteger("readyReplicas", 0) == nodes;
+    }
+
+    private void await(String what, BooleanSupplier isThere) throws TimeoutException {
+        while (!isThere.getAsBoolean()) {
+            if (elapsed().compareTo(LONGEST) > 0) {
+                throw new TimeoutException(what);
+            }
+            Pause.of(BETWEEN_LOOKS);
+        }
+    }
+
+    private void end(Tour tour) {
+        visitors.stop();
+        try {
+            tour.end();
+            say("The demo's cluster is deleted.");
+        } catch (IllegalStateException failed) {
+            say("The demo's cluster may be left: " + failed.getMessage());
+        }
+    }
+
+    private void say(String text) {
+        Duration time = elapsed();
+        System.out.printf(Locale.ROOT, "%d:%02d  %s%n", time.toMinutes(), time.toSecondsPart(), text);
+    }
+
+    private Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - begunNs);
+    }
+}
