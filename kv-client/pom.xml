@@ -11,6 +11,12 @@
   <name>Kvorum client</name>
   <description>The Java client, which sends each request to the home of its key</description>
 
+  <properties>
+    <!-- Applications need only Java 17. The tests start nodes, which need 25. -->
+    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-dependencies</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>

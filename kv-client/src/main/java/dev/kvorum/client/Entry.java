@@ -40,7 +40,7 @@ public record Entry(List<Value> siblings, String context, String etag, int repli
      * @throws java.util.NoSuchElementException if {@link Bucket#lookUp} has found no value
      */
     public Value value() {
-        return siblings.getFirst();
+        return siblings.get(0);
     }
 
     static Entry of(Reply reply) {

@@ -35,9 +35,9 @@ final class Scan {
 
         static Page of(Reply reply) {
             List<Reply> both = ((Reply.Many) reply).elements();
-            List<Reply> keys = ((Reply.Many) both.getLast()).elements();
+            List<Reply> keys = ((Reply.Many) both.get(1)).elements();
             return new Page(
-                    ((Reply.Bytes) both.getFirst()).text(),
+                    ((Reply.Bytes) both.get(0)).text(),
                     keys.stream()
                             .map(key -> Key.of(((Reply.Bytes) key).bytes()))
                             .toList());

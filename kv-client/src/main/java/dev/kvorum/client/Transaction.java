@@ -88,7 +88,7 @@ public final class Transaction {
                 JsonObject.of("atomic", true, "operations", operations)
                         .toBuffer()
                         .getBytes());
-        Key first = steps.getFirst().key;
+        Key first = steps.get(0).key;
         Once once = ownId == null ? first.numbered() : ownId;
         return new Command(first.home(bucket), request, null, onlyReads ? Once.NONE : once);
     }

@@ -163,10 +163,10 @@ final class Calls {
         }
 
         void onReply(Attempt attempt, Reply reply) {
-            if (reply instanceof Reply.Failed(var failure)) {
-                router.onFailure(attempt.node, failure);
+            if (reply instanceof Reply.Failed failed) {
+                router.onFailure(attempt.node, failed.failure());
                 if (!attempt.isOver()) {
-                    retryOrFail(attempt, failure);
+                    retryOrFail(attempt, failed.failure());
                 }
             } else if (!attempt.isOver()) {
                 end(reply);
@@ -178,19 +178,17 @@ final class Calls {
         }
 
         private @Nullable Address choose() {
-            return switch (command.target()) {
-                case Target.HomeOf home ->
-                    olderForm() == null
-                            ? router.chooseWithCommands(router.slotOf(home))
-                            : router.choose(router.slotOf(home));
-                case Target.Only(Address only) -> only;
-            };
+            if (command.target() instanceof Target.Only only) {
+                return only.node();
+            }
+            int slot = router.slotOf((Target.HomeOf) command.target());
+            return olderForm() == null ? router.chooseWithCommands(slot) : router.choose(slot);
         }
 
         private void sendTo(Address node) {
             dueMs = Retries.NEVER;
-            if (ticket == null && once instanceof Once.Numbered(int series) && router.takesIds()) {
-                ticket = numbering.draw(series, this::onAdmitted);
+            if (ticket == null && once instanceof Once.Numbered numbered && router.takesIds()) {
+                ticket = numbering.draw(numbered.series(), this::onAdmitted);
             }
             if (ticket == null || ticket.isAdmitted()) {
                 awaited = new Attempt(this, node, requestFor(node), clockMs.getAsLong());
@@ -208,8 +206,8 @@ final class Calls {
         }
 
         private Request requestFor(Address node) {
-            if (once instanceof Once.Own(String id)) {
-                return command.request().withId(id);
+            if (once instanceof Once.Own own) {
+                return command.request().withId(own.id());
             }
             if (ticket != null) {
                 return command.request().withId(ticket.id());
@@ -317,10 +315,10 @@ final class Calls {
             if (index == OVER) {
                 return;
             }
-            Call last = open.getLast();
+            Call last = open.get(open.size() - 1);
             last.index = index;
             open.set(index, last);
-            open.removeLast();
+            open.remove(open.size() - 1);
             index = OVER;
             awaited = null;
             releaseTicket();

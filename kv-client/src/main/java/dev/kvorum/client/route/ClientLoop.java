@@ -162,8 +162,8 @@ public final class ClientLoop {
 
     private <T> void complete(Promise<T> result, Command command, Reply reply, Function<Reply, T> decoder) {
         open.decrementAndGet();
-        if (reply instanceof Reply.Failed(var failure)) {
-            result.fail(failure);
+        if (reply instanceof Reply.Failed failed) {
+            result.fail(failed.failure());
             return;
         }
         try {

@@ -54,6 +54,15 @@ public record Homes(List<Address> nodes, List<Range> ranges) {
         return new Homes(List.copyOf(nodes), List.copyOf(ranges));
     }
 
+    /**
+     * The topology for a client that has asked at this address. A standalone node calls itself 127.0.0.1, and does not
+     * know to which host and port its container is mapped.
+     */
+    Homes toldBy(Address asked) {
+        boolean isStandalone = nodes.size() == 1 && nodes.get(0).host().equals("127.0.0.1") && isComplete();
+        return isStandalone ? new Homes(List.of(asked), List.of(new Range(0, Slots.COUNT - 1, asked))) : this;
+    }
+
     /** Whether every slot has a home. */
     public boolean isComplete() {
         return ranges.stream()

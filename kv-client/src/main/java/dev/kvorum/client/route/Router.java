@@ -222,15 +222,19 @@ final class Router {
 
     private void ask(Node node, Request request, Consumer<String> then) {
         network.send(node.address, new Question(request, reply -> {
-            node.refusal =
-                    reply instanceof Reply.Failed(var failed) && failed.code().shutsOut() ? failed : null;
+            node.refusal = reply instanceof Reply.Failed failed
+                            && failed.failure().code().shutsOut()
+                    ? failed.failure()
+                    : null;
             if (reply instanceof Reply.Bytes answer) {
                 then.accept(answer.text());
             } else {
                 node.probing = false;
                 becomeUnreachable(
                         node,
-                        reply instanceof Reply.Failed(var failure) ? failure.detail() : node.address + " is no node");
+                        reply instanceof Reply.Failed failed
+                                ? failed.failure().detail()
+                                : node.address + " is no node");
             }
         }));
     }
@@ -244,7 +248,7 @@ final class Router {
         if (node.health == Health.SERVING || nodesThatAre(Health.SERVING).isEmpty()) {
             learnSlots(state);
             try {
-                adopt(Homes.parse(lines));
+                adopt(Homes.parse(lines).toldBy(node.address));
             } catch (IllegalArgumentException malformed) {
                 becomeUnreachable(node, node.address + ": " + malformed.getMessage());
             }

@@ -89,16 +89,16 @@ public final class Subscription {
     }
 
     private void onOpened(Reply reply) {
-        if (reply instanceof Reply.Events(EventStream opened)) {
+        if (reply instanceof Reply.Events opened) {
             hasBegun = true;
-            stream = opened;
-            pull(opened);
-        } else if (!(reply instanceof Reply.Failed(var failure))) {
+            stream = opened.stream();
+            pull(opened.stream());
+        } else if (!(reply instanceof Reply.Failed failed)) {
             fail(KvorumException.notApplied(ErrorCode.UNEXPECTED, "the answer is no stream of events"));
-        } else if (hasBegun && isTemporary(failure)) {
-            waitMs = Math.max(REOPEN_MS, failure.retryAfterMs());
+        } else if (hasBegun && isTemporary(failed.failure())) {
+            waitMs = Math.max(REOPEN_MS, failed.failure().retryAfterMs());
         } else {
-            fail(failure);
+            fail(failed.failure());
         }
     }
 

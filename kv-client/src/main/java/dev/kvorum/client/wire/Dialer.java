@@ -12,7 +12,7 @@ import io.vertx.core.net.NetClientOptions;
 record Dialer(Access access, NetClient resp, HttpClientAgent http) {
 
     static Dialer of(Vertx vertx, Access access, long silenceMs) {
-        int connectMs = Math.clamp(silenceMs, 1, Integer.MAX_VALUE);
+        int connectMs = (int) Math.max(1, Math.min(silenceMs, Integer.MAX_VALUE));
         NetClientOptions resp = new NetClientOptions().setConnectTimeout(connectMs);
         HttpClientOptions http = new HttpClientOptions()
                 .setProtocolVersion(HttpVersion.HTTP_2)

@@ -83,14 +83,24 @@ final class Greeting {
 
     /** Takes the answer to a question. Throws the failure for the waiting requests if the connection is of no use. */
     void onAnswer(Reply reply) throws KvorumException {
-        switch (reply) {
-            case Reply.Http ring -> onRing(ring.body());
-            case Reply.Bytes _ when login != null -> onLoggedIn();
-            case Reply.Bytes name when question.equals(WHO) -> onName(name.text());
-            case Reply.Bytes text when question.equals(NODES) -> onNodes(text.text());
-            case Reply.Bytes text -> onState(text.text());
-            case Reply.Failed(var failure) -> throw refusalFor(failure);
-            case Reply.Nothing _, Reply.Count _, Reply.Many _, Reply.Events _ -> throw unreachable("this is no node");
+        if (reply instanceof Reply.Http ring) {
+            onRing(ring.body());
+        } else if (reply instanceof Reply.Bytes answer) {
+            onText(answer.text());
+        } else {
+            throw reply instanceof Reply.Failed failed ? refusalFor(failed.failure()) : unreachable("this is no node");
+        }
+    }
+
+    private void onText(String text) {
+        if (login != null) {
+            onLoggedIn();
+        } else if (question.equals(WHO)) {
+            onName(text);
+        } else if (question.equals(NODES)) {
+            onNodes(text);
+        } else {
+            onState(text);
         }
     }
 

@@ -76,7 +76,7 @@ final class RespLink extends Link {
     private void onReply(Reply reply) {
         if (sent.isEmpty()) {
             // No request is waiting for this reply. A node with too many connections sends such an error unasked.
-            close(reply instanceof Reply.Failed(var failure) ? failure.detail() : "a reply came without a request");
+            close(reply instanceof Reply.Failed failed ? failed.failure().detail() : "a reply came without a request");
         } else {
             sent.remove().onReply(reply);
         }

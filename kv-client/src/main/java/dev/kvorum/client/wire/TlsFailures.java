@@ -28,7 +28,8 @@ final class TlsFailures {
         List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MOST)
                 .toList();
-        String words = String.valueOf(causes.getLast().getMessage());
+        Throwable root = causes.get(causes.size() - 1);
+        String words = String.valueOf(root.getMessage());
         if (has(causes, CertificateExpiredException.class) || has(causes, CertificateNotYetValidException.class)) {
             return Optional.of("the node's certificate has expired or is not valid yet (" + words + ")");
         }
@@ -39,7 +40,7 @@ final class TlsFailures {
         if (has(causes, CertificateException.class)) {
             return Optional.of("the node's certificate is not valid for this host (" + words + ")");
         }
-        return causes.getLast() instanceof SSLException ? ofProtocol(words) : Optional.empty();
+        return root instanceof SSLException ? ofProtocol(words) : Optional.empty();
     }
 
     private static Optional<String> ofProtocol(String words) {
