@@ -10,6 +10,7 @@ import static io.vertx.core.http.HttpMethod.PATCH;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import dev.kvorum.server.web.OpenApi;
 import java.util.List;
 
 /** The table of the admin API: method, path, who may call it, and handler. A GET route answers HEAD too. */
@@ -24,6 +25,7 @@ final class Routes {
             route(GET, "/admin/v1/members", VIEW, to -> to.status()::members),
             route(GET, "/admin/v1/ring", VIEW, to -> to.status()::ring),
             route(GET, "/admin/v1/stats", VIEW, to -> request -> to.status().stats(request, to.caller())),
+            route(GET, "/admin/v1/openapi.yaml", VIEW, to -> OpenApi.ADMIN::send),
             route(GET, "/admin/v1/settings", VIEW, to -> to.status()::settings),
             route(PATCH, "/admin/v1/settings", FULL, to -> to.node()::changeSettings),
             route(POST, "/admin/v1/cluster", FULL, to -> to.node()::found),

@@ -17,6 +17,7 @@ import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.watch.Watches;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.Entrance;
+import dev.kvorum.server.web.OpenApi;
 import dev.kvorum.server.web.Percent;
 import dev.kvorum.server.web.Principal;
 import dev.kvorum.server.web.Query;
@@ -87,6 +88,7 @@ final class HttpRequests {
             case BUCKETS -> document(request, query, founded -> buckets(founded, principal.user()));
             case CAPACITY ->
                 new CapacityRequest(request, query, founded().ring()).answer(principal, node, meter.loadOfNode());
+            case OPENAPI -> describe(request, query);
             case RING -> document(request, query, founded -> RingJson.ring(founded.ring()));
         }
     }
@@ -106,6 +108,11 @@ final class HttpRequests {
     private void document(HttpServerRequest request, Query query, Function<CurrentRing, byte[]> document) {
         query.end();
         Answers.json(request, document.apply(founded()));
+    }
+
+    private static void describe(HttpServerRequest request, Query query) {
+        query.end();
+        OpenApi.CLIENTS.send(request);
     }
 
     private static Refused unknown(String path) {

@@ -20,7 +20,8 @@ enum HttpRoute {
     BATCH("POST", "/v1/buckets/{bucket}/batch", null),
     BUCKETS("GET", "/v1/buckets", null),
     CAPACITY("GET", "/v1/capacity", null),
-    RING("GET", "/v1/ring", null);
+    RING("GET", "/v1/ring", null),
+    OPENAPI("GET", "/v1/openapi.yaml", null);
 
     static final String BEFORE_BUCKET = "/v1/buckets/";
 

@@ -2,10 +2,12 @@ package dev.kvorum.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.server.door.OpenApiFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -14,6 +16,17 @@ class RoutesTest {
 
     private static final Path PAGE = Path.of("../../docs/reference/admin-api.md");
     private static final Pattern REQUEST = Pattern.compile("`(GET|POST|PUT|PATCH|DELETE) ([^` ]+)`");
+
+    @Test
+    void theOpenApiFileHasExactlyTheRoutesAndRolesOfTheTable() throws IOException {
+        List<String> described = OpenApiFile.operations(
+                "admin-openapi.yaml",
+                (route, fields) ->
+                        route + " " + fields.getString("x-role", "anyone").toUpperCase(Locale.ROOT));
+        assertThat(Routes.ALL)
+                .map(route -> route.method() + " " + route.path() + " " + route.caller())
+                .containsExactlyInAnyOrderElementsOf(described);
+    }
 
     @Test
     void theReferenceNamesExactlyTheRoutesOfTheTable() throws IOException {

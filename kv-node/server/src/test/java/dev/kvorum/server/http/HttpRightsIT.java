@@ -40,7 +40,7 @@ class HttpRightsIT extends HttpTalk {
         return switch (route) {
             case GET_KEY, LIST_KEYS, WATCH, GET_VALUE, GET_VALYE -> List.of(READ);
             case PUT_KEY, DELETE_KEY, PUT_VALUE, BATCH -> List.of(WRITE);
-            case BUCKETS, CAPACITY, RING -> List.of();
+            case BUCKETS, CAPACITY, RING, OPENAPI -> List.of();
         };
     }
 
