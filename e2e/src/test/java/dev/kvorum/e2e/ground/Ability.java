@@ -37,6 +37,8 @@ public enum Ability {
     CAPTURE("its nodes are not on loopback, tcpdump is not installed, or this is not root"),
     /** Tests can start client pods with {@code sh}, {@code wget} and {@code nc}. */
     CLIENT_POD("it runs no pods of ours, or busybox without libraries is not installed"),
+    /** Tests can start containers of their own with Testcontainers. */
+    DOCKER("it does not run on a Docker daemon"),
     /** Pods are real containers, which a kubelet starts from images. */
     CONTAINERS("its pods are plain processes");
 

@@ -89,7 +89,8 @@ enum GroundKind {
 
         @Override
         Set<Ability> abilities() {
-            Set<Ability> plain = EnumSet.of(Ability.CONTAINERS, Ability.KILL_OPERATOR, Ability.TWO_OPERATORS);
+            Set<Ability> plain =
+                    EnumSet.of(Ability.CONTAINERS, Ability.DOCKER, Ability.KILL_OPERATOR, Ability.TWO_OPERATORS);
             plain.addAll(whereBusyboxIs());
             return plain;
         }

@@ -34,6 +34,7 @@ public final class AdminDoor {
     private final StatsDocument stats;
     private final WebServer server;
     private long lookTimer;
+    private volatile boolean awaitsDoors;
 
     /**
      * The interfaces through which the admin API reads the node's state and gives it commands.
@@ -58,11 +59,12 @@ public final class AdminDoor {
         NodeView view = node.view();
         NodeDocuments documents = new NodeDocuments(config, view, node.authority(), version());
         this.vertx = vertx;
+        this.awaitsDoors = config.alone().standalone();
         Supplier<List<Reading>> figures =
                 () -> node.figures(metrics, config.doors().budget());
         this.stats = new StatsDocument(view, figures, metrics);
         var handlers = new Route.Handlers(
-                new Health(view, config.admin().stuckLoopMs()),
+                new Health(view, config.admin().stuckLoopMs(), () -> awaitsDoors),
                 new StatusRequests(view, documents, stats, () -> metrics.scrape(figures.get())),
                 new NodeRequests(node.control(), node.authority(), documents),
                 new RepairRequests(view, node.control(), node.authority()),
@@ -76,6 +78,11 @@ public final class AdminDoor {
         var door = new WebServer.Door(view.access().adminVisitors(), router::handle);
         this.server =
                 new WebServer(vertx, config.doors(), Budget.of(OWN_BYTES, OWN_BYTES), RequestMeter.unseen(), door);
+    }
+
+    /** Lets a standalone node report that it is ready. Unlike the other methods, for any thread. */
+    public void onDoorsOpen() {
+        awaitsDoors = false;
     }
 
     /**

@@ -5,13 +5,14 @@ import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.web.Answers;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The startup, liveness and readiness probes for Kubernetes. A node that is waiting for something, or is fenced, still
  * passes the liveness probe: a restart would not help it.
  */
-record Health(NodeView node, long stuckLoopMs) {
+record Health(NodeView node, long stuckLoopMs, BooleanSupplier awaitsDoors) {
 
     /**
      * The startup probe: succeeds when the store is open, or when the node can say what it waits for. A failing probe
@@ -39,7 +40,11 @@ record Health(NodeView node, long stuckLoopMs) {
      */
     void ready(HttpServerRequest request) {
         NodeStanding standing = node.standing();
-        answer(request, standing.state() == NodeStanding.State.READY ? Isolation.reason(node) : reason(standing));
+        if (standing.state() == NodeStanding.State.READY) {
+            answer(request, awaitsDoors.getAsBoolean() ? "prepares its buckets" : Isolation.reason(node));
+        } else {
+            answer(request, reason(standing));
+        }
     }
 
     private static void answer(HttpServerRequest request, @Nullable String reason) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -104,6 +105,11 @@ final class Given {
         if (hostName.isBlank()) {
             hostName = kernelHostName();
         }
+        if (build(StandaloneConfig.class).standalone()) {
+            // Each container on the same volume has another host name, which no client outside can resolve.
+            byKey.putIfAbsent("name", new Written("standalone", "the defaults"));
+            hostName = "127.0.0.1";
+        }
         byKey.putIfAbsent("name", new Written(hostName, "the host's name"));
         byKey.putIfAbsent("advertiseHost", new Written(everywhere ? hostName : bindHost, "the host's name"));
     }
@@ -150,7 +156,20 @@ final class Given {
         if (text.isBlank()) {
             throw new InvalidConfiguration(entry.key() + " is empty in " + place + "; give it a value or leave it out");
         }
+        if (entry.field().getType() == boolean.class) {
+            return truth(entry, text, place);
+        }
         return entry.field().getType() == Path.class ? Path.of(text) : text;
+    }
+
+    private static boolean truth(SettingTable.Entry entry, String text, String place) {
+        return switch (text.strip().toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "1" -> true;
+            case "false", "no", "0" -> false;
+            default ->
+                throw new InvalidConfiguration(
+                        entry.key() + " is \"" + text + "\" in " + place + "; use true or false");
+        };
     }
 
     private static long number(SettingTable.Entry entry, String text, String place) {

@@ -1,5 +1,8 @@
 package dev.kvorum.server.config;
 
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ports;
+import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.keys.InvalidKeys;
 import dev.kvorum.server.keyring.Keyring;
 import java.nio.file.Path;
@@ -19,7 +22,8 @@ public record ServerConfig(
         AdminConfig admin,
         ProbeConfig probe,
         StoreConfig store,
-        RepairConfig repair) {
+        RepairConfig repair,
+        StandaloneConfig alone) {
 
     public ServerConfig {
         ports.requireOther("endpointPort", endpoint.endpointPort());
@@ -34,7 +38,8 @@ public record ServerConfig(
             AdminConfig.class,
             ProbeConfig.class,
             StoreConfig.class,
-            RepairConfig.class);
+            RepairConfig.class,
+            StandaloneConfig.class);
 
     /**
      * Reads the configuration file, then lets {@code KVORUM_*} environment variables override it. Blocks; called once.
@@ -66,7 +71,15 @@ public record ServerConfig(
                 given.build(AdminConfig.class),
                 given.build(ProbeConfig.class),
                 store,
-                given.build(RepairConfig.class));
+                given.build(RepairConfig.class),
+                given.build(StandaloneConfig.class));
+    }
+
+    /** This node as it registers with its cluster, where each node begins with the weight 1. */
+    public RingNode place(NodeId id) {
+        var own = new Ports(
+                ports.httpPort(), ports.respPort(), ports.peerPort(), ports.membershipPort(), ports.adminPort());
+        return new RingNode(id, node.name(), node.zone(), 1, node.advertiseHost(), own);
     }
 
     private static Keyring keyring(Map<String, String> environment) {

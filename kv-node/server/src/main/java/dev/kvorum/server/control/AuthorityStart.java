@@ -17,7 +17,6 @@ import dev.kvorum.core.node.AuthorityGroupWrite;
 import dev.kvorum.core.node.ForcedRecovery;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -39,8 +38,6 @@ import java.util.concurrent.CompletableFuture;
  * @param generation the generation of the authority to take part in
  */
 record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.Kept kept, long generation) {
-
-    private static final int WEIGHT = 1;
 
     private static final String GENERATION = "generation";
 
@@ -131,19 +128,7 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
 
     /** This node's entry for the ring: its name, its zone, and the address and ports where others reach it. */
     RingNode place() {
-        var ports = config.ports();
-        return new RingNode(
-                id(),
-                config.node().name(),
-                config.node().zone(),
-                WEIGHT,
-                config.node().advertiseHost(),
-                new Ports(
-                        ports.httpPort(),
-                        ports.respPort(),
-                        ports.peerPort(),
-                        ports.membershipPort(),
-                        ports.adminPort()));
+        return config.place(id());
     }
 
     /**

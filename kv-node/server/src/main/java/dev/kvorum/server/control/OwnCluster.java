@@ -59,6 +59,7 @@ public final class OwnCluster implements AuthorityControl {
     private final ShardSizes sizes;
     private final MoveTimes times;
     private final AtomicBoolean enrolling = new AtomicBoolean();
+    private final AtomicBoolean hasCompany = new AtomicBoolean();
     private volatile @Nullable NodeStorage store;
     private volatile @Nullable FoundingDocument document;
     private volatile @Nullable EnrolmentShell enrolment;
@@ -210,6 +211,9 @@ public final class OwnCluster implements AuthorityControl {
 
     public void onAdopted(AuthorityState state) {
         times.onAdopted(Clock.nowMs(), state);
+        if (state.nodes().size() > 1 && hasCompany.compareAndSet(false, true)) {
+            var _ = Workers.call(vertx, new StandaloneMark(config.node().dataDir())::remove);
+        }
     }
 
     public Future<Recovery> recover(String clusterId, long generation) {

@@ -128,9 +128,12 @@ public final class NodeServer {
                         contexts.control(),
                         () -> Endpoints.open("adminPort", host, config.ports().adminPort(), adminDoor::listen))
                 .compose(visible -> process.listen())
-                .compose(listening -> process.openStore())
+                .compose(listening -> config.alone().standalone()
+                        ? new StandaloneStart(vertx, config, process).open()
+                        : process.openStore())
                 .compose(opened -> openClientDoors())
                 .compose(open -> new EndpointOpening(vertx, process, this::openEndpoint).begin(config.endpoint()))
+                .onSuccess(open -> adminDoor.onDoorsOpen())
                 .onSuccess(open -> process.ownCluster().retired().onSuccess(retired -> dismissClients()));
     }
 

@@ -1,0 +1,55 @@
+package dev.kvorum.server.config;
+
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A single node for development and tests, which needs neither an operator nor a bootstrap document.
+ *
+ * @param standalone whether the node founds a cluster of itself. Its {@code name} then defaults to {@code standalone},
+ *     and its {@code advertiseHost} to 127.0.0.1 in place of the host's name. It refuses the volume of any other
+ *     cluster.
+ * @param buckets the names of further quorum buckets of a standalone node, separated by commas. Each start adds those
+ *     that are missing, and removes none.
+ */
+public record StandaloneConfig(
+        @Setting(byDefault = "false") boolean standalone,
+        @Setting(otherwise = "none") @Nullable String buckets) {
+
+    /** Behaves like a database of Redis: transactions and scripts may use any keys. */
+    private static final BucketSettings DEFAULT = BucketSettings.led(Bootstrap.DEFAULT_BUCKET)
+            .with(new BucketTraits(true, false, BucketTraits.PAIR_MOST_BYTES, true));
+
+    public StandaloneConfig {
+        if (buckets != null && !standalone) {
+            throw new InvalidConfiguration("buckets (KVORUM_BUCKETS) needs KVORUM_STANDALONE=true; a larger cluster"
+                    + " gets its buckets from its KVCluster or the admin API");
+        }
+        var _ = parse(buckets);
+    }
+
+    /** The bucket {@code default}, and the named ones. */
+    public List<BucketSettings> allBuckets() {
+        return parse(buckets);
+    }
+
+    private static List<BucketSettings> parse(@Nullable String names) {
+        try {
+            Stream<BucketSettings> named = Stream.of(
+                            Objects.requireNonNullElse(names, "").split(",", -1))
+                    .map(String::strip)
+                    .filter(name -> !name.isEmpty() && !name.equals(DEFAULT.name()))
+                    .distinct()
+                    .map(BucketSettings::named);
+            return Stream.concat(Stream.of(DEFAULT), named).toList();
+        } catch (IllegalArgumentException invalid) {
+            throw new InvalidConfiguration(
+                    "buckets (KVORUM_BUCKETS): " + invalid.getMessage() + ", and commas between the names");
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.kvorum.server.node;
+
+import static dev.kvorum.server.node.LoopbackNodes.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.server.config.SetUpException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StandaloneIT {
+
+    private static final String HOST = "127.67.38.1";
+
+    private final List<NodeServer> servers = new ArrayList<>();
+
+    @TempDir
+    Path directory;
+
+    @AfterEach
+    void stopAll() throws Exception {
+        while (!servers.isEmpty()) {
+            await(servers.removeLast().stop());
+        }
+    }
+
+    @Test
+    void theFirstRequestsWorkAlsoInTheNextContainerWithMoreBuckets() throws Exception {
+        startUntilReady(standalone("first", "shop"));
+        assertThat(ask("MULTI", "SET user:1 ada EX 3600", "RPUSH jobs a b", "EXEC", "EVAL return(7) 2 a b"))
+                .containsExactly("+OK", "+QUEUED", "+QUEUED", "*2 +OK :2", ":7");
+        assertThat(ask("KV.BUCKET shop", "SET cart full")).containsOnly("+OK");
+        stopAll();
+
+        startUntilReady(standalone("second", "orders"));
+        assertThat(ask("KV.BUCKET orders", "SET o-17 paid EX 60")).containsOnly("+OK");
+        assertThat(get("8080/v1/buckets/default/keys/user:1")).isEqualTo("ada");
+        assertThat(get("8080/v1/buckets/shop/keys/cart")).isEqualTo("full");
+        assertThat(get("8080/v1/openapi.yaml")).startsWith("openapi: 3.1").contains("/v1/capacity:");
+        assertThat(get("9600/admin/v1/openapi.yaml")).startsWith("openapi: 3.1").contains("/health/ready:");
+    }
+
+    @Test
+    void theVolumeOfALargerClusterIsRefusedAndLeftAsItIs() throws Exception {
+        NodeServer first = standalone("first", "shop");
+        NodeServer second = node("127.67.38.2", Map.of("KVORUM_NAME", "second"));
+        await(first.start());
+        await(second.start());
+        await(second.process()
+                .ownCluster()
+                .join(Objects.requireNonNull(first.process().ownCluster().invitation())));
+        until(() -> second.process().standing().refusal() == null);
+        until(() -> !Files.exists(directory.resolve(HOST).resolve(".standalone")));
+        stopAll();
+
+        List<String> before = files();
+        assertThatThrownBy(() -> await(standalone("third", "shop").start()))
+                .rootCause()
+                .isInstanceOf(SetUpException.class)
+                .hasMessageContaining("start without KVORUM_STANDALONE");
+        assertThat(files()).isEqualTo(before);
+    }
+
+    private NodeServer standalone(String hostName, String buckets) {
+        return node(HOST, Map.of("HOSTNAME", hostName, "KVORUM_STANDALONE", "true", "KVORUM_BUCKETS", buckets));
+    }
+
+    private NodeServer node(String host, Map<String, String> variables) {
+        Map<String, String> environment = new TreeMap<>(variables);
+        environment.put("KVORUM_BIND_HOST", host);
+        environment.put("KVORUM_DATA_DIR", directory.resolve(host).toString());
+        environment.put("KVORUM_LOOPS", "2");
+        environment.put("KVORUM_REQUEST_TIMEOUT_MS", "30000");
+        environment.put("KVORUM_OBJECT_CACHE_BYTES", "16777216");
+        servers.add(new NodeServer(ServerConfig.load(null, environment), () -> {}));
+        return servers.getLast();
+    }
+
+    private static void startUntilReady(NodeServer server) {
+        var started = server.start();
+        until(() -> started.failed() || isReady());
+        assertThat(started.cause()).isNull();
+    }
+
+    private static boolean isReady() {
+        try {
+            return get("9600/health/ready").contains("ok");
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    private static void until(BooleanSupplier holds) {
+        long beganNs = System.nanoTime();
+        while (!holds.getAsBoolean()) {
+            assertThat(System.nanoTime() - beganNs).isLessThan(TimeUnit.MINUTES.toNanos(1));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+    }
+
+    private static String get(String portAndPath) throws IOException {
+        try (var body = URI.create("http://" + HOST + ":" + portAndPath).toURL().openStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static List<String> ask(String... commands) throws IOException {
+        try (var talk = new RedisTalk(new InetSocketAddress(HOST, 6379))) {
+            return talk.ask(Stream.of(commands)
+                    .map(line -> List.of(line.split(" ", -1)))
+                    .toList());
+        }
+    }
+
+    private List<String> files() throws IOException {
+        try (Stream<Path> all = Files.walk(directory.resolve(HOST))) {
+            return all.map(Path::toFile)
+                    .map(file -> file + " " + file.length() + " " + file.lastModified())
+                    .sorted()
+                    .toList();
+        }
+    }
+}
