@@ -1,4 +1,4 @@
-package dev.kvorum.server.admin;
+package dev.kvorum.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
