@@ -46,6 +46,7 @@ class LauncherTest {
         checkout = Files.createDirectories(directory.resolve("check out"));
         String launcher = Files.readString(Tree.root().resolve("kvorum"));
         script(checkout.resolve("kvorum"), launcher.replace("/usr/lib/jvm", directory + "/jvm"));
+        script(checkout.resolve("tools/tests.sh"), Files.readString(Tree.root().resolve("tools/tests.sh")));
         Files.writeString(checkout.resolve("pom.xml"), POM);
         for (String module : List.of("core", "sim")) {
             Files.createDirectories(checkout.resolve("kv-node/" + module + "/src/main"));

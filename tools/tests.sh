@@ -1,0 +1,106 @@
+#!/bin/sh
+# The part of the launcher that runs tests. ./kvorum reads it, and lends it its functions and variables.
+# shellcheck disable=SC2154
+
+# Where the test class of "Class#method" lives, as a module.
+module_of_test() {
+  class=${1%%#*}
+  found=$(find "$home" -path '*/src/test/java/*' -name "${class##*.}.java" -print | head -n 1)
+  [ -n "$found" ] || misuse "no test class is named $class"
+  found=${found#"$home/"}
+  printf '%s' "${found%%/src/test/*}"
+}
+
+# cases_with COMMAND PATTERN: each test of the last run whose report has a matching line, as "Class#method<TAB>reason"
+cases_with() {
+  find "$home" -path '*/target/surefire-reports/TEST-*.xml' -newer "$home/target/$1.begun" -print | sort |
+    while IFS= read -r report; do
+      awk -v pattern="$2" '
+        /<testcase / {
+          match($0, / name="[^"]*"/); name = substr($0, RSTART + 7, RLENGTH - 8)
+          match($0, / classname="[^"]*"/); class = substr($0, RSTART + 12, RLENGTH - 13)
+          sub(/.*\./, "", class); sub(/[^A-Za-z0-9_].*/, "", name)
+          test = name == "" ? class : class "#" name
+        }
+        $0 ~ pattern && !seen[test]++ {
+          sub(/.*Exception: (Assumption failed: |assumption was not met due to: )?/, ""); print test "\t" $0
+        }
+      ' "$report"
+    done
+}
+
+# run_tests COMMAND MAVEN-ARGUMENT…
+run_tests() {
+  as=$1
+  shift
+  mkdir -p "$home/target"
+  begun=$(date +%s)
+  touch "$home/target/$as.begun"
+  code=0
+  maven "$@" || code=$?
+  took=$(($(date +%s) - begun))
+  # A test that finds a program missing gives up an assumption. One that is switched off has no exception.
+  skipped=$(cases_with "$as" '<skipped .*Exception' | awk -F '\t' '{ print "  skipped: " $1 ": " $2 }')
+  if [ "$code" -ne 0 ]; then
+    say "kvorum $as: failed after $took s."
+    cases_with "$as" '<(failure|error)[ >]' | cut -f 1 | sed "s|^|  again: ./kvorum $as |" >&2
+  elif [ -z "$skipped" ]; then
+    say "kvorum $as: all passed in $took s."
+  else
+    say "kvorum $as: none failed in $took s, but $(($(printf '%s\n' "$skipped" | wc -l))) could not run here."
+    [ "$skips" != fail ] || code=1
+  fi
+  [ -z "$skipped" ] || say "$skipped"
+  exit "$code"
+}
+
+# Ends before the phase "package", because a local cluster may be running from the jars.
+test_all() {
+  find_jdk
+  find_maven
+  options='' modules='' classes='' set='-Pquick test spotless:check'
+  for argument in "$@"; do
+    case $argument in
+      --slow) set='-Pslow test' ;;
+      -*) options="$options $argument" ;;
+      *)
+        module=$(module_of_test "$argument")
+        modules=${modules:+$modules,}$module
+        classes=${classes:+$classes,}$argument
+        ;;
+    esac
+  done
+  # shellcheck disable=SC2086  # options and the set are words
+  if [ -n "$classes" ]; then
+    run_tests test $options -pl "$modules" -am "-Dtest=$classes" -Dsurefire.failIfNoSpecifiedTests=false test
+  else
+    run_tests test $options $set
+  fi
+}
+
+test_e2e() {
+  require_module e2e
+  options='' classes=''
+  while [ $# -gt 0 ]; do
+    case $1 in
+      --ground)
+        [ $# -gt 1 ] || misuse '--ground needs one of stand-in, real, k3s'
+        KVORUM_E2E_GROUND=$2
+        shift
+        ;;
+      -*) options="$options $1" ;;
+      *) classes=${classes:+$classes,}$1 ;;
+    esac
+    shift
+  done
+  export KVORUM_E2E_GROUND="${KVORUM_E2E_GROUND:-stand-in}"
+  find_jdk
+  case $KVORUM_E2E_GROUND in
+    stand-in) build "$cluster" ;;
+    real | k3s) ;;
+    *) misuse "no ground is named '$KVORUM_E2E_GROUND'; use stand-in, real or k3s" ;;
+  esac
+  find_maven
+  # shellcheck disable=SC2086  # options are words
+  run_tests e2e $options "$unlinted" -pl e2e -am "-Dtest=${classes:-*E2E}" -Dsurefire.failIfNoSpecifiedTests=false test
+}
