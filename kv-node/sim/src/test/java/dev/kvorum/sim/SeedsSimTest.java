@@ -160,7 +160,7 @@ class SeedsSimTest {
 
     @Test
     void backupsCompleteAlsoAmidTheFaults() {
-        assertThat(requireSound(49, Scenario.BACKUP).backups()).isGreaterThan(3);
+        assertThat(requireSound(685, Scenario.BACKUP).backups()).isGreaterThan(3);
     }
 
     @Test

@@ -9,8 +9,10 @@ import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.backup.job.Setback;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A listing of the store, judged by the authority's record of jobs. */
@@ -65,15 +67,29 @@ public final class Shelf {
                 .noneMatch(each -> each.ref().equals(backup.subject().ref()))) {
             return List.of();
         }
+        Set<BackupRef> awaited = awaitedChains();
         return usable.expired(clusterId, seen.clusterMs(), seen.policy().keepMs()).stream()
-                .filter(ref -> !usable.remains().contains(ref) || !mayHaveManifest(ref.id()))
+                .filter(ref -> !awaited.contains(ref))
                 .map(BackupRef::id)
                 .limit(Jobs.MOST_CONDEMNED)
                 .toList();
     }
 
-    private boolean mayHaveManifest(String id) {
-        return jobs.find(id).filter(Job::mayStillAppear).isPresent();
+    /** The failed backups whose manifest may still arrive, and all that they build on. */
+    private Set<BackupRef> awaitedChains() {
+        Set<BackupRef> awaited = new HashSet<>();
+        for (Job job : jobs.all()) {
+            if (job.mayStillAppear() && usable.remains().contains(job.subject().ref())) {
+                awaited.add(job.subject().ref());
+                job.subject().parentRef().ifPresent(awaited::add);
+            }
+        }
+        for (Summary each : usable.backups().reversed()) {
+            if (awaited.contains(each.ref())) {
+                each.heading().parentRef().ifPresent(awaited::add);
+            }
+        }
+        return awaited;
     }
 
     /** Why a person may not delete this backup; {@link Setback#NONE} if they may. */
@@ -88,6 +104,9 @@ public final class Shelf {
                     BackupFailure.Code.NO_BACKUP.word(), "the store has no backup " + id + " of this cluster");
         }
         return need(own, ref)
+                .or(() -> Optional.of(ref)
+                        .filter(awaitedChains()::contains)
+                        .map(parent -> "a failed backup builds on " + id + ", and its manifest may still arrive"))
                 .map(why -> new Setback(Setback.BACKUP_NEEDED, why))
                 .orElse(Setback.NONE);
     }

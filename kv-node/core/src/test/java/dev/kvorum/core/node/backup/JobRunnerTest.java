@@ -143,6 +143,21 @@ class JobRunnerTest {
     }
 
     @Test
+    void parentsStayWhileADeposedLeaderMayWriteAManifestOnThem() {
+        nodes.keepMs = 1;
+        String root = nodes.run(backup("a")).id();
+        String parent = nodes.run(backup("b")).id();
+        nodes.fail(JobEffect.WriteManifest.class, Code.STORE_SLOW);
+        nodes.change(new JobChange.Fail(nodes.run(backup("c")).id(), Setback.cancelled("enough"), 1));
+        nodes.fault = Fault.NONE;
+
+        String next = nodes.run(fullBackup("d")).id();
+
+        assertFailed(nodes.run(JobOrder.of(Kind.DELETION, "e", parent)).id(), "backup_needed");
+        assertThat(nodes.manifests).containsOnlyKeys(root, parent, next);
+    }
+
+    @Test
     void aChainExpiresWholeOnceFullEveryHasBegunAnother() {
         nodes.keepMs = 1;
         String full = nodes.run(backup("a")).id();
