@@ -57,7 +57,7 @@ public final class CutChecker {
         return last == null ? 0 : last.getValue();
     }
 
-    /** The cut has its tombstones, so that a missed deletion shows like any other missed write. */
+    /** Checks a cut. It has its tombstones, so a missed deletion shows like any other missed write */
     public void onCut(Beginning began, SlotRange slots, Map<Key, KvObject> cut) {
         for (Key key : keys) {
             if (slots.contains(key.slot())) {
