@@ -138,7 +138,9 @@ final class BackupTrial {
 
     @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
     private void say(String format, Object... values) {
-        report.accept(String.format(Locale.ROOT, format, values));
+        String line = String.format(Locale.ROOT, format, values);
+        System.out.println("  " + line);
+        report.accept(line);
     }
 
     /** The size of the table files. The write-ahead logs would count some objects twice. */
