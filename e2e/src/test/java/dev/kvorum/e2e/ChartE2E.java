@@ -49,14 +49,7 @@ class ChartE2E {
         set(nodes.get(0), "before");
         ground.helm("uninstall", RELEASE, "-n", NAMESPACE, "--wait").mustSucceed();
         try {
-            ground.kubectl(
-                            "get",
-                            "crd",
-                            "kvclusters.kvorum.dev",
-                            "kvusers.kvorum.dev",
-                            "kvbackups.kvorum.dev",
-                            "kvrestores.kvorum.dev")
-                    .mustSucceed();
+            ground.kubectl("get", "kvclusters,kvusers,kvbackups,kvrestores").mustSucceed();
             ground.kubectl("get", "kvc/demo", "service/demo-kv").mustSucceed();
             assertThat(ground.nodes("demo")).isEqualTo(nodes);
             assertThat(get(nodes.get(1))).isEqualTo("before");

@@ -50,12 +50,11 @@ final class StandNodes implements NodeAdmin, UserAdmin {
     public NodeReport node(Door door) {
         String pod = pod(door);
         BootstrapDocument document = documents.get(pod);
-        State state = document == null ? State.EMPTY : State.READY;
         return new NodeReport(
                 id(pod),
                 pod,
                 "zone",
-                state,
+                document == null ? State.EMPTY : State.READY,
                 null,
                 document == null ? null : document.clusterId(),
                 document == null ? 0 : 1,

@@ -143,9 +143,7 @@ class TransferIT {
         assertThatThrownBy(() -> load("default", file)).hasMessageContaining("cannot resume");
         try (Session bucket = Servers.bucket("resumed")) {
             bucket.ask("SET", "999", "new");
-            assertThat(load("resumed", file))
-                    .extracting(Tally::keys, Tally::problems)
-                    .containsExactly(1_500L, 1L);
+            assertThat(load("resumed", file)).returns(1_500L, Tally::keys).returns(1L, Tally::problems);
             assertThat(bucket.ask("MGET", "0", "999", "1000", "1499").items())
                     .map(Reply::text)
                     .containsExactly("old", "new", "old", "old");

@@ -56,6 +56,10 @@ class RcloneIT {
             Files.createFile(many.resolve("file-" + i));
         }
         Files.createDirectory(directory.resolve("s3/backups"));
+        startServer();
+    }
+
+    private static void startServer() {
         String command = "rclone serve s3 s3 --config /dev/null --addr 127.0.0.1:0 --auth-key tester,made-up"
                 + " --cert crt --key key";
         try {

@@ -147,7 +147,10 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     @Override
     @SuppressWarnings("NullAway") // NodeReport's settings map allows null values, but NullAway cannot see that.
     public NodeReport node(Door door) {
-        Volume volume = reach(door);
+        return report(door, reach(door));
+    }
+
+    private NodeReport report(Door door, Volume volume) {
         BootstrapDocument document = volume.document;
         return new NodeReport(
                 volume.id,

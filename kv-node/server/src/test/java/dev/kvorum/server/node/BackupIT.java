@@ -71,10 +71,9 @@ class BackupIT {
 
             JsonObject job = site.await("backups", order, seen -> seen.encode().contains(word));
 
-            assertThat(job.getJsonObject("cause").getString("code")).isEqualTo(code);
-            assertThat(job.getJsonObject("cause").getString("message"))
-                    .contains("s3://b/", word)
-                    .doesNotContain("made-up");
+            JsonObject cause = job.getJsonObject("cause");
+            assertThat(cause.getString("code")).isEqualTo(code);
+            assertThat(cause.getString("message")).contains("s3://b/", word).doesNotContain("made-up");
             assertThat(site.ask(0, "SET served yes")).isEqualTo("+OK");
             site.admin.ask(0, "DELETE", "jobs/" + job.getString("id"), "");
             site.job("backups", order, "failed");

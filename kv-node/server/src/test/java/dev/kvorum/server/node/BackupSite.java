@@ -108,11 +108,9 @@ final class BackupSite implements AutoCloseable {
         try {
             JsonObject cause = work.get().getJsonObject("cause");
             assertThat(cause.getString("code")).isEqualToIgnoringCase(harm.name());
+            String name = store.relativize(piece).toString();
             assertThat(cause.getString("message"))
-                    .containsPattern(
-                            harm == Harm.WRONG_KEY
-                                    ? "/[-.\\w]+\\.hashes"
-                                    : store.relativize(piece).toString());
+                    .containsPattern(harm == Harm.WRONG_KEY ? "/[-.\\w]+\\.hashes" : name);
         } finally {
             Files.write(piece, whole);
             useDirectory();

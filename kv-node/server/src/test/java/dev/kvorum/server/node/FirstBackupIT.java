@@ -28,10 +28,8 @@ class FirstBackupIT {
                 site.assertNoticed(harm, origin.getString("backup"), () -> refusal(site, document));
             }
 
-            site.await(
-                    "cluster/load",
-                    JsonObject.of("founding", document),
-                    seen -> "loaded".equals(seen.getString("phase")));
+            JsonObject order = JsonObject.of("founding", document);
+            site.await("cluster/load", order, seen -> "loaded".equals(seen.getString("phase")));
             origin.put("restoredAtMs", System.currentTimeMillis());
             site.found(document);
 
