@@ -10,9 +10,13 @@ import java.util.concurrent.atomic.AtomicLong;
  * are counted apart from the streams, or a low rate for backups would slow a rebuild. For any thread.
  */
 public final class JobPace {
+    /** Threads get their low priority only after so many bytes, so that a small job is quick on a busy host too. */
+    private static final int GIVE_WAY_BYTES = 4 << 20;
+
     private final Scheduling scheduling;
     private final StreamPace pace = new StreamPace(BackupSettings.USUAL_BYTES_PER_SECOND);
     private final AtomicLong longestLagMs = new AtomicLong();
+    private long spentBytes;
 
     JobPace(Scheduling scheduling) {
         this.scheduling = scheduling;
@@ -20,7 +24,6 @@ public final class JobPace {
 
     /** Called before a thread's first range of a job. */
     public void begin() {
-        scheduling.giveWay();
         longestLagMs.set(0);
     }
 
@@ -30,6 +33,11 @@ public final class JobPace {
 
     /** Returns for how many milliseconds the caller must rest. */
     public synchronized long spend(long bytes, long bytesPerSecond) {
+        spentBytes += bytes;
+        if (spentBytes >= GIVE_WAY_BYTES) {
+            spentBytes = 0;
+            scheduling.giveWay();
+        }
         long nowMs = Clock.nowMs();
         pace.onLag(nowMs, longestLagMs.getAndSet(0));
         return pace.spend(nowMs, Math.clamp(bytes, 0, Integer.MAX_VALUE), bytesPerSecond);

@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * <p>The optimising compiler also gets a lower priority. A copy runs much code for the first time, and would otherwise
  * lose a quarter of the processors to compilations that end too late for it. A process cannot raise a priority again,
  * so this begins with the node's first stream, not with its start.
+ *
+ * <p>The threads of backups get the lowest priority. Unlike a copy, a backup leaves no shard short of replicas.
  */
 final class Scheduling {
 
@@ -35,7 +37,8 @@ final class Scheduling {
     /** The threads whose names begin like this get a priority so much lower. */
     private record Kind(String name, int nicer) {}
 
-    private static final List<Kind> KINDS = List.of(new Kind("C1 Compiler", 0), new Kind("C2 Compiler", 8));
+    private static final List<Kind> KINDS =
+            List.of(new Kind("C1 Compiler", 0), new Kind("C2 Compiler", 8), new Kind("backup-", 15));
 
     private static final Path THREADS = Path.of("/proc/self/task");
 
