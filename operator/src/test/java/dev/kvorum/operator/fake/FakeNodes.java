@@ -145,11 +145,11 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // NodeReport's settings map allows null values, but NullAway cannot see that.
     public NodeReport node(Door door) {
         return report(door, reach(door));
     }
 
+    @SuppressWarnings("NullAway") // NodeReport's settings map allows null values, but NullAway cannot see that.
     private NodeReport report(Door door, Volume volume) {
         BootstrapDocument document = volume.document;
         return new NodeReport(

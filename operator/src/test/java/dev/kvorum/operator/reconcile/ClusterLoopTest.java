@@ -41,6 +41,7 @@ class ClusterLoopTest {
         assertThat(ground.cluster().getStatus().conditions())
                 .extracting(Condition::type)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(ConditionType.values())
+                        .filter(type -> type != ConditionType.BACKED_UP) // only with spec.backup
                         .map(ConditionType::word)
                         .toList());
         assertThat(ground.cluster().getStatus().conditions())
