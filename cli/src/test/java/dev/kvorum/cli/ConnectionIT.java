@@ -13,6 +13,7 @@ import dev.kvorum.keys.Issuer;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,7 +116,8 @@ final class ConnectionIT {
         kube.close();
         kube = new FakeKubernetes(directory, "127.0.0.1");
         String text = Character.toString(0xfeff) + FakeKubernetes.PASSWORD + "\r\n";
-        String password = "--password-file=" + Files.write(directory.resolve("password"), text.getBytes(encoding));
+        String password = "--password-file="
+                + Files.write(directory.resolve("password"), text.getBytes(Charset.forName(encoding)));
         String server = "--server=https://127.0.0.1:" + Files.readString(directory.resolve("demo-0.port"));
 
         assertThat(Run.of("capacity", server, "-uapp", password).err()).contains("is not trusted", "--ca");

@@ -37,7 +37,10 @@ final class FakeKubernetes implements AutoCloseable {
 
     static final String TOKEN = "the-admin-token";
     static final String PASSWORD = "the-password-of-the-user";
+
+    @SuppressWarnings("TimeInStaticInitializer") // The certificate outlasts the test.
     private static final Credential CA = Issuer.ca("test", Instant.now());
+
     private static final String SCRIPT = """
             #!/bin/sh
             cd "$(dirname "$0")"

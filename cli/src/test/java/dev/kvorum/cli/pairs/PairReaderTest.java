@@ -25,9 +25,10 @@ class PairReaderTest {
 
     private static final String TABLE =
             "key,value,expiresAt\nGr\u00fc\u00dfe,'tis 5 \u20ac,2040-01-31T12:00:00.001Z\n007,\"a \"\"b\"\"\",\n";
-    private static final String LINES =
-            json("{`key`:`Gr\u00fc\u00dfe`,`value`:`'tis 5 \u20ac`,`expiresAt`:`2040-01-31T12:00:00.001Z`}\n"
-                    + "{`key`:`007`,`value`:`a \\`b\\``}\n");
+    private static final String LINES = json("""
+            {`key`:`Gr\u00fc\u00dfe`,`value`:`'tis 5 \u20ac`,`expiresAt`:`2040-01-31T12:00:00.001Z`}
+            {`key`:`007`,`value`:`a \\`b\\``}
+            """);
 
     private static final List<String> SAVED = List.of(
             LINES,
