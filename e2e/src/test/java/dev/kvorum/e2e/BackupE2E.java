@@ -87,7 +87,6 @@ class BackupE2E {
         long begunNs = System.nanoTime();
         create(6, "50Mi");
         System.out.printf(Locale.ROOT, "restored in %.0f s%n", ScaledCluster.secondsSince(begunNs));
-        client.reconnect();
         assertThat(filling.missing(cluster.doors())).as("missing keys").isZero();
         for (int key = 0; key < CHANGED; key++) {
             assertThat(client.call(key, "GET", "changed-" + key).text()).isEqualTo(key % 2 == 0 ? null : "new");
@@ -104,12 +103,13 @@ class BackupE2E {
         awaitCompleted("kvbackup/second");
     }
 
-    private void create(int nodes, String rate) {
+    private void create(int nodes, String rate) throws IOException {
         ground.kubectl("create", "namespace", NAMESPACE).mustSucceed();
         ground.apply(S3Server.SECRETS, "-n", NAMESPACE);
         cluster.create("""
                 {'replicas':%d,'backup':{'store':%s,'bytesPerSecondPerNode':'%s'},
                  'restore':{'backup':'latest','ifNone':'Empty'}}""".formatted(nodes, s3.store(), rate));
+        client.reconnect();
     }
 
     private void deleteNamespace() {
