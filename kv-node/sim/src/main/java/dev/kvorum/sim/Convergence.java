@@ -98,7 +98,8 @@ final class Convergence {
                     key + " is removed",
                     STEP_US,
                     () -> voters.apply(key).stream()
-                            .allMatch(node -> node.disk().newest(key).deadSinceMs() > nowMs));
+                                    .allMatch(node -> node.disk().newest(key).deadSinceMs() > nowMs)
+                            || world.followARetiredClock(voters.apply(key)));
             KvObject removed = checker.lastRemoved(key);
             if (removed != null) {
                 awaitRead(key, removed);

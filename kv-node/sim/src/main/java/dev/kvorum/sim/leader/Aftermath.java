@@ -82,22 +82,8 @@ final class Aftermath {
             until(
                     key + " is removed",
                     () -> objects(replicas, key).allMatch(object -> object.deadSinceMs() > nowMs)
-                            || followARetiredClock(replicas));
+                            || world.followARetiredClock(replicas));
         }
-    }
-
-    /**
-     * Nodes keep to the clock of a retired node if it was furthest ahead, but later processes have never heard it. They
-     * refuse sweeps if that lead, at most a minute, exceeds the age at which keys are removed.
-     */
-    private boolean followARetiredClock(List<Node> replicas) {
-        var state = world.authority().latest();
-        var times = replicas.stream()
-                .flatMapToLong(node ->
-                        node.machines().stream().mapToLong(lane -> lane.clocks().clusterMs(node.nowMs())))
-                .summaryStatistics();
-        return state.nodes().keySet().stream().anyMatch(state::isRetired)
-                && times.getMax() - times.getMin() > world.healing().limits().removeAfterMs();
     }
 
     private static Stream<KvObject> objects(List<Node> replicas, Key key) {
