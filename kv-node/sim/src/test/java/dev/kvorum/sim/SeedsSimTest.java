@@ -20,6 +20,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import picocli.CommandLine;
 
 /** Simulates clusters with a fixed set of seeds. {@code -Dkvorum.sim.seconds=S} adds S seconds of fresh seeds. */
 class SeedsSimTest {
@@ -181,7 +182,8 @@ class SeedsSimTest {
     }
 
     private static String runInAnotherJvm(String... arguments) throws IOException, InterruptedException {
-        String classes = place(Main.class) + File.pathSeparator + place(Machine.class);
+        String classes =
+                String.join(File.pathSeparator, place(Main.class), place(Machine.class), place(CommandLine.class));
         Process other = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
