@@ -44,9 +44,17 @@ final class RegistrationRules {
         }
         NodeEntry node = draft.nodes.get(start.node().id());
         if (node == null) {
-            return join(draft, start);
+            return isOnRetiredVolume(draft, start) ? retired(start) : join(draft, start);
         }
         return again(draft, node, start);
+    }
+
+    /** A wiped node may be retired before it hears its former id. It then still asks under the id that it made up. */
+    private static boolean isOnRetiredVolume(Draft draft, Start start) {
+        NodeEntry holder = draft.holderOf(start.volume().volume());
+        return holder != null
+                && holder.state() == NodeState.RETIRED
+                && holder.node().name().equals(start.node().name());
     }
 
     private Answer again(Draft draft, NodeEntry node, Start start) {
@@ -131,7 +139,7 @@ final class RegistrationRules {
     private @Nullable Answer wrongVolume(Draft draft, NodeEntry node, Start start) {
         VolumeStart last = node.registered();
         if (node.state() == NodeState.RETIRED) {
-            return refuse(RefusalCode.NODE_RETIRED, named(start) + " was retired; give it an empty volume");
+            return retired(start);
         }
         boolean gone = node.former().contains(start.volume().volume())
                 || (node.state() == NodeState.LOST && node.isOn(start.volume().volume()));
@@ -149,6 +157,10 @@ final class RegistrationRules {
                             + "; declare that one lost, or come back on a new volume with proof");
         }
         return last.isSameProcess(start.volume()) ? null : copied(last, start);
+    }
+
+    private static Answer retired(Start start) {
+        return refuse(RefusalCode.NODE_RETIRED, named(start) + " was retired; give it an empty volume");
     }
 
     private Answer givenUp(Start start) {

@@ -306,6 +306,20 @@ class RulesTest {
         assertThat(cluster.state.ring().node(id(7))).isNull();
     }
 
+    @Test
+    void aWipedNodeThatNeverHeardItsFormerIdLearnsThatItIsRetired() {
+        Start first = start(7, 107, 1);
+        cluster.apply(new Register(first));
+        RingNode place = first.node();
+        var minted = new RingNode(id(50), place.name(), place.zone(), 1, place.host(), place.ports());
+        Start wiped = new Start(Cluster.ID, 1, minted, start(7, 207, 1).volume(), 1);
+        cluster.apply(new NewVolume(wiped, new Proof.Place(first.volume())));
+        cluster.apply(new Retire(id(7), volume(207)));
+
+        assertThat(cluster.refusal(new Register(wiped))).isEqualTo(RefusalCode.NODE_RETIRED);
+        assertThat(cluster.refusal(new Register(start(9, 207, 1)))).isEqualTo(RefusalCode.VOLUME_TAKEN);
+    }
+
     // ---- sessions, retries, numbers
 
     @Test
