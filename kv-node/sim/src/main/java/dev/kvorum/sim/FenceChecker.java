@@ -18,9 +18,9 @@ final class FenceChecker {
 
     /**
      * A write that a replica received: the epoch of the shard under which it was sent, and the replica's own epoch at
-     * that moment.
+     * that moment. It names the slot, because a split may renumber the shards before the acknowledgement.
      */
-    private record Asked(int shard, long epoch, long epochThere) {}
+    private record Asked(int slot, long epoch, long epochThere) {}
 
     private record Question(int replica, int coordinator, long id) {}
 
@@ -42,7 +42,7 @@ final class FenceChecker {
             // A write is resent in each new epoch of its shard. The replica may acknowledge it if any attempt was at
             // least as new as the replica's own epoch, so keep such an attempt for the check in onSent.
             if (former == null || (former.epoch < write.epoch() && former.epoch < former.epochThere)) {
-                asked.put(question, new Asked(shard, write.epoch(), there));
+                asked.put(question, new Asked(write.key().slot(), write.epoch(), there));
             }
         }
     }
@@ -53,7 +53,7 @@ final class FenceChecker {
             if (write == null) {
                 throw new Violation("I12: " + node + " acknowledges to node " + to + " what it was not asked");
             }
-            long now = node.ring().entry(write.shard).epoch();
+            long now = node.ring().entry(node.ring().shardOf(write.slot)).epoch();
             if (write.epoch < write.epochThere) {
                 throw new Violation(
                         "I12: " + node + " took a write of epoch " + write.epoch + " under " + write.epochThere);

@@ -78,6 +78,7 @@ class SeedsSimTest {
             RING, 18263, the judge forgot earlier removals of a key when an answer arrived after a later one
             BACKUP, 16, the judge excused sweeps under the clock of a retired node only in leader buckets
             BACKUP, 7704, a wiped node that was retired before it heard its former id was shut out for good
+            BACKUP, 8164, the judge went by the number that the shard of a write had before a split
             CONSENSUS, 106, a leader that had appended its own removal did not stand any more after a restart
             CONSENSUS, 220, the same
             CONSENSUS, 609, a learner was never promoted under load since it never had the very last entry
