@@ -44,14 +44,17 @@ final class Mirror {
         }
     }
 
-    /** An expired value is not sent, so the one before it stays until the deletion comes. */
+    /**
+     * An expired value is not sent, so the one before it stays until the deletion comes. Revisions are compared because
+     * the history lacks a state that was replaced within its round; {@link #onChanged} has checked the value itself.
+     */
     void onCaughtUp(long connectedUs) {
         for (Key key : histories.areWhole() ? keys() : List.<Key>of()) {
             KvObject value = values.get(key);
             boolean isExplained = value == null
                     ? histories.wasDeadSince(key, connectedUs)
                     : histories.since(key, connectedUs).stream()
-                            .anyMatch(state -> state.equals(value) || expires(state));
+                            .anyMatch(state -> state.highestHlc() <= value.highestHlc() || expires(state));
             Violation.unless(
                     isExplained, "L5: a watcher from %d µs has caught up with %s = %s", connectedUs, key, value);
         }
