@@ -12,6 +12,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Loss;
@@ -189,6 +190,8 @@ final class RowChecker {
     private static void requireHeld(Node node, Sent write) {
         boolean isHeld = node.decided().loss(write.shard) != Loss.ACCEPTED
                 || node.disk().isDurable(write.first.key(), write.first.object())
+                || (write.first.durability() != Durability.FSYNC
+                        && node.disk().newest(write.first.key()).equals(write.first.object()))
                 || write.acknowledged.keySet().stream()
                         .map(node::idAt)
                         .anyMatch(holder -> holder != null && node.decided().isComplete(write.shard, holder));

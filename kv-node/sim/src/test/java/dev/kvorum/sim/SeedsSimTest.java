@@ -57,6 +57,7 @@ class SeedsSimTest {
             SWARM, 37017275, the judge missed a state that a later request of the same round had replaced
             SWARM, 37017387, a node that had missed the new volume of the leader rejected it for good
             BACKUP, 13929, the judge missed that a watcher may catch up with a state that its round replaces
+            BACKUP, 19803, the judge wanted a write synced that had asked for the durability os
             SCALE, 45000075, the ring was changed before a home had begun to follow the log
             RING, 35100356, a home that had resigned sent an increment again under a newer epoch
             PARTITION, 270, two homes that both reached a third node gave one number to two increments
