@@ -2,7 +2,7 @@ apiVersion: v2
 name: kvorum-operator
 description: The operator of Kvorum, a sharded, replicated key-value store that Kubernetes runs by itself
 type: application
-version: 0.2.0
-appVersion: 0.2.0
+version: 0.3.0
+appVersion: 0.3.0
 kubeVersion: ">=1.30.0-0"
 keywords: [key-value, store, database, operator, redis]
