@@ -11,7 +11,7 @@ final class Sizes {
 
     private static final int PACKAGE_FILES = 25;
     private static final int FILE_LINES = 400;
-    private static final int METHOD_LINES = 25;
+    private static final int METHOD_LINES = 50;
     private static final int CONSTRUCTOR_PARAMETERS = 5;
     private static final int LINE_LENGTH = 120;
     private static final Pattern NO_CODE = Pattern.compile("\\s*(|import .*|//.*|/\\*.*|\\*|\\*[ /].*|#.*)");

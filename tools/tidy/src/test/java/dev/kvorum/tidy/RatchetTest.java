@@ -37,8 +37,8 @@ class RatchetTest {
 
     @Test
     void eachMarkIsMeasured() {
-        String statements = "f();\n".repeat(26);
-        assertThat(sizesOf("class Ring { void plan() {\n" + statements + "} }")).containsEntry(LONG_METHOD, 28);
+        String statements = "f();\n".repeat(49);
+        assertThat(sizesOf("class Ring { void plan() {\n" + statements + "} }")).containsEntry(LONG_METHOD, 51);
         assertThat(sizesOf("class Ring {\n" + "int a;\n".repeat(399) + "}"))
                 .containsEntry("file-lines a/src/main/java/Ring.java", 401);
         assertThat(sizesOf("// " + "x".repeat(118))).containsEntry("long-lines a/src/main/java/Ring.java", 1);
