@@ -15,6 +15,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.memory.TopicMemory;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
 import java.util.HashMap;
@@ -63,7 +64,7 @@ public final class BrokerShell implements Audience {
     private final Supplier<@Nullable CurrentRing> ring;
     private final Budget budget;
     private final Sender sender;
-    private final Allowance topics;
+    private final TopicMemory topics;
     private final Allowance queued;
     private final Holding elsewhere;
     private final Map<Long, Client> clients = new HashMap<>();
@@ -78,13 +79,13 @@ public final class BrokerShell implements Audience {
         this.ring = ring;
         this.budget = budget;
         this.sender = sender;
-        this.topics = new Allowance(budget.clients().mostBytes() / 4);
+        this.topics = new TopicMemory(budget.clients().mostBytes());
         this.queued = new Allowance(budget.clients().mostBytes() / 8);
-        this.elsewhere = new Holding(topics);
+        this.elsewhere = topics.forOtherNodes();
     }
 
     /** The memory for this node's subscriptions and blocked clients, and for what it knows of the others'. */
-    public Allowance topics() {
+    public TopicMemory topics() {
         return topics;
     }
 

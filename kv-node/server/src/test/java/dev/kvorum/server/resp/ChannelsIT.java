@@ -10,6 +10,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.door.FakeUsers;
 import dev.kvorum.server.door.RawSocket;
+import dev.kvorum.server.memory.Holding;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +77,25 @@ class ChannelsIT extends RespTalk {
                     .isTrue();
         }
         assertThat(fixture.node.broker().topics().usedBytes()).isZero();
+    }
+
+    @Test
+    void subscriptionsThatFillTheirMemoryStopNoQueueAndNoOtherBucket() {
+        for (String command :
+                List.of("PSUBSCRIBE " + "p".repeat(1_000), "SUBSCRIBE " + "c".repeat(1_000), "SUBSCRIBE c")) {
+            assertThat(IntStream.range(0, 10_000)
+                            .anyMatch(number -> socket.send(command + number + "\r\nPING\r\n")
+                                    .readThrough("pong")
+                                    .contains("-BUSY")))
+                    .isTrue();
+        }
+        Holding ofOtherNodes = fixture.node.broker().topics().forOtherNodes();
+        ofOtherNodes.resize(1L << 30);
+        assertThat(replies("RPUSH jobs a; BLPOP jobs 0")).isEqualTo(":1 *2 $4 jobs $1 a");
+        assertThat(replies("KV.BUCKET orders; SUBSCRIBE news")).endsWith("news :1");
+        try (RawSocket worker = new RawSocket(port)) {
+            assertThat(worker.send("BLPOP jobs 0.2\r\n").readThrough("\r\n")).isEqualTo("*-1\r\n");
+        }
     }
 
     private void allow(String prefix) {

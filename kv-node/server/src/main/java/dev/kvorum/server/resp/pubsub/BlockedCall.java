@@ -15,6 +15,7 @@ import dev.kvorum.core.request.Step;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.memory.TopicMemory;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.Session;
@@ -38,7 +39,9 @@ public final class BlockedCall {
     private final RespConnection connection;
     private final BlockedCommand command;
     private final Function<Words, ClientRequest> requests;
-    private final Holding holding;
+    private final Holding trying;
+    private final TopicMemory.Share memory;
+    private long weightBytes;
     private long timer = -1;
     private boolean isDriving;
     private boolean isOver;
@@ -48,7 +51,8 @@ public final class BlockedCall {
         this.connection = client.connection;
         this.command = command;
         this.requests = requests;
-        this.holding = new Holding(client.broker.topics());
+        this.trying = new Holding(connection.loop().budget().clients());
+        this.memory = client.broker.topics().forBlockedClient();
     }
 
     /** Whether the command may have to wait. Inside a transaction none does. */
@@ -113,11 +117,21 @@ public final class BlockedCall {
         if (!connection.listening().mayWait()) {
             command.stop(Answer.NIL_ARRAY);
         }
-        if (holding.tryResize(Subscriber.weight(command.topics()) + words.sizeBytes())) {
+        weightBytes = Subscriber.weight(command.topics()) + words.sizeBytes();
+        if (trying.tryResize(weightBytes)) {
             drive();
         } else {
-            end(Reply.error(Subscriber.NO_ROOM));
+            end(Reply.error(RespConnection.NO_ROOM));
         }
+    }
+
+    /** Only a command that has found its keys empty needs room among the topics. */
+    private void join() {
+        if (!memory.take(connection.userName(), command.topics().getFirst().bucket(), weightBytes)) {
+            throw new Refusal(Subscriber.NO_ROOM);
+        }
+        trying.release();
+        client.broker.onBlocked(client.id, connection.userName(), command.topics());
     }
 
     boolean hasJoined() {
@@ -138,7 +152,8 @@ public final class BlockedCall {
         isOver = true;
         client.blocked = null;
         restUntil(BlockedCommand.NEVER);
-        holding.release();
+        trying.release();
+        memory.release();
         if (hasJoined()) {
             client.broker.onUnblocked(client.id, command.topics());
         }
@@ -166,7 +181,7 @@ public final class BlockedCall {
     private void perform(BlockedCommand.Next next) {
         switch (next) {
             case BlockedCommand.Try(Words words, RequestId id) -> submit(words, id);
-            case BlockedCommand.Join() -> client.broker.onBlocked(client.id, connection.userName(), command.topics());
+            case BlockedCommand.Join() -> join();
             case BlockedCommand.Rest(long untilMs) -> restUntil(untilMs);
             case BlockedCommand.End(Answer answer) -> end(Reply.of(answer));
             case BlockedCommand.Fail(var failed) -> end(Reply.error(ErrorLines.of(failed)));

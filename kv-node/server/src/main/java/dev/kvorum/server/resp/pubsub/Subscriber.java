@@ -8,7 +8,7 @@ import dev.kvorum.core.redis.Answer;
 import dev.kvorum.server.access.Verdict;
 import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.door.NodeView;
-import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.memory.TopicMemory;
 import dev.kvorum.server.resp.connection.Listening;
 import dev.kvorum.server.resp.connection.PendingReply;
 import dev.kvorum.server.resp.connection.RespConnection;
@@ -36,7 +36,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
 
     private final NodeView node;
     private final Context context;
-    private final Holding holding;
+    private final TopicMemory.Share memory;
     private final Map<Topic.Kind, Set<Topic>> topics = new TreeMap<>();
     private @Nullable Runnable whenSynced;
 
@@ -46,7 +46,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         this.broker = node.broker();
         this.id = connection.client().id();
         this.context = connection.loop().context();
-        this.holding = new Holding(broker.topics());
+        this.memory = broker.topics().forSubscriber();
     }
 
     static Subscriber of(RespConnection connection, NodeView node) {
@@ -66,7 +66,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         Set<Topic> own = ofKind(kind);
         List<Topic> fresh =
                 named.stream().distinct().filter(topic -> !own.contains(topic)).toList();
-        if (!holding.tryResize(holding.bytes() + weight(fresh))) {
+        if (!memory.take(connection.userName(), named.getFirst().bucket(), weight(fresh))) {
             connection.listening().end(Reply.error(NO_ROOM));
             return;
         }
@@ -91,7 +91,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         if (replies.isEmpty()) {
             replies.add(confirmation(kind, "unsubscribe", Reply.NOTHING));
         }
-        holding.resize(holding.bytes() - weight(ended));
+        memory.giveBack(weight(ended));
         announce(new BrokerInput.Leave(id, ended), inTurn(replies));
     }
 
@@ -138,7 +138,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         broker.forget(id);
         broker.step(new BrokerInput.Leave(id, all()));
         topics.clear();
-        holding.release();
+        memory.release();
     }
 
     @Override
