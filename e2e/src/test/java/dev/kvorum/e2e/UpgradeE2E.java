@@ -1,6 +1,7 @@
 package dev.kvorum.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kvorum.e2e.ground.Ability;
 import dev.kvorum.e2e.ground.Ground;
@@ -8,17 +9,20 @@ import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.e2e.ground.Release;
+import dev.kvorum.e2e.ground.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Lets the operator of the last release found a cluster, and updates under load: first the operator to this checkout,
+ * Lets the operator of a release bootstrap a cluster, and updates under load: first the operator to this checkout,
  * then the nodes, and then either the nodes back, or on to a closed cluster. No request may fail if retried once, and
  * nothing may be lost.
  *
@@ -31,6 +35,7 @@ class UpgradeE2E {
     private static final boolean IS_LARGE = Boolean.getBoolean("kvorum.e2e.large");
     private static final int NODES = IS_LARGE ? 6 : 3;
     private static final int PER_SECOND = IS_LARGE ? 500 : 100;
+    private static final String FIRST = "0.1.0";
     private static final String CLUSTER = "aged";
     private static final String ITS_OWN = "kvorum.dev/cluster=" + CLUSTER;
     private static final Duration LIMIT = Duration.ofMinutes(NODES);
@@ -42,6 +47,8 @@ class UpgradeE2E {
 
     @AfterEach
     void leaveTheGroundAsItWas() {
+        ground.kubectl("delete", "kvbackup,kvrestore", CLUSTER, "--ignore-not-found");
+        ground.kubectl("delete", SecuredCluster.USER, "secret/s3-keys", "secret/backup-key", "--ignore-not-found");
         ground.kubectl("delete", "kvc/" + CLUSTER, "--ignore-not-found");
         ground.kubectl("delete", "pvc", "-l", ITS_OWN, "--wait=false");
         if (!operator.equals(head)) {
@@ -50,8 +57,68 @@ class UpgradeE2E {
     }
 
     @Test
-    void fromTheLastReleaseAndBackNothingFailsAndNothingIsLost() throws Exception {
-        Release last = beginWithTheLastRelease();
+    void fromTheLastReleaseAndBackNothingFailsAndNothingIsLost(@TempDir Path directory) throws Exception {
+        assumeTrue(Shell.has("rclone"), "rclone is not installed");
+        Release last = Release.last(ground.home());
+        try (S3Server s3 = new S3Server(directory, ground.nodes("demo").getFirst())) {
+            ground.apply(S3Server.SECRETS);
+            beginWith(last, """
+                      buckets: [{name: default}, {name: shop, mode: leader, oneSlot: true}]
+                      backup: {store: %s}
+                    """.formatted(s3.store().replace("\n", "").replace("':", "': ")));
+            try (RetryingClient user = userOverTls();
+                    CollectionLoad saved = new CollectionLoad(user, "saved-", 100);
+                    CollectionLoad growing = new CollectionLoad(user, "growing-", 100)) {
+                complete("KVBackup", "full: true");
+                saved.delete();
+                growing.start();
+                upgradeAndDowngrade(last, () -> {
+                    complete("KVRestore", "backup: latest, bucket: shop, prefix: saved-");
+                    done(saved.endUnharmed() + " elements of each collection are restored");
+                });
+                done("%d elements in each collection, over TLS; %d requests tried twice"
+                        .formatted(growing.endUnharmed(), user.retries()));
+            }
+        }
+    }
+
+    @Test
+    void fromTheFirstReleaseAndBackNothingFailsAndNothingIsLost() throws Exception {
+        Release first = Release.of(ground.home(), FIRST);
+        beginWith(first, "");
+        upgradeAndDowngrade(first, () -> {});
+    }
+
+    private RetryingClient userOverTls() {
+        apply("KVUser", "shop", "cluster: {name: " + CLUSTER + "}, defaultBucket: shop");
+        SecuredCluster secured = new SecuredCluster(ground, CLUSTER);
+        secured.awaitUser();
+        secured.awaitNodes(node -> assertThat(node.at("/keys/use").asText())
+                .as("TLS between nodes")
+                .isEqualTo("1"));
+        RetryingClient user = new RetryingClient(() -> ground.doors(CLUSTER));
+        user.use(secured.binding());
+        return user;
+    }
+
+    private void complete(String kind, String fields) {
+        apply(kind, CLUSTER, "cluster: " + CLUSTER + ", " + fields);
+        await().untilAsserted(() -> assertThat(ground.kubectl("get", kind, CLUSTER, "-o", "jsonpath={.status}")
+                        .out())
+                .contains("\"phase\":\"Completed\""));
+        done("the " + kind + " is completed");
+    }
+
+    private void apply(String kind, String name, String spec) {
+        ground.apply("""
+                apiVersion: kvorum.dev/v1alpha1
+                kind: %s
+                metadata: {name: %s}
+                spec: {%s}
+                """.formatted(kind, name, spec));
+    }
+
+    private void upgradeAndDowngrade(Release last, UnderLoad.Change whileUpgraded) throws Exception {
 
         try (RetryingClient client = new RetryingClient(() -> ground.doors(CLUSTER));
                 OpenLoad values = new OpenLoad(client, "value-", 5 * PER_SECOND, PER_SECOND, 30);
@@ -61,6 +128,7 @@ class UpgradeE2E {
                 changeOperator(next);
                 roll(head);
                 lives.check();
+                whileUpgraded.happen();
                 roll(last);
             }
             endUnharmed(values, counters);
@@ -74,7 +142,7 @@ class UpgradeE2E {
     /** One client keeps its connections through the changes. The other shakes hands and logs in for each request. */
     @Test
     void afterTheRollClosingAndRotatingFailNoAttempt() throws Exception {
-        beginWithTheLastRelease();
+        beginWith(Release.of(ground.home(), FIRST), "");
         changeOperator(head);
         ground.configureOperator("KVORUM_OPERATOR_CA_OVERLAP=" + Closing.OVERLAP);
         try (RetryingClient lasting = new RetryingClient(() -> ground.doors(CLUSTER));
@@ -93,25 +161,19 @@ class UpgradeE2E {
             endUnharmed(values, counters);
             closing.assertNoAttemptFailed();
         } finally {
-            ground.kubectl("delete", SecuredCluster.USER, "--ignore-not-found");
             ground.configureOperator("KVORUM_OPERATOR_CA_OVERLAP-");
         }
     }
 
-    private Release beginWithTheLastRelease() throws IOException {
-        Release last = Release.last(ground.home());
-        last.images().forEach(ground::load);
-        done("built and loaded " + last.version());
-        install(last);
-        found(last);
-        return last;
-    }
-
     /** Applies the release's own example, because its definition may not know all fields of ours. */
-    private void found(Release release) throws IOException {
+    private void beginWith(Release release, String furtherSpec) throws IOException {
+        release.images().forEach(ground::load);
+        done("built and loaded " + release.version());
+        install(release);
         ground.apply(Files.readString(release.home().resolve("examples/kvcluster.yaml"))
-                .replace("name: demo", "name: " + CLUSTER)
-                .replaceFirst("replicas: 3", "replicas: " + NODES));
+                        .replace("name: demo", "name: " + CLUSTER)
+                        .replaceFirst("replicas: 3", "replicas: " + NODES)
+                + furtherSpec);
         awaitReady(release);
         done("founded " + NODES + " nodes of " + release.version());
     }

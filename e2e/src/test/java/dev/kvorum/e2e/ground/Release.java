@@ -24,10 +24,15 @@ public record Release(Path home, String version) {
 
     /** The last release of {@code releases.txt}, with its images built by the script {@code e2e/last-release}. */
     public static Release last(Path home) {
+        return of(home, "");
+    }
+
+    /** The same for the last release with this version. */
+    public static Release of(Path home, String version) {
         String place = Shell.run(
                         BUILD_LIMIT,
                         Map.of(),
-                        List.of(home.resolve("e2e/last-release").toString()))
+                        List.of(home.resolve("e2e/last-release").toString(), version))
                 .mustSucceed()
                 .out();
         return at(Path.of(place.strip()));
@@ -46,6 +51,11 @@ public record Release(Path home, String version) {
                 .filter(line -> line.endsWith(".tar"))
                 .map(Path::of)
                 .toList();
+    }
+
+    /** The jar of the Java client. */
+    public Path client() {
+        return home.resolve("kv-client/target/kvorum-client-" + version + ".jar");
     }
 
     public String nodeImage() {
