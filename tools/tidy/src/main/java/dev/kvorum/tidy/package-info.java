@@ -4,7 +4,7 @@
  *
  * <p>A {@link dev.kvorum.tidy.Rule} is a pure function from the repository's files ({@link dev.kvorum.tidy.Tree}) to
  * findings, so its test can pass it a violation as a string. {@code TidyTest} runs all rules over the repository, and
- * {@code LayersTest} checks the compiled classes of all modules. {@code BuildChecksTest} builds small modules with
+ * {@code LayersTest} checks the compiled classes of all modules. {@code BuildChecksIT} builds small modules with
  * deliberate violations, using the repository's POMs. This package imports only the JDK with its compiler API, JSpecify
  * and ArchUnit.
  */

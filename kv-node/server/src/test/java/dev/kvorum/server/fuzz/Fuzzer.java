@@ -20,12 +20,13 @@ import java.util.stream.Stream;
  *
  * @param target has the static method {@code fuzzerTestOneInput}
  * @param guide the classes whose branches guide the search, as patterns of Jazzer with colons between them
- * @param runs how many inputs the fixed run tries
+ * @param runs how many inputs the fixed run tries with {@code GROUNDS=all}; otherwise it tries a quarter of them
  * @param examples the inputs from which the search starts, in Latin-1
  */
 public record Fuzzer(Class<?> target, String guide, int runs, List<String> examples) {
 
     private static final int SECONDS = Integer.getInteger("kvorum.fuzz.seconds", 0);
+    private static final boolean IS_FULL_RUN = "all".equals(System.getenv("GROUNDS"));
     private static final int FIXED_SEED = 1;
     private static final int INPUT_MOST_BYTES = 2_048;
     private static final int PATIENCE_S = 600;
@@ -101,7 +102,7 @@ public record Fuzzer(Class<?> target, String guide, int runs, List<String> examp
         Path list = Files.writeString(start.resolve("list"), String.join(",", files));
         return List.of(
                 "-seed=" + Integer.getInteger("kvorum.fuzz.seed", searches() ? 0 : FIXED_SEED),
-                searches() ? "-max_total_time=" + SECONDS : "-runs=" + runs,
+                searches() ? "-max_total_time=" + SECONDS : "-runs=" + (IS_FULL_RUN ? runs : runs / 4),
                 "-keep_seed=1",
                 "-max_len=" + INPUT_MOST_BYTES,
                 "-seed_inputs=@" + list);

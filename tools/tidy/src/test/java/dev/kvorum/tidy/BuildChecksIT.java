@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,8 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * builds small modules with one deliberate violation each, using the project's real POMs. So switching a check off in
  * those POMs fails a test here.
  */
-@Tag("slow")
-class BuildChecksTest {
+class BuildChecksIT {
 
     private static final String CLEAN = "int one() {\n        return 1;\n    }";
     private static final SortedMap<String, Module> PLANTED = new TreeMap<>();
@@ -54,7 +52,7 @@ class BuildChecksTest {
                         return "%d".formatted(1);
                     }\
                 """);
-        PLANTED.put("duplicate", new Module(classWith(CLEAN), BuildChecksTest::repeatTheFirstDependency));
+        PLANTED.put("duplicate", new Module(classWith(CLEAN), BuildChecksIT::repeatTheFirstDependency));
     }
 
     @TempDir

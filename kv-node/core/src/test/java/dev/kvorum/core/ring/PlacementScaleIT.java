@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Measures how long it takes to plan the placement of shards in large clusters, and prints the times. The limits are
  * generous, so that the test also passes on slow computers.
  */
-@Tag("slow")
-class PlacementScaleTest {
+class PlacementScaleIT {
 
     @Test
     void thousandShardsOnSixtyNodesArePlannedWithinASecond() {
