@@ -63,7 +63,7 @@ class UpgradeE2E {
         try (S3Server s3 = new S3Server(directory, ground.nodes("demo").getFirst())) {
             ground.apply(S3Server.SECRETS);
             beginWith(last, """
-                      buckets: [{name: default}, {name: shop, mode: leader, oneSlot: true}]
+                      - {name: shop, mode: leader, oneSlot: true}
                       backup: {store: %s}
                     """.formatted(s3.store().replace("\n", "").replace("':", "': ")));
             try (RetryingClient user = userOverTls();
@@ -165,7 +165,11 @@ class UpgradeE2E {
         }
     }
 
-    /** Applies the release's own example, because its definition may not know all fields of ours. */
+    /**
+     * Applies the release's own example, because its definition may not know all fields of ours.
+     *
+     * @param furtherSpec lines to append; the example ends with its list of buckets
+     */
     private void beginWith(Release release, String furtherSpec) throws IOException {
         release.images().forEach(ground::load);
         done("built and loaded " + release.version());
