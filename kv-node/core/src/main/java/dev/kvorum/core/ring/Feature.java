@@ -28,10 +28,12 @@ public enum Feature {
     /** Collections, scripts, pub/sub, the other Redis commands that run at the home, and {@link BucketTraits}. */
     REDIS(10),
     /** The authority records backups, rehearsals and restores, and a cluster can be founded from a backup. */
-    BACKUPS(11);
+    BACKUPS(11),
+    /** Buckets can be deleted. */
+    BUCKET_DELETION(12);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 11;
+    public static final int KNOWN_LEVEL = 12;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;

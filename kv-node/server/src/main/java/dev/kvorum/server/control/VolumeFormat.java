@@ -35,7 +35,9 @@ final class VolumeFormat {
      * number is on disk. Called before a state with them is stored, and before the lanes hear of it.
      */
     void before(Set<Feature> features) {
-        if (features.contains(Feature.BACKUPS)) {
+        if (features.contains(Feature.BUCKET_DELETION)) {
+            raiseTo(IdentityFile.BUCKET_DELETION);
+        } else if (features.contains(Feature.BACKUPS)) {
             raiseTo(IdentityFile.BACKUPS);
         } else if (features.contains(Feature.REDIS)) {
             raiseTo(IdentityFile.REDIS);

@@ -30,8 +30,11 @@ public final class IdentityFile {
     /** The format that may hold the authority's record of backups, or a cluster that is founded from one. */
     public static final int BACKUPS = 7;
 
+    /** The format that may hold deleted buckets. */
+    public static final int BUCKET_DELETION = 8;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = BACKUPS;
+    public static final int FORMAT = BUCKET_DELETION;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;
