@@ -262,6 +262,9 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
             answered(submission.id(), 0, veto);
             return;
         }
+        if (LeaderDuties.awaitsLearner(submission.command(), state(), configuration)) {
+            return; // the submission is dispatched again after retryMs
+        }
         proposals.put(++lastOpId, submission.id());
         out.accept(new Propose(lastOpId, submission));
     }

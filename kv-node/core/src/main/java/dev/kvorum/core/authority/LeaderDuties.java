@@ -94,6 +94,21 @@ public final class LeaderDuties {
         return there || voters.isEmpty() ? null : new LogMembers(voters, learners);
     }
 
+    /**
+     * Whether a change of the ring must wait for a replica that Raft has yet to add, in the first second of a cluster. That node would stay the home of a shard that has moved, and end its writes as {@code unknown}.
+     */
+    static boolean awaitsLearner(
+            Command command, AuthorityState state, @Nullable ConfigurationChanged log) {
+        if (log == null || !(command instanceof Command.ChangeRing || command instanceof Command.SplitShards)) {
+            return false;
+        }
+        TreeSet<NodeId> outside = new TreeSet<>();
+state.nodes().values().stream().filter(NodeEntry::isCurrent).forEach(node -> outside.add(node.id()));
+        log.voters().forEach(seat -> outside.remove(seat.node()));
+        log.learners().forEach(seat -> outside.remove(seat.node()));
+        return state.rows().stream().flatMap(row -> row.complete().stream()).anyMatch(outside::contains);
+    }
+
     /** The refusal for a command that the leader must not even append to the Raft log; null if it may be appended. */
     public static @Nullable Answer veto(
             Submission submission, StateForm.Snapshot applied, @Nullable ConfigurationChanged log) {

@@ -33,6 +33,7 @@ import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.step.Invariants;
 import dev.kvorum.core.step.Machine;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +107,16 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
 
     public long appliedIndex() {
         return applying.applied();
+    }
+
+    /** When this leader last heard the member. The largest long for itself, and if this replica does not lead. */
+    public long heardMs(ReplicaId member) {
+        return leadership == null ? Long.MAX_VALUE : leadership.heardMs(member);
+    }
+
+    /** This leader and the members that have answered the heartbeats of its latest read; empty if it does not lead. */
+    public List<ReplicaId> confirmers() {
+        return leadership == null ? List.of() : leadership.confirmers();
     }
 
     /**

@@ -218,6 +218,15 @@ final class Leadership {
         return next.isMajority(those(other -> other.match > 0 && nowMs - other.heardMs < electionMs));
     }
 
+    long heardMs(ReplicaId id) {
+        Progress other = others.get(id);
+        return other == null ? Long.MAX_VALUE : other.heardMs;
+    }
+
+    List<ReplicaId> confirmers() {
+        return those(follower -> follower.round >= reads.round());
+    }
+
     private interface Test {
         boolean holds(Progress other);
     }

@@ -55,6 +55,9 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     /** How often the caller must pass in a {@link Tick}, in milliseconds. */
     public static final int TICK_MS = Consensus.TICK_MS;
 
+    /** How long a roll call waits for further answers after those of a majority. */
+    private static final int ROLL_CALL_TICKS = 1_000 / TICK_MS;
+
     private final Consensus log;
     private final Authority authority;
     private final ArrayDeque<ConsensusInput> toLog = new ArrayDeque<>();
@@ -65,6 +68,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
     private boolean mustChange;
     private boolean changing;
+    private int rollCallTicksLeft;
     private long lastChange;
     private long lastOpId;
     private long nextTickMs;
@@ -155,6 +159,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
 
     private void onTick(long nowMs) {
         toLog.add(new ConsensusInput.Tick());
+        rollCallTicksLeft = Math.max(0, rollCallTicksLeft - 1);
         if (nowMs >= nextTickMs) {
             nextTickMs = nowMs + Authority.TICK_MS;
             toAuthority.add(new AuthorityInput.Tick());
@@ -213,7 +218,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
             case ConsensusEffect.CloseTransfer(long transfer) -> transfers.remove(transfer);
             case ConsensusEffect.Accepted ignored -> {}
             case ConsensusEffect.Refused(long requestId, var ignored) -> onRefused(requestId);
-            case ConsensusEffect.ReadReady ignored -> {}
+            case ConsensusEffect.ReadReady ignored -> onRollCall();
             case ConsensusEffect.LeaderChanged changed -> onLeader(changed);
             case ConsensusEffect.ConfigurationChanged(Configuration now) -> onConfiguration(now);
             case ConsensusEffect.LogLost(String what) -> out.accept(new AuthorityGroupEffect.LogLost(what));
@@ -224,9 +229,16 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     private void onLeader(ConsensusEffect.LeaderChanged changed) {
         mustChange = false;
         changing = false;
+        rollCallTicksLeft = 0;
         out.accept(new AuthorityGroupEffect.RoleChanged(changed.role(), changed.term()));
         ReplicaId leader = changed.leader();
         toAuthority.add(new AuthorityInput.LeaderChanged(leader == null ? null : leader.node(), changed.term()));
+    }
+
+    private void onRollCall() {
+        changing = false;
+        rollCallTicksLeft = ROLL_CALL_TICKS;
+        goOnChanging();
     }
 
     private void onConfiguration(Configuration now) {
@@ -334,6 +346,10 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
      * Proposes the next change that brings the Raft group's members closer to the wanted ones, one change at a time.
      * The wanted members are read anew each time, because a node may have lost its volume since the last change. A
      * refused change is tried again at the next tick.
+     *
+     * <p>A voter that may be alive leaves only after a roll call, which is an empty Raft read. A change is in force
+     * once it is appended. If the remaining majority needed a voter that lost its volume a moment ago, no leader could
+     * be elected again.
      */
     private void goOnChanging() {
         if (!mustChange || changing) {
@@ -345,12 +361,21 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
                 : MemberSteps.next(
                         log.configuration(),
                         MemberSteps.replicas(wanted.voters()),
-                        MemberSteps.replicas(wanted.learners()));
-        if (next == null) {
+                        MemberSteps.replicas(wanted.learners()),
+                        log::heardMs);
+        if (wanted == null || next == null) {
             mustChange = false;
             return;
         }
-        changing = true;
-        toLog.add(new ConsensusInput.Change(2 * ++lastChange + 1, next));
+        boolean isDemotion = next instanceof ConfigurationChange.Remove
+                && MemberSteps.replicas(wanted.learners()).contains(next.id());
+        if (isDemotion && rollCallTicksLeft == 0) {
+            changing = true;
+            toLog.add(new ConsensusInput.Read(2 * ++lastChange + 1));
+        } else if (!isDemotion || log.configuration().with(next).isMajority(log.confirmers())) {
+            rollCallTicksLeft = 0;
+            changing = true;
+            toLog.add(new ConsensusInput.Change(2 * ++lastChange + 1, next));
+        }
     }
 }

@@ -6,9 +6,11 @@ import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.consensus.log.ConfigurationChange;
 import dev.kvorum.core.consensus.log.ReplicaId;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +30,16 @@ final class MemberSteps {
      * <p>A promotion waits for as long as its node is down. A learner that came after it would get no ring meanwhile.
      *
      * <p>Unwanted nodes may be dead. They are removed before live voters, because otherwise the remaining voters could
-     * lose their majority.
+     * lose their majority. For the same reason, the future learner that has been silent longest leaves first.
      *
+     * @param heardMs when the leader last heard a member
      * @return null when the group has the wanted members
      */
     static @Nullable ConfigurationChange next(
-            Configuration now, SortedSet<ReplicaId> voters, SortedSet<ReplicaId> learners) {
+            Configuration now,
+            SortedSet<ReplicaId> voters,
+            SortedSet<ReplicaId> learners,
+            ToLongFunction<ReplicaId> heardMs) {
         TreeSet<ReplicaId> all = new TreeSet<>(voters);
         all.addAll(learners);
         ConfigurationChange step = join(now, voters);
@@ -41,7 +47,16 @@ final class MemberSteps {
         step = step != null ? step : join(now, learners);
         step = step != null ? step : promote(now, voters);
         step = step != null ? step : leave(now, id -> !all.contains(id));
-        return step != null ? step : leave(now, id -> now.isVoter(id) && !voters.contains(id));
+        return step != null ? step : demote(now, voters, heardMs);
+    }
+
+    private static @Nullable ConfigurationChange demote(
+            Configuration now, SortedSet<ReplicaId> voters, ToLongFunction<ReplicaId> heardMs) {
+        return now.voters().stream()
+                .filter(id -> !voters.contains(id) && now.voters().size() > 1)
+                .min(Comparator.comparingLong(heardMs))
+                .map(ConfigurationChange.Remove::new)
+                .orElse(null);
     }
 
     private static @Nullable ConfigurationChange join(Configuration now, SortedSet<ReplicaId> wanted) {

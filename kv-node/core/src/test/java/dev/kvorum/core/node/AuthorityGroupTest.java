@@ -7,8 +7,11 @@ import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.ring.BucketSettings;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests Raft together with the authority on top of it. Several nodes run on virtual time and a reliable network. */
 class AuthorityGroupTest {
@@ -65,6 +68,21 @@ class AuthorityGroupTest {
         town.start(late);
         town.runUntil(town::isAtRest);
         assertThat(town.group(late).authority().state()).isEqualTo(town.state());
+    }
+
+    /** Two voters cannot elect a leader without each other, so the dead one must not be among them. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void threeVotersBecomeOneAlthoughOneHasJustDied(int afterLeader) {
+        GroupTown town = new GroupTown(3, 5);
+        town.runUntil(town::isAtRest);
+        int leader = town.leader();
+        town.kill((leader + afterLeader) % 3);
+
+        town.submit(leader, 7, new Command.ChooseVoters(town.state().voters(), List.of(GroupTown.idOf(leader))));
+        town.run(5_000);
+
+        assertThat(town.leader()).isNotNegative();
     }
 
     static AuthorityGroupInput submit(long ticket, Command command) {

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
 
 class MemberStepsTest {
@@ -24,10 +25,13 @@ class MemberStepsTest {
     }
 
     private static List<ConfigurationChange> steps(
-            Configuration now, SortedSet<ReplicaId> to, SortedSet<ReplicaId> learn) {
+            Configuration now, SortedSet<ReplicaId> to, SortedSet<ReplicaId> learn, int... silent) {
+        ToLongFunction<ReplicaId> heardMs = id -> ids(silent).contains(id) ? 0 : 100;
         List<ConfigurationChange> steps = new ArrayList<>();
         Configuration after = now;
-        for (var step = MemberSteps.next(after, to, learn); step != null; step = MemberSteps.next(after, to, learn)) {
+        for (var step = MemberSteps.next(after, to, learn, heardMs);
+                step != null;
+                step = MemberSteps.next(after, to, learn, heardMs)) {
             steps.add(step);
             after = after.with(step);
         }
@@ -58,5 +62,13 @@ class MemberStepsTest {
     void aLearnerDoesNotWaitForThePromotionOfNodesThatMayBeDown() {
         assertThat(steps(new Configuration(ids(1), ids(2, 3)), ids(1, 2, 3), ids(4)))
                 .startsWith(new ConfigurationChange.AddLearner(id(4)));
+    }
+
+    @Test
+    void aSilentVoterLeavesBeforeOneThatAnswers() {
+        assertThat(steps(Configuration.ofVoters(ids(1, 2, 3, 4, 5)), ids(1, 2, 3), ids(4, 5), 3, 5))
+                .startsWith(new ConfigurationChange.Remove(id(5)));
+        assertThat(steps(Configuration.ofVoters(ids(1, 2, 3)), ids(1), ids(2, 3), 3))
+                .startsWith(new ConfigurationChange.Remove(id(3)));
     }
 }

@@ -27,9 +27,7 @@ final class Spares {
 
     boolean canSpare(AuthorityShell node) {
         ReplicaId own = node.volume().replica();
-        if (decided().voters().size() == 1 && isVoter(own)) {
-            return false; // the way to a single voter leads over two, of which none may be lost
-        }
+
         for (Configuration known : configurations()) {
             long left = known.voters().stream()
                     .filter(id -> !id.equals(own) && isHere(id))

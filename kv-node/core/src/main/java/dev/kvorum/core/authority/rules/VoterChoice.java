@@ -65,13 +65,16 @@ public final class VoterChoice {
         }
         int wanted = wanted(chosen.size() + spare.size());
         while (chosen.size() > wanted) {
-            chosen.remove(leaver());
+            // Fewer voters survive fewer failures, so an unreachable one goes first, whatever its zone.
+            List<NodeEntry> silent =
+                    chosen.stream().filter(node -> !alive.contains(node.id())).toList();
+            chosen.remove(leaver(silent.isEmpty() ? chosen : silent));
         }
         while (chosen.size() < wanted) {
             take(newcomer());
         }
         while (isLopsided()) {
-            chosen.remove(leaver());
+            chosen.remove(leaver(chosen));
             take(newcomer());
         }
         return chosen.stream().map(NodeEntry::id).sorted().toList();
@@ -113,9 +116,9 @@ public final class VoterChoice {
      * The Raft voter to drop, from the zone with the most voters. One that is unreachable or still pending goes first;
      * ties go to the highest id.
      */
-    private NodeEntry leaver() {
+    private NodeEntry leaver(List<NodeEntry> candidates) {
         Map<String, Integer> voters = votersByZone();
-        return chosen.stream()
+        return candidates.stream()
                 .min(Comparator.comparingInt((NodeEntry node) ->
                                 -voters.getOrDefault(node.node().zone(), 0))
                         .thenComparingInt(node -> isSound(node) ? 1 : 0)

@@ -56,6 +56,16 @@ class VoterChoiceTest {
     }
 
     @Test
+    void aSilentVoterIsTheFirstToGoWhenFewerAreNeeded() {
+        Cluster cluster = Cluster.running(5);
+        cluster.apply(new DeclareLost(id(4), volume(104), Cause.PERSON));
+        SortedSet<NodeId> answering = all(4);
+        answering.remove(id(2));
+
+        assertThat(choice(cluster, answering)).containsExactly(id(0), id(1), id(3));
+    }
+
+    @Test
     void whoOwnsNothingDoesNotVote() {
         Cluster cluster = Cluster.running(3);
         for (int node = 3; node < 6; node++) {
