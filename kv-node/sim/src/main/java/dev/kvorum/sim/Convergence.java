@@ -98,8 +98,7 @@ final class Convergence {
                     key + " is removed",
                     STEP_US,
                     () -> voters.apply(key).stream()
-                                    .allMatch(node -> node.disk().newest(key).deadSinceMs() > nowMs)
-                            || world.followARetiredClock(voters.apply(key)));
+                            .allMatch(node -> node.disk().newest(key).deadSinceMs() > nowMs));
             KvObject removed = checker.lastRemoved(key);
             if (removed != null) {
                 awaitRead(key, removed);

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * that starts has no time to go on from, and takes that of its peers.
  *
  * <p>Of the wall clocks within that minute, all nodes follow the one that is furthest ahead, and keep following the
- * last report of a node that is gone. Suppose each node stamped writes with its own clock. A home dies and leaves a
- * write on its disk. Its successor, whose clock is behind, acknowledges a newer write. When the first node returns,
- * clients would be shown its older write.
+ * last report of a node that is gone, until it is retired. Suppose each node stamped writes with its own clock. A home
+ * dies and leaves a write on its disk. Its successor, whose clock is behind, acknowledges a newer write. When the first
+ * node returns, clients would be shown its older write.
  */
 public final class Clocks {
 
@@ -24,6 +24,8 @@ public final class Clocks {
 
     /** How long after its start, or after meeting a peer, a process waits for a second clock that confirms its time. */
     public static final int DOUBT_MS = 2_000;
+
+    private static final int FORGET_EVERY_MS = 500;
 
     private static final class Peer {
         /** The peer's wall clock. */
@@ -43,9 +45,11 @@ public final class Clocks {
     private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
     private @Nullable ClockReading own;
     private int ringNodes = Integer.MAX_VALUE;
+    private Predicate<NodeId> isInRing = node -> true;
     private boolean isSure;
     private boolean isConfirmed;
     private long doubtsUntilMs = Long.MIN_VALUE;
+    private long nextForgetMs = Long.MIN_VALUE;
 
     /** The cluster's time minus the monotonic clock. */
     private volatile long offsetMs;
@@ -70,7 +74,8 @@ public final class Clocks {
         return !isSure && !isConfirmed && nowMs < doubtsUntilMs;
     }
 
-    void onRing(long nowMs, int nodes) {
+    void onRing(long nowMs, int nodes, Predicate<NodeId> contains) {
+        isInRing = contains;
         ringNodes = nodes;
         update(nowMs);
     }
@@ -83,6 +88,7 @@ public final class Clocks {
             doubtsUntilMs = nowMs + DOUBT_MS;
         }
         own.read(nowMs, wallMs);
+        forgetRetired(nowMs);
         if (!own.isNear(offsetMs) && hearsNearClock(nowMs)) {
             // A late report looks like a clock that was set back. So peers alone take the time back only slowly.
             long formerMs = offsetMs;
@@ -109,6 +115,14 @@ public final class Clocks {
             peer.shown.read(nowMs, usedMs);
         }
         update(nowMs);
+    }
+
+    /** Later processes never hear a retired node. If its clock led, they would refuse the sweeps of those that did. */
+    private void forgetRetired(long nowMs) {
+        if (nowMs >= nextForgetMs) {
+            nextForgetMs = nowMs + FORGET_EVERY_MS;
+            peers.entrySet().removeIf(peer -> !peer.getValue().shown.isFresh(nowMs) && !isInRing.test(peer.getKey()));
+        }
     }
 
     private Peer peer(NodeId node, long nowMs, long wallMs) {

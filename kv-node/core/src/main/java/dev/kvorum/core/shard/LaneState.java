@@ -305,7 +305,7 @@ public final class LaneState implements ShardOutlook, Host {
     public void becomeTable(Table next) {
         Table former = table;
         table = next;
-        clocks.onRing(nowMs, next.ring().nodes().size());
+        clocks.onRing(nowMs, next.ring().nodes().size(), node -> next.ring().node(node) != null);
         homes.resize(next.ring().shards());
         hashes.onRingChanged();
         List<Note> inherited = horizons.inherit(next.ring().layout(), lane);

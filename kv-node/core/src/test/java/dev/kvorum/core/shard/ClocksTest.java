@@ -30,8 +30,13 @@ class ClocksTest {
 
         void start() {
             clocks = new Clocks();
-            clocks.onRing(nowMs(), nodes.size());
+            takeRing();
             tick();
+        }
+
+        void takeRing() {
+            List<NodeId> ring = nodes.stream().map(node -> node.id).toList();
+            clocks.onRing(nowMs(), ring.size(), ring::contains);
         }
 
         void tick() {
@@ -97,6 +102,19 @@ class ClocksTest {
         Node wrong = restart(0, byMs);
         run(Clocks.DOUBT_MS + 200);
         assertThat(wrong.clocks.isSure()).isTrue();
+        assertAllOffBy(0);
+    }
+
+    @Test
+    void clockOfASilentNodeCountsUntilTheNodeIsRetired() {
+        start(0, 0, 0, 30_000);
+        nodes.removeLast();
+        run(5_000);
+        assertAllOffBy(30_000);
+
+        nodes.forEach(Node::takeRing);
+        run(1_000);
+
         assertAllOffBy(0);
     }
 

@@ -79,10 +79,7 @@ final class Aftermath {
         }
         if (world.healing().has(Feature.REMOVAL)) {
             long nowMs = WallClock.trueMs(world.schedule().nowMs());
-            until(
-                    key + " is removed",
-                    () -> objects(replicas, key).allMatch(object -> object.deadSinceMs() > nowMs)
-                            || world.followARetiredClock(replicas));
+            until(key + " is removed", () -> objects(replicas, key).allMatch(object -> object.deadSinceMs() > nowMs));
         }
     }
 

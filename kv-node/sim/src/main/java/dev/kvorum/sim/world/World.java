@@ -283,18 +283,4 @@ public final class World {
             trail.tell(schedule.nowUs(), node + "  " + line.get());
         }
     }
-
-    /**
-     * Nodes keep to the clock of a retired node if it was furthest ahead, but later processes have never heard it. They
-     * refuse sweeps if that lead, at most a minute, exceeds the age at which keys are removed.
-     */
-    public boolean followARetiredClock(List<Node> replicas) {
-        var state = authority().latest();
-        var times = replicas.stream()
-                .flatMapToLong(node ->
-                        node.machines().stream().mapToLong(lane -> lane.clocks().clusterMs(node.nowMs())))
-                .summaryStatistics();
-        return state.nodes().keySet().stream().anyMatch(state::isRetired)
-                && times.getMax() - times.getMin() > healing().limits().removeAfterMs();
-    }
 }
