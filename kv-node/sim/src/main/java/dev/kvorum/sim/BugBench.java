@@ -4,7 +4,9 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.PrimitiveIterator;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 
 /**
  * Tests the checkers of the simulator: plants one known bug at a time and reports the first seed in which a checker
@@ -26,13 +28,9 @@ final class BugBench {
     int run() {
         Stopwatch watch = new Stopwatch();
         Tally tally = new Tally();
-        for (Bug bug : Bug.planted()) {
-            if (options.bug().isEmpty()
-                    || options.bug().equals(bug.name())
-                    || bug.name().startsWith(options.bug() + ".")) {
-                planted++;
-                caught += find(bug, tally, watch) ? 1 : 0;
-            }
+        for (Bug bug : chosen()) {
+            planted++;
+            caught += find(bug, tally, watch) ? 1 : 0;
         }
         out.println(String.format(
                 Locale.ROOT,
@@ -44,6 +42,51 @@ final class BugBench {
                 taken.stream().mapToLong(Long::longValue).max().orElse(0)));
         out.println(tally.report(watch.elapsedMs()));
         return caught == planted ? 0 : 1;
+    }
+
+    /** Replaces the kept seeds that no longer find their bugs, and returns the exit code. */
+    int renew(KeptSeeds kept) {
+        List<Bug> bugs = chosen();
+        List<LongStream> candidates =
+                bugs.stream().map(bug -> kept.candidates(bug.name())).toList();
+        Workers.ofThisMachine()
+                .run(
+                        LongStream.range(0, bugs.size()).iterator(),
+                        i -> search(bugs.get((int) i), candidates.get((int) i)),
+                        found -> {
+                            if (found.last().isFailure()) {
+                                caught++;
+                                kept.keep(found.bug().name(), found.last().seed());
+                            }
+                            if (!found.last().isFailure()) {
+                                out.println(found.bug() + " missed by " + found.tries() + " seeds");
+                            } else if (found.tries() > 1) {
+                                report(found.bug(), found.last(), List.of(found.tries()));
+                            }
+                        });
+        out.println("planted=" + bugs.size() + " caught=" + caught);
+        return caught == bugs.size() ? 0 : 1;
+    }
+
+    private record Searched(Bug bug, Verdict last, long tries) {}
+
+    private Searched search(Bug bug, LongStream candidates) {
+        LongFunction<Verdict> run = bug.plant();
+        PrimitiveIterator.OfLong seeds = candidates.iterator();
+        for (long tries = 1; ; tries++) {
+            Verdict verdict = run.apply(seeds.nextLong());
+            if (verdict.isFailure() || tries == options.seeds()) {
+                return new Searched(bug, verdict, tries);
+            }
+        }
+    }
+
+    private List<Bug> chosen() {
+        return Bug.planted().stream()
+                .filter(bug -> options.bug().isEmpty()
+                        || options.bug().equals(bug.name())
+                        || bug.name().startsWith(options.bug() + "."))
+                .toList();
     }
 
     /**

@@ -39,6 +39,7 @@ public final class Main {
         return switch (options.mode()) {
             case SEEDS, REPLAY -> runSeeds(options, Workers.ofThisMachine(), out);
             case BUGS -> new BugBench(options, out).run();
+            case RENEW -> new BugBench(options, out).renew(KeptSeeds.ofCheckout());
             case EXHAUSTIVE -> options.scenario() == Scenario.RING ? searchMove(out) : search(out);
         };
     }

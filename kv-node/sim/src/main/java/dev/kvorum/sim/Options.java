@@ -24,6 +24,8 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
         REPLAY,
         /** Plant each known bug and report how many seeds it takes to find it. */
         BUGS,
+        /** Replace each kept seed that no longer finds its planted bug. */
+        RENEW,
         /**
          * Model-check a Raft group of three voters, with a limited number of terms, crashes and proposals. With the
          * scenario {@code ring}, model-check the move of a shard's replica to another node instead.
@@ -36,6 +38,7 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
             "Usage: sim --seeds COUNT [--first-seed N] [--scenario NAME] [--seconds S]",
             "       sim --seed N [--scenario NAME]",
             "       sim --bugs | --bug NAME [--catches N] [--seeds COUNT] [--first-seed N] [--seconds S]",
+            "       sim --renew [--bug NAME] [--seeds COUNT]",
             "       sim --exhaustive [--scenario ring]",
             "Scenarios (default swarm): "
                     + Arrays.stream(Scenario.values()).map(Scenario::word).collect(Collectors.joining(", ")));
@@ -60,8 +63,9 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
                     ? own
                     : new IllegalArgumentException(wrong.getMessage(), wrong);
         }
-        long seeds = given.seeds > 0 ? given.seeds : given.mode == Mode.BUGS ? BUG_SEEDS : SEEDS;
-        return new Options(given.mode, given.scenario, given.firstSeed, seeds, given.seconds, given.bug, given.catches);
+        Mode mode = given.renews ? Mode.RENEW : given.mode;
+        long seeds = given.seeds > 0 ? given.seeds : mode == Mode.BUGS || given.renews ? BUG_SEEDS : SEEDS;
+        return new Options(mode, given.scenario, given.firstSeed, seeds, given.seconds, given.bug, given.catches);
     }
 
     /** What picocli fills in, in the order of the arguments. */
@@ -74,6 +78,9 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
         private int seconds;
         private String bug = "";
         private int catches = 1;
+
+        @Option(names = "--renew")
+        boolean renews;
 
         @Option(names = "--seeds")
         void setSeeds(String value) {

@@ -28,8 +28,8 @@ record Workers(int threads) {
     }
 
     /** Runs all the seeds. Only {@code run} is called on other threads than the caller's. */
-    void run(PrimitiveIterator.OfLong seeds, LongFunction<Verdict> run, Consumer<Verdict> report) {
-        ArrayDeque<CompletableFuture<Verdict>> begun = new ArrayDeque<>();
+    <T> void run(PrimitiveIterator.OfLong seeds, LongFunction<T> run, Consumer<T> report) {
+        ArrayDeque<CompletableFuture<T>> begun = new ArrayDeque<>();
         try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
             while (seeds.hasNext()) {
                 long seed = seeds.nextLong();

@@ -16,7 +16,36 @@ import java.util.SplittableRandom;
  */
 public record Luck(Dice settings, Dice nodes, Dice network, Dice disks, Dice chaos, Dice load, Dice clocks) {
 
+    /** Seeds from here on are variants. Their last nine digits are the original seed. */
+    private static final long FIRST_VARIANT = 100_000_000_000_000_000L;
+
+    private static final long ORIGINALS = 1_000_000_000;
+
     public static Luck of(long seed) {
+        Luck own = splitFrom(seed);
+        Luck original = splitFrom(originalOf(seed));
+        return new Luck(
+                original.settings,
+                original.nodes,
+                own.network,
+                own.disks,
+                original.chaos,
+                original.load,
+                original.clocks);
+    }
+
+    /**
+     * A seed with the same cluster, faults and load as this one of at most nine digits, but other delays and losses.
+     */
+    public static long variantOf(long seed, long number) {
+        return FIRST_VARIANT + number * ORIGINALS + seed % ORIGINALS;
+    }
+
+    private static long originalOf(long seed) {
+        return seed < FIRST_VARIANT ? seed : seed % ORIGINALS;
+    }
+
+    private static Luck splitFrom(long seed) {
         SplittableRandom root = new SplittableRandom(seed);
         return new Luck(
                 new Dice(root.split()),
