@@ -1,6 +1,5 @@
 package dev.kvorum.sim;
 
-import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage;
@@ -75,7 +74,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         Scenario drawn = scenario.ofSeed(seed, flaws);
         settings = Draw.of(drawn, flaws, luck.settings());
 
-        world = new World(settings.world(), healing(scenario, drawn, luck.settings()), luck, trail, this);
+        boolean takesBackups = scenario.takesBackups(seed, flaws);
+        Healing healing = healing(drawn, luck.settings());
+        world = new World(settings.world(), takesBackups ? healing.withBackups() : healing, luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
         clients =
@@ -87,15 +88,14 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
                 || luck.settings().chance(900);
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
         control = control(drawn, luck.chaos());
-        backups = scenario == Scenario.BACKUP ? backupsOf(luck.chaos()) : null;
+        backups = takesBackups ? backupsOf(luck.chaos()) : null;
     }
 
-    private Healing healing(Scenario asked, Scenario scenario, Dice dice) {
+    private Healing healing(Scenario scenario, Dice dice) {
         WorldSettings.Flaws flaws = settings.world().flaws();
         Healing healing =
                 settings.faults().contains(Fault.NEW_RING) ? Healing.all(dice) : Bug.healing(scenario, flaws, dice);
-        healing = healing.withAgreement(flaws, dice).with(Bug.leaderBucket(scenario, flaws, dice));
-        return asked == Scenario.BACKUP ? healing.withBackups() : healing;
+        return healing.withAgreement(flaws, dice).with(Bug.leaderBucket(scenario, flaws, dice));
     }
 
     private LeaderRun leaderRun(Scenario scenario, Dice luck) {
@@ -176,19 +176,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private void awaitFounding() {
         world.network().becomeCalm();
         new Patience(world.schedule(), 30_000_000, world::describe)
-                .until("the cluster is founded", 50_000, this::isFounded);
+                .until("the cluster is founded", 50_000, chaos::isFounded);
         world.network().becomeRough();
-    }
-
-    /** A home that does not follow the log yet hears of a new ring a second late, and fails the writes in between. */
-    private boolean isFounded() {
-        boolean needsAll = nothingFails && settings.faults().contains(Fault.NEW_RING);
-        return chaos.isFounded() && (!needsAll || world.nodes().stream().allMatch(SeedRun::followsLog));
-    }
-
-    private static boolean followsLog(Node node) {
-        NodeEntry own = node.decided().state().node(node.id());
-        return own != null && own.registered() != null;
     }
 
     long refused() {
@@ -226,6 +215,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     @Override
+    public void onReplacedInRound(Key key, KvObject object) {
+        led.histories().onReplacedInRound(key, object);
+    }
+
+    @Override
     public void onRemove(Node node, Key key, KvObject object) {
         if (world.isLed(key)) {
             led.onRemove(key, object);
@@ -247,6 +241,19 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     @Override
     public boolean hadOneClock() {
         return clocks.isTimeKnownSince(0);
+    }
+
+    @Override
+    public long nowUs() {
+        return world.schedule().nowUs();
+    }
+
+    @Override
+    public long slowestClockMs(long us) {
+        return world.nodes().stream()
+                .mapToLong(node -> node.clock().earliestMs(us / 1_000))
+                .min()
+                .orElseThrow();
     }
 
     @Override

@@ -52,13 +52,15 @@ class SeedsSimTest {
             SWARM, 33007114, the judge did not excuse the first increment of a home whose clock led by a few seconds
             SWARM, 33019137, the judge did not excuse an increment that one replica had acknowledged
             SWARM, 37007047, a late acknowledgement ended the probe of a new learner that then stayed behind
-            SWARM, 37007403, the judge wanted keys removed sooner than the clock of a retired node had been ahead
-            SWARM, 37015445, a fault wiped a voter while three became one and so took one of the last two
+            SWARM, 37007403, the clock of a retired node kept dead keys in a leader bucket
+            SWARM, 37015445, a live voter left before a wiped one while three became one
+            BACKUP, 18224, the same while five became three
             SWARM, 37017275, the judge missed a state that a later request of the same round had replaced
             SWARM, 37017387, a node that had missed the new volume of the leader rejected it for good
             BACKUP, 13929, the judge missed that a watcher may catch up with a state that its round replaces
             BACKUP, 19803, the judge wanted a write synced that had asked for the durability os
             SCALE, 45000075, the ring was changed before a home had begun to follow the log
+            SCALE, 45000333, the same
             RING, 35100356, a home that had resigned sent an increment again under a newer epoch
             PARTITION, 270, two homes that both reached a third node gave one number to two increments
             PARTITION, 483, the same
@@ -78,7 +80,8 @@ class SeedsSimTest {
             RING, 550, the judge took an acknowledgement for that of a later and outdated copy of the write
             RING, 3707, the simulated disk showed a write whose sync had failed before any restart
             RING, 18263, the judge forgot earlier removals of a key when an answer arrived after a later one
-            BACKUP, 16, the judge excused sweeps under the clock of a retired node only in leader buckets
+            BACKUP, 16, nodes kept to the clock of a retired node and later processes refused their sweeps
+            BACKUP, 12495, the same
             BACKUP, 7704, a wiped node that was retired before it heard its former id was shut out for good
             BACKUP, 8164, the judge went by the number that the shard of a write had before a split
             CONSENSUS, 106, a leader that had appended its own removal did not stand any more after a restart
@@ -167,6 +170,11 @@ class SeedsSimTest {
     @Test
     void backupsCompleteAlsoAmidTheFaults() {
         assertThat(requireSound(685, Scenario.BACKUP).backups()).isGreaterThan(3);
+    }
+
+    @Test
+    void theDefaultSwarmTakesBackups() {
+        assertThat(requireSound(20, Scenario.SWARM).backups()).isPositive();
     }
 
     @Test

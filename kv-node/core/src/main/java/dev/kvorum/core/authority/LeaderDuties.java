@@ -95,15 +95,15 @@ public final class LeaderDuties {
     }
 
     /**
-     * Whether a change of the ring must wait for a replica that Raft has yet to add, in the first second of a cluster. That node would stay the home of a shard that has moved, and end its writes as {@code unknown}.
+     * Whether a change of the ring must wait for a replica that Raft has yet to add, in the first second of a cluster.
+     * That node would stay the home of a shard that has moved, and end its writes as {@code unknown}.
      */
-    static boolean awaitsLearner(
-            Command command, AuthorityState state, @Nullable ConfigurationChanged log) {
+    static boolean awaitsLearner(Command command, AuthorityState state, @Nullable ConfigurationChanged log) {
         if (log == null || !(command instanceof Command.ChangeRing || command instanceof Command.SplitShards)) {
             return false;
         }
         TreeSet<NodeId> outside = new TreeSet<>();
-state.nodes().values().stream().filter(NodeEntry::isCurrent).forEach(node -> outside.add(node.id()));
+        state.nodes().values().stream().filter(NodeEntry::isCurrent).forEach(node -> outside.add(node.id()));
         log.voters().forEach(seat -> outside.remove(seat.node()));
         log.learners().forEach(seat -> outside.remove(seat.node()));
         return state.rows().stream().flatMap(row -> row.complete().stream()).anyMatch(outside::contains);

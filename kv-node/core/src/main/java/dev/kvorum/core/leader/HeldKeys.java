@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
@@ -82,6 +83,9 @@ final class HeldKeys {
     /** Gives the key a new object in the next round, and returns that round. */
     long change(StoredObject stored) {
         Held one = held.computeIfAbsent(stored.key(), Held::new);
+        if (one.round > leader.rounds.sent() && one.object != null) {
+            leader.here.emit(new ReplicationEffect.Overwritten(one.key, one.object));
+        }
         one.object = stored.object();
         one.round = leader.rounds.add(stored);
         return one.round;

@@ -71,6 +71,12 @@ public final class DotChecker {
             return true;
         }
 
+        /** The virtual time. */
+        long nowUs();
+
+        /** The earliest time that any node's wall clock may have shown at this virtual time, which has passed. */
+        long slowestClockMs(long us);
+
         /** How many nodes have lost unsynced data since this virtual time. */
         int lostSince(long us);
 
@@ -133,6 +139,8 @@ public final class DotChecker {
         ledger.removed.requireStillGone(object, () -> terms.horizonMs(key));
         List<Issued> issued = ledger.meet(object);
         for (Issued fresh : issued) {
+            fresh.madeUs = terms.nowUs();
+            fresh.homeSinceUs = homeSinceUs;
             if (fresh.replacesAll() && (fresh.isChange() || !terms.isSloppy(key))) {
                 requireTakenOver(key, fresh, homeSinceUs, homeWrite);
             }
@@ -229,7 +237,7 @@ public final class DotChecker {
      */
     private void requireNewCount(Attempt attempt, Issued written, Promise promise) {
         KeyLedger ledger = ledger(attempt.key());
-        Promise former = ledger.counts.give(written, promise, ledger.issued(), factor / 2);
+        Promise former = ledger.counts.give(written, promise, ledger.issued(), factor / 2, terms::slowestClockMs);
         Violation.unless(
                 former == null || isVoid(attempt.key(), former) || !terms.hadOneClock(),
                 "I15: %s was given %s, like the client of %s",

@@ -14,6 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class Issued {
 
     final Sibling sibling;
+
+    /** The virtual times at which it was made, and at which its coordinator had last taken over. */
+    long madeUs;
+
+    long homeSinceUs;
+
     private final Version claim;
     private final Version before;
     private final TreeSet<Dot> survivors = new TreeSet<>();

@@ -140,6 +140,14 @@ public enum Scenario {
         return this == SWARM && seed % 4 == 2 ? REPAIR : this;
     }
 
+    /**
+     * Whether this seed takes backups. In the swarm every seventh does, unless it has a planted bug or control loops.
+     */
+    public boolean takesBackups(long seed, WorldSettings.Flaws flaws) {
+        return this == BACKUP
+                || (this == SWARM && flaws.equals(WorldSettings.Flaws.NONE) && seed % 7 == 6 && seed % 8 != 5);
+    }
+
     /** The name of the scenario on the command line. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);

@@ -7,9 +7,11 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -21,6 +23,7 @@ public final class Histories {
     private final World world;
     private final Supplier<List<Key>> promised;
     private final Map<Key, TreeMap<Long, State>> byKey = new HashMap<>();
+    private final Set<StoredObject> replaced = new HashSet<>();
 
     /** @param promised gives the keys in use that no accepted loss has touched */
     public Histories(World world, Supplier<List<Key>> promised) {
@@ -40,6 +43,10 @@ public final class Histories {
     public void onDecided(Key key, KvObject object, long formerRoundTime) {
         of(key).putIfAbsent(
                         object.highestHlc(), new State(object, world.schedule().nowUs(), formerRoundTime));
+    }
+
+    public void onReplacedInRound(Key key, KvObject object) {
+        replaced.add(new StoredObject(key, object));
     }
 
     private NavigableMap<Long, State> of(Key key) {
@@ -86,7 +93,9 @@ public final class Histories {
             return false;
         }
         State state = next.getValue();
-        return next.getKey() == revision ? state.object.equals(stored.object()) : state.formerRoundTime < revision;
+        return next.getKey() == revision
+                ? state.object.equals(stored.object())
+                : state.formerRoundTime < revision && replaced.contains(stored);
     }
 
     /** Clocks jump, so a value with an expiry counts as both live and dead. */

@@ -212,7 +212,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Reply reply -> world.witness().onReply(node, reply.reply());
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store store -> store(store);
-            case ReplicationEffect.Overwritten(Key key, KvObject object) -> witness(key, object);
+            case ReplicationEffect.Overwritten(Key key, KvObject object) -> onOverwritten(key, object);
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));
             case ReplicationEffect.OfNotes access -> accessNotes(access);
@@ -281,6 +281,14 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
                         store.object().encode(),
                         store.durability(),
                         store.hashChange()));
+    }
+
+    private void onOverwritten(Key key, KvObject object) {
+        if (world.isLed(key)) {
+            world.witness().onReplacedInRound(key, object);
+        } else {
+            witness(key, object);
+        }
     }
 
     private void witness(Key key, KvObject object) {

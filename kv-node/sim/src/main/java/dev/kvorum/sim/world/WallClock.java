@@ -39,6 +39,11 @@ public final class WallClock {
         return STARTED_MS + nowMs + mostOffsetMs + nowMs * Math.abs(driftPerMillion) / 1_000_000 + 1;
     }
 
+    /** A lower bound of what this clock showed at a past time, apart from {@link #goWild}. */
+    public long earliestMs(long thenMs) {
+        return STARTED_MS + thenMs + leastOffsetMs + thenMs * Math.min(0, driftPerMillion) / 1_000_000;
+    }
+
     /** An upper bound of how wrong this clock has been so far, apart from {@link #goWild}. */
     public long mostErrorMs(long nowMs) {
         return Math.max(mostOffsetMs, -leastOffsetMs) + nowMs * Math.abs(driftPerMillion) / 1_000_000 + 1;

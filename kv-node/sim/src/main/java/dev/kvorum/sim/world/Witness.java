@@ -48,4 +48,7 @@ public interface Witness {
 
     /** Called when a lane sends a message. */
     void onSent(Node node, int to, ReplicationMessage message);
+
+    /** Called when a leader replaces an object before it has proposed it, so that no journal will show it. */
+    void onReplacedInRound(Key key, KvObject object);
 }

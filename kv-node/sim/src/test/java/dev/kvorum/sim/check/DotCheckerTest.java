@@ -35,6 +35,7 @@ class DotCheckerTest {
     private static final long B = 20;
 
     private long lost;
+    private long homeSinceUs;
     private final DotChecker checker = new DotChecker(3, new FixedTerms(since -> lost));
 
     // ---- telling a history
@@ -95,7 +96,7 @@ class DotCheckerTest {
     private KvObject unanswered(Attempt attempt, String count, long actor, KvObject base) {
         KvObject object = base.overwriteAll(count(attempt, count, actor, attempt.number()));
         checker.onAsked(attempt);
-        checker.onStored(KEY, object, 0, 2);
+        checker.onStored(KEY, object, homeSinceUs, 2);
         return object;
     }
 
@@ -203,6 +204,15 @@ class DotCheckerTest {
         KvObject there = alone(count(other, "1", B, 1));
         written(one, here, here.version(), 10);
         assertThatThrownBy(() -> written(other, there, there.version(), 20)).hasMessageStartingWith("I15:");
+    }
+
+    @Test
+    void findsACounterThatAFirstIncrementSetsBackAlthoughTheFailoverOutlastedItsClocksLead() {
+        KvObject left = unanswered(count(9), "1", A, KvObject.ABSENT);
+        homeSinceUs = 1_000;
+        KvObject second = counted(count(2), "2", B, counted(count(1), "1", B, KvObject.ABSENT));
+
+        assertThatThrownBy(() -> counted(count(10), "2", B, second.merge(left))).hasMessageContaining("was given 2");
     }
 
     @Test

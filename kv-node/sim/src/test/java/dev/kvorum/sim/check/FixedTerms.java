@@ -30,4 +30,15 @@ record FixedTerms(LongUnaryOperator lost) implements DotChecker.Terms {
     public long volumeLostUs() {
         return 0;
     }
+
+    @Override
+    public long nowUs() {
+        return 0;
+    }
+
+    /** The tests stamp their writes within millisecond 0, so those clocks lead by one. */
+    @Override
+    public long slowestClockMs(long us) {
+        return us / 1_000 - 1;
+    }
 }
