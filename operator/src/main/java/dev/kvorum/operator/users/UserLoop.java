@@ -1,6 +1,7 @@
 package dev.kvorum.operator.users;
 
 import dev.kvorum.crds.KVUser;
+import dev.kvorum.crds.user.KVUserSpec;
 import dev.kvorum.crds.user.KVUserStatus;
 import dev.kvorum.operator.act.ServerWords;
 import dev.kvorum.operator.node.NodeAdminException;
@@ -22,6 +23,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -63,10 +65,22 @@ final class UserLoop {
     /** Tells KVUsers that their cluster does not exist. Their bindings stay, so that its return changes no password. */
     Duration passWithoutCluster(List<KVUser> users) {
         byUid.clear();
-        Verdict verdict =
-                UserReason.CLUSTER_MISSING.because("spec.cluster names no KVCluster that the operator can see");
-        users.forEach(user -> actor.report(user, verdict.status(user, formerBinding(user), clock.instant())));
-        return verdict.lookAgain();
+        Duration pause = UserSeen.FRESH;
+        for (KVUser user : users) {
+            Verdict verdict = clusterMissing(user);
+            actor.report(user, verdict.status(user, formerBinding(user), clock.instant()));
+            pause = verdict.lookAgain();
+        }
+        return pause;
+    }
+
+    private static Verdict clusterMissing(KVUser user) {
+        KVUserSpec.Cluster named = user.getSpec().cluster();
+        return UserReason.CLUSTER_MISSING.because(
+                "the operator sees no KVCluster " + named.name() + " in the namespace "
+                        + Objects.requireNonNullElse(
+                                named.namespace(), user.getMetadata().getNamespace())
+                        + "; if it is in another, delete this KVUser and create it again with spec.cluster.namespace");
     }
 
     private static Optional<String> formerBinding(KVUser user) {

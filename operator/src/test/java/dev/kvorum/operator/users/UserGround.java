@@ -152,6 +152,11 @@ final class UserGround implements UserApi, UserAdmin {
         }
     }
 
+    void passWithoutCluster() {
+        loop.passWithoutCluster(
+                users.values().stream().map(Serialization::clone).toList());
+    }
+
     void skip(Duration time) {
         now = now.plus(time);
     }

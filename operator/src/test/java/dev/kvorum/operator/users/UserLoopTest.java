@@ -10,6 +10,7 @@ import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.node.UserDocument;
 import dev.kvorum.operator.users.plan.ClusterSeen;
 import dev.kvorum.operator.users.plan.UserReason;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,5 +153,14 @@ class UserLoopTest {
         String page = Files.readString(Path.of("../docs/reference/bindings.md"));
 
         assertThat(UserReason.values()).allSatisfy(reason -> assertThat(page).contains("| `" + reason.word() + "` |"));
+    }
+
+    @Test
+    void missingClusterIsReportedWithTheNamespaceThatWasSearched() {
+        ground.ask("shop/web", "");
+        ground.user("shop/web")
+                .setSpec(Serialization.unmarshal("cluster: {name: demo}\ndefaultBucket: shop", KVUserSpec.class));
+        ground.passWithoutCluster();
+        assertThat(ground.ready("shop/web").message()).contains("demo in the namespace shop", "spec.cluster.namespace");
     }
 }
