@@ -6,9 +6,18 @@ package dev.kvorum.operator.autoscale;
  */
 public record Decision(int replicas, Cause reason, Inputs inputs) {
 
-    /** The reason for the decision and the load figures behind it, as a short text for the KVCluster's status. */
+    /** The reason for the decision and the load figures behind it, as a short text for an Event. */
     public String message() {
-        return reason.word() + ": " + reason.explanation() + " (" + inputs.inWords() + ")";
+        return explain(inputs.inWords());
+    }
+
+    /** As {@link #message}, for a text that is still shown when its figures are old. */
+    public String messageAt(String time) {
+        return explain("at " + time + ": " + inputs.inWords());
+    }
+
+    private String explain(String figures) {
+        return reason.word() + ": " + reason.explanation() + " (" + figures + ")";
     }
 
     /**

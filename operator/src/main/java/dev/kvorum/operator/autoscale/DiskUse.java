@@ -53,7 +53,7 @@ public record DiskUse(long volumeBytes, long freeBytes, long tableBytes, long re
     }
 
     /** The tables as a fraction of the room that they have. It is 1 if the node is full or has outgrown its claim. */
-    double share() {
+    public double share() {
         if (volumeBytes <= 0) {
             return 0;
         }
@@ -63,5 +63,13 @@ public record DiskUse(long volumeBytes, long freeBytes, long tableBytes, long re
             roomBytes = Math.min(roomBytes, claimBytes - LOG_BYTES - usualReserveBytes(claimBytes));
         }
         return tables >= roomBytes ? 1 : (double) tables / roomBytes;
+    }
+
+    /** The tables as a fraction of the whole file system. It is 1 if the node is full. */
+    public double shareOfVolume() {
+        if (volumeBytes <= 0) {
+            return 0;
+        }
+        return freeBytes <= reserveBytes ? 1 : Math.clamp((double) tableBytes / volumeBytes, 0, 1);
     }
 }

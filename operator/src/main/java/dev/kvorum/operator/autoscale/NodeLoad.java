@@ -3,6 +3,7 @@ package dev.kvorum.operator.autoscale;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 
 /**
  * The load that one node reports. A request is counted by the node to which the client sent it, not by the replicas.
@@ -36,7 +37,7 @@ public record NodeLoad(
      * @param claimBytes the size of the node's volume claim; 0 if it is unknown
      * @throws IllegalArgumentException if required fields are missing; reading them as 0 would make the node look idle
      */
-    public static NodeLoad of(JsonNode stats, long claimBytes) {
+    public static NodeLoad of(JsonNode stats, long claimBytes, ToDoubleFunction<DiskUse> share) {
         JsonNode operations = stats.path("operations");
         if (operations.isEmpty() || !stats.path("uptimeMs").isNumber()) {
             throw new IllegalArgumentException("the node's stats lack operations or uptimeMs");
@@ -52,7 +53,7 @@ public record NodeLoad(
                         .valueStream()
                         .mapToLong(JsonNode::asLong)
                         .sum(),
-                DiskUse.of(stats, claimBytes).share(),
+                share.applyAsDouble(DiskUse.of(stats, claimBytes)),
                 byShard(stats.path("topShards")));
     }
 

@@ -62,6 +62,12 @@ public record ClusterRef(String namespace, String name, String uid) {
      */
     public static final String APPROVED_PLAN = "kvorum.dev/approved-plan";
 
+    /** Annotation of a KVCluster that keeps the operator from changing the size of any volume. */
+    public static final String KEEP_VOLUME_SIZES = "kvorum.dev/keep-volume-sizes";
+
+    /** Annotation of a KVCluster that makes {@code storageUtilization} a percentage of the whole file system. */
+    public static final String WHOLE_VOLUME = "kvorum.dev/utilization-of-whole-volume";
+
     /**
      * Annotation of a volume claim whose node has used a peer key. It outlives the KVCluster and its Secrets, and keeps
      * the operator from taking the cluster for one that speaks plain.

@@ -73,6 +73,9 @@ public record ZoneSettings(
 
     private static final int CLAIMS = 2;
 
+    /** The annotation in {@code spec.pod} that {@code kvorum restart} sets. */
+    private static final String RESTARTED_AT = "kvorum.dev/restarted-at";
+
     public ZoneSettings {
         config = new TreeMap<>(config);
         zones = List.copyOf(zones);
@@ -294,7 +297,9 @@ public record ZoneSettings(
                                 zone.resources(), wanted.zone(zone.name()).resources())),
                 "zones[].resources");
         addIf(names, !config.equals(wanted.config), "config");
-        addIf(names, !pod.equals(wanted.pod), "pod");
+        String restart = wanted.pod.annotations().get(RESTARTED_AT);
+        boolean isRestart = restart != null && !restart.equals(pod.annotations().get(RESTARTED_AT));
+        addIf(names, !pod.equals(wanted.pod), isRestart ? "a restart was requested" : "pod");
         addIf(names, !storeClaims.equals(wanted.storeClaims), "store.claimName");
         addIf(names, !selectors().equals(wanted.selectors()) && sameZones(wanted), "zones[].nodeSelector");
         addIf(names, users != wanted.users, "the user of pods");

@@ -3,7 +3,9 @@ package dev.kvorum.operator.observe;
 import dev.kvorum.operator.autoscale.Decision;
 import dev.kvorum.operator.autoscale.DiskUse;
 import dev.kvorum.operator.autoscale.HomeBalance;
+import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.PlanReport;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,8 +13,8 @@ import java.util.Set;
 /**
  * The inputs, other than the spec, from which the operator decides whether to resize a cluster.
  *
- * @param approved name of the plan for moving shards that a person has approved by an annotation; empty if there is
- *     none
+ * @param at when the cluster was observed
+ * @param annotations those of the KVCluster
  * @param estimate the cost of the ring change that could start now; empty if none could
  * @param autoscaler the autoscaler's present decision; empty if autoscaling is off, or this process has not decided yet
  * @param full ids of the nodes that are to copy a shard, but whose disk is full
@@ -20,14 +22,25 @@ import java.util.Set;
  * @param disks the last sample of each node's disk, by pod; empty without {@code autoGrow}
  */
 public record Advice(
-        String approved,
+        Instant at,
+        Map<String, String> annotations,
         Optional<Estimate> estimate,
         Optional<Decision> autoscaler,
         Set<String> full,
         Optional<HomeBalance.Move> home,
         Map<String, DiskUse> disks) {
-    public static final Advice NONE =
-            new Advice("", Optional.empty(), Optional.empty(), Set.of(), Optional.empty(), Map.of());
+    public static final Advice NONE = new Advice(
+            Instant.EPOCH, Map.of(), Optional.empty(), Optional.empty(), Set.of(), Optional.empty(), Map.of());
+
+    /** The name of the plan for moving shards that a person has approved; empty if there is none. */
+    public String approved() {
+        return annotations.getOrDefault(ClusterRef.APPROVED_PLAN, "");
+    }
+
+    /** Whether the annotation is set. Any value but false counts, so that a misspelt true does not grow a volume. */
+    public boolean isSet(String annotation) {
+        return !annotations.getOrDefault(annotation, "false").equals("false");
+    }
 
     /** The result of asking the cluster what a proposed ring change would cost. */
     public sealed interface Estimate {

@@ -17,6 +17,7 @@ import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.Advice.Estimate;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,11 +42,12 @@ public class Advisor {
         this.settings = settings;
     }
 
-    Observed advise(KVCluster resource, Observed seen) {
+    Observed advise(KVCluster resource, Observed seen, Instant now) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of());
         return seen.advised(new Advice(
-                annotations.getOrDefault(ClusterRef.APPROVED_PLAN, ""),
+                now,
+                annotations,
                 Optional.empty(),
                 load.decision(seen.cluster()),
                 fullTargets(seen),
@@ -83,7 +85,11 @@ public class Advisor {
                 now -> load.watch(
                         seen.cluster(),
                         new LoadPoller.Task(
-                                now, doors, claimBytes(seen), seen.advice().autoscaler())),
+                                now,
+                                doors,
+                                claimBytes(seen),
+                                seen.advice().isSet(ClusterRef.WHOLE_VOLUME) ? DiskUse::shareOfVolume : DiskUse::share,
+                                seen.advice().autoscaler())),
                 () -> load.forget(seen.cluster()));
         sampleHomes(seen, doors);
         if (seen.spec().storage().autoGrow() == null) {
@@ -119,7 +125,8 @@ public class Advisor {
      */
     Observed estimate(Observed seen, RingOrder.Change change) {
         return seen.advised(new Advice(
-                seen.advice().approved(),
+                seen.advice().at(),
+                seen.advice().annotations(),
                 Optional.of(ask(seen, change)),
                 seen.advice().autoscaler(),
                 seen.advice().full(),

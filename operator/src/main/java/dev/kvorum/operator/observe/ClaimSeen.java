@@ -4,9 +4,12 @@ import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Topology.Place;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param isGivenUp whether the claim has the annotation {@link ClusterRef#REPLACE}
  * @param isSecured whether it has the annotation {@link ClusterRef#SECURED}
  * @param owners uids of the objects that own the claim
+ * @param isBlank whether it is pending, names no volume or source of data, and never held a node
  */
 public record ClaimSeen(
         String name,
@@ -32,11 +36,14 @@ public record ClaimSeen(
         boolean isGivenUp,
         boolean isSecured,
         List<String> owners,
-        ClaimSize size) {
+        ClaimSize size,
+        boolean isBlank,
+        Optional<HostNote> host) {
 
     static ClaimSeen of(PersistentVolumeClaim claim, Place place) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(claim.getMetadata().getAnnotations(), Map.of());
+        ClaimSize size = ClaimSize.of(claim);
         return new ClaimSeen(
                 claim.getMetadata().getName(),
                 place,
@@ -50,6 +57,29 @@ public record ClaimSeen(
                 claim.getMetadata().getOwnerReferences().stream()
                         .map(OwnerReference::getUid)
                         .toList(),
-                ClaimSize.of(claim));
+                size,
+                size.gotBytes() == 0
+                        && !annotations.containsKey(ClusterRef.CLUSTER_ID)
+                        && namesNoVolume(claim.getSpec()),
+                HostNote.of(claim));
+    }
+
+    private static boolean namesNoVolume(@Nullable PersistentVolumeClaimSpec spec) {
+        return spec != null
+                && Objects.requireNonNullElse(spec.getVolumeName(), "").isEmpty()
+                && spec.getSelector() == null
+                && spec.getDataSource() == null
+                && spec.getDataSourceRef() == null;
+    }
+
+    /** Names this claim for a deletion. It fits no later claim of the same name. */
+    public PersistentVolumeClaim reference(ClusterRef cluster) {
+        return new PersistentVolumeClaimBuilder()
+                .withNewMetadata()
+                .withNamespace(cluster.namespace())
+                .withName(name)
+                .withUid(uid)
+                .endMetadata()
+                .build();
     }
 }

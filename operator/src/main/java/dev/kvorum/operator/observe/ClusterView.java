@@ -40,4 +40,7 @@ public interface ClusterView {
 
     /** All Kubernetes Nodes, read from the API server. May block, and throws if the operator may not list them. */
     List<HostSeen> hosts();
+
+    /** As {@link #hosts}, for the Node of this name. */
+    Optional<HostSeen> host(String name);
 }

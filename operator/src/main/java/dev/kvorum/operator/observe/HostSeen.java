@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.NodeSpec;
+import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.Toleration;
@@ -24,13 +25,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param readySince null unless the host is ready
  * @param isClosed whether it is cordoned, or being deleted
+ * @param machine its machine id and system UUID, since clones of an image may share the first; empty if it has none
  */
 public record HostSeen(
         String name,
         Map<String, String> labels,
         List<Taint> taints,
         @Nullable Instant readySince,
-        boolean isClosed) {
+        boolean isClosed,
+        String machine) {
 
     public static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
@@ -47,7 +50,11 @@ public record HostSeen(
                 node.getMetadata().getLabels(),
                 spec.getTaints(),
                 ready.orElse(null),
-                Boolean.TRUE.equals(spec.getUnschedulable()) || node.isMarkedForDeletion());
+                Boolean.TRUE.equals(spec.getUnschedulable()) || node.isMarkedForDeletion(),
+                Optional.ofNullable(node.getStatus())
+                        .map(NodeStatus::getNodeInfo)
+                        .map(system -> (text(system.getMachineID()) + " " + text(system.getSystemUUID())).strip())
+                        .orElse(""));
     }
 
     public boolean isOutOfService() {
@@ -88,6 +95,18 @@ public record HostSeen(
     public boolean matches(NodeSelector selector) {
         return selector.getNodeSelectorTerms().isEmpty()
                 || selector.getNodeSelectorTerms().stream().anyMatch(this::meets);
+    }
+
+    /** Whether the selector names this host and no other, as that of a local volume does. */
+    public boolean isAloneIn(NodeSelector selector) {
+        List<List<String>> names = List.of(List.of(name), List.of(labels.getOrDefault("kubernetes.io/hostname", name)));
+        return !selector.getNodeSelectorTerms().isEmpty()
+                && selector.getNodeSelectorTerms().stream()
+                        .allMatch(term -> Stream.concat(
+                                        term.getMatchExpressions().stream(), term.getMatchFields().stream())
+                                .anyMatch(rule -> "In".equals(rule.getOperator())
+                                        && !rule.getKey().endsWith("zone")
+                                        && names.contains(rule.getValues())));
     }
 
     private boolean meets(NodeSelectorTerm term) {

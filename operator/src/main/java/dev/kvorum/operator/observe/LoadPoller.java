@@ -2,6 +2,7 @@ package dev.kvorum.operator.observe;
 
 import dev.kvorum.operator.autoscale.Autoscaler;
 import dev.kvorum.operator.autoscale.Decision;
+import dev.kvorum.operator.autoscale.DiskUse;
 import dev.kvorum.operator.autoscale.NodeLoad;
 import dev.kvorum.operator.autoscale.Policy;
 import dev.kvorum.operator.autoscale.Sample;
@@ -21,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Samples the load of each cluster in the background and hands it to the cluster's autoscaler. The load differs with
@@ -52,10 +54,16 @@ public class LoadPoller {
      *     the load
      * @param doors the admin API address of each node, by pod
      * @param claimBytes the size of each volume claim, by pod
+     * @param share how full a disk counts for {@code storageUtilization}
      * @param told the autoscaler's decision that the pass has followed and written to the status. Sampling pauses until
      *     this is the latest decision, so that an outdated cluster size cannot undo it
      */
-    record Task(Situation situation, Map<String, Door> doors, Map<String, Long> claimBytes, Optional<Decision> told) {}
+    record Task(
+            Situation situation,
+            Map<String, Door> doors,
+            Map<String, Long> claimBytes,
+            ToDoubleFunction<DiskUse> share,
+            Optional<Decision> told) {}
 
     @Inject
     public LoadPoller(NodeAdmin admin) {
@@ -135,7 +143,7 @@ public class LoadPoller {
         try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
             task.doors()
                     .forEach((pod, door) ->
-                            askers.execute(() -> ask(door, task.claimBytes().getOrDefault(pod, 0L))
+                            askers.execute(() -> ask(door, task.claimBytes().getOrDefault(pod, 0L), task.share())
                                     .ifPresent(load -> loads.put(pod, load))));
         }
         Situation now = task.situation();
@@ -144,9 +152,9 @@ public class LoadPoller {
         return new Sample(nowMs, now.replicas(), now.activity(), loads, (int) missing);
     }
 
-    private Optional<NodeLoad> ask(Door door, long claimBytes) {
+    private Optional<NodeLoad> ask(Door door, long claimBytes, ToDoubleFunction<DiskUse> share) {
         try {
-            return Optional.of(NodeLoad.of(admin.resizing().stats(door), claimBytes));
+            return Optional.of(NodeLoad.of(admin.resizing().stats(door), claimBytes, share));
         } catch (NodeAdminException | IllegalArgumentException e) {
             return Optional.empty();
         }

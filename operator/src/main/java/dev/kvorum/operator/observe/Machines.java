@@ -17,20 +17,22 @@ import org.jboss.logging.Logger;
 
 /**
  * What a replacement must know of Kubernetes. Whatever can lead to a deletion is read from the API server in the same
- * pass, and not from a cache. A healthy cluster causes no such read.
+ * pass, and not from a cache. A cluster at rest causes no such read.
  *
  * @param claims all claims of the cluster by name, also those that are being deleted; empty if they cannot be read
  * @param hosts read only when a replacement is due
  * @param reach which hosts reach the volume of a claim that is due, by its name; absent if nothing ties it to a host
  * @param unread why hosts or volumes are unknown
+ * @param hostNotes those to write now, by the name of the claim
  */
 public record Machines(
         Map<String, PersistentVolumeClaim> claims,
         List<HostSeen> hosts,
         Map<String, NodeSelector> reach,
-        Optional<String> unread) {
+        Optional<String> unread,
+        Map<String, HostNote> hostNotes) {
 
-    public static final Machines NONE = new Machines(Map.of(), List.of(), Map.of(), Optional.empty());
+    public static final Machines NONE = new Machines(Map.of(), List.of(), Map.of(), Optional.empty(), Map.of());
 
     private static final Logger LOG = Logger.getLogger(Machines.class);
 
@@ -49,7 +51,8 @@ public record Machines(
             }
             due.forEach(claim -> reach(claim, view)
                     .ifPresent(to -> reach.put(claim.getMetadata().getName(), to)));
-            return new Machines(claims, hosts, reach, Optional.empty());
+            return new Machines(
+                    claims, hosts, reach, Optional.empty(), claims.isEmpty() ? Map.of() : HostNote.due(seen, view));
         } catch (KubernetesClientException e) {
             String why = e.getStatus() == null
                     ? "the API server does not answer"
@@ -57,7 +60,7 @@ public record Machines(
             LOG.warnf(
                     "whether a machine of %s is gone stays unknown: %s",
                     seen.cluster().name(), why);
-            return new Machines(claims, hosts, Map.of(), Optional.of(String.valueOf(why)));
+            return new Machines(claims, hosts, Map.of(), Optional.of(String.valueOf(why)), Map.of());
         }
     }
 

@@ -78,7 +78,7 @@ public class Observer {
         List<HasMetadata> objects = objects(view, cluster, reading.secrets());
         List<ClaimSeen> claims = claims(view, cluster);
         List<PodSeen> pods = pods(
-                resource, view, Observed.token(cluster, objects), reading.keys().trust(claims));
+                resource, view, Observed.token(cluster, objects), reading.keys().trust(claims), claims);
         var seen = new Observed(
                 cluster,
                 resource.getMetadata().getGeneration(),
@@ -92,7 +92,7 @@ public class Observer {
                 new TreeMap<>(),
                 Advice.NONE,
                 reading.keys());
-        return advisor.advise(resource, seen);
+        return advisor.advise(resource, seen, now);
     }
 
     /** Makes the next pass read the Secrets again. Called before one is written, since its answer may be lost. */
@@ -136,7 +136,8 @@ public class Observer {
         return MonitorLookup.complete(whole.explained(Refusals.of(whole, view)), view);
     }
 
-    private List<PodSeen> pods(KVCluster resource, ClusterView view, String token, Trust trust) {
+    private List<PodSeen> pods(
+            KVCluster resource, ClusterView view, String token, Trust trust, List<ClaimSeen> claims) {
         ClusterRef cluster = ClusterRef.of(resource);
         List<Pod> pods = view.labelled(Pod.class, cluster).toList();
         Map<String, NodeAnswer> answers = nodes.watch(cluster, doors(pods, token, trust), pace(resource.getStatus()));
@@ -146,9 +147,19 @@ public class Observer {
                         .map(place -> PodSeen.of(
                                 pod,
                                 place,
-                                answers.getOrDefault(pod.getMetadata().getName(), noAddress))))
+                                answers.getOrDefault(pod.getMetadata().getName(), noAddress),
+                                () -> cordonedHost(place, claims, view))))
                 .sorted(Comparator.comparing(PodSeen::name))
                 .toList();
+    }
+
+    private static Optional<String> cordonedHost(Place place, List<ClaimSeen> claims, ClusterView view) {
+        return claims.stream()
+                .filter(claim -> claim.place().equals(place))
+                .flatMap(claim -> claim.host().stream())
+                .filter(note -> note.isCordoned(view))
+                .map(HostNote::host)
+                .findFirst();
     }
 
     private Map<String, Door> doors(List<Pod> pods, String token, Trust trust) {

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param unscheduledSince when the scheduler first said so
  * @param waiting the kubelet's message why the store's container does not run or, if it runs, why another container of
  *     the pod is not ready
+ * @param containerId differs for each start of the store's container; empty before the first
+ * @param cordonedHost the host on which the node last ran, if that is cordoned and the pod finds no other
  */
 public record PodSeen(
         String name,
@@ -44,6 +47,9 @@ public record PodSeen(
         @Nullable String unscheduled,
         @Nullable Instant unscheduledSince,
         @Nullable String waiting,
+        String containerId,
+        boolean isHostDown,
+        @Nullable String cordonedHost,
         NodeAnswer answer) {
 
     private static final int MAX_WORDS = 200;
@@ -61,10 +67,13 @@ public record PodSeen(
         ENDED
     }
 
-    static PodSeen of(Pod pod, Place place, NodeAnswer answer) {
+    /** {@code cordonedHost} is asked only if the scheduler mentions cordoned hosts. */
+    static PodSeen of(Pod pod, Place place, NodeAnswer answer, Supplier<Optional<String>> cordonedHost) {
         Optional<PodCondition> scheduled =
                 condition(pod, "PodScheduled").filter(seen -> "False".equals(seen.getStatus()));
         Optional<ContainerStatus> container = container(pod);
+        Optional<String> unscheduled =
+                scheduled.map(PodCondition::getMessage).map(words -> words.replaceFirst("[.,]? preemption: .*", ""));
         return new PodSeen(
                 pod.getMetadata().getName(),
                 place,
@@ -76,10 +85,28 @@ public record PodSeen(
                 isReady(pod) && pod.getMetadata().getDeletionTimestamp() == null,
                 life(container, scheduled.isPresent()),
                 pod.getMetadata().getDeletionTimestamp() != null,
-                scheduled.map(PodCondition::getMessage).orElse(null),
+                unscheduled.orElse(null),
                 scheduled.map(PodSeen::since).orElse(null),
                 container.map(PodSeen::waiting).or(() -> missingBeside(pod)).orElse(null),
+                container.map(ContainerStatus::getContainerID).orElse(""),
+                isHostDown(pod),
+                unscheduled
+                        .filter(words -> words.contains("unschedulable"))
+                        .flatMap(_ -> cordonedHost.get())
+                        .orElse(null),
                 answer);
+    }
+
+    /**
+     * When a kubelet falls silent, the node controller sets its pods' condition Ready to False, and leaves
+     * ContainersReady as it was. A kubelet itself does that only for a readiness gate.
+     */
+    private static boolean isHostDown(Pod pod) {
+        return condition(pod, "ContainersReady")
+                .filter(seen -> "True".equals(seen.getStatus()))
+                .flatMap(_ -> condition(pod, "Ready"))
+                .filter(seen -> "False".equals(seen.getStatus()) && !"ReadinessGatesNotReady".equals(seen.getReason()))
+                .isPresent();
     }
 
     public boolean running() {
@@ -107,6 +134,12 @@ public record PodSeen(
     }
 
     private String words() {
+        if (isHostDown) {
+            return "does not serve: its host is not ready";
+        }
+        if (cordonedHost != null) {
+            return "cannot start: its host is cordoned";
+        }
         if (terminating) {
             return "is stopping";
         }

@@ -30,6 +30,10 @@ final class Homeless {
         String claim = ClusterRef.claimOf(pod.name());
         Map<String, String> selector = Placement.nodeSelector(zone);
         String hosts = selector.isEmpty() ? "" : " with " + selector;
+        if (pod.cordonedHost() != null && !FULL.matcher(words).find()) {
+            Reason reason = ELSEWHERE.matcher(words).find() ? Reason.VOLUME_ELSEWHERE : Reason.NO_NODE_IN_ZONE;
+            return finding(reason, pod, pod.trouble() + ". " + new Remedies(seen, roster).of(pod.name()));
+        }
         if (ELSEWHERE.matcher(words).find()) {
             return finding(Reason.VOLUME_ELSEWHERE, pod, "finds no host" + hosts + elsewhere(seen, roster, pod));
         }

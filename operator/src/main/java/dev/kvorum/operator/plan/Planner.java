@@ -72,6 +72,7 @@ public final class Planner {
                 (seen, _) -> Reach.withdraw(seen),
                 (_, _) -> keys.step(),
                 (seen, desired) -> new VolumeGrowth(seen, desired.running()).grow(now),
+                (seen, desired) -> new VolumeGrowth(seen, desired.running()).removeOversized(),
                 Planner::makeObjects,
                 Planner::removeObjects));
         steps.addAll(Sleep.isOn(observed) ? List.of(VolumeClaims::mark) : whileAwake(replacement, now));
@@ -172,7 +173,8 @@ public final class Planner {
         if (lacksPods) {
             return Optional.of(PODS_PATIENCE);
         }
-        if (!new Scaling(seen, desired.roster()).findings().isEmpty()) {
+        if (new Scaling(seen, desired.roster())
+                .findings().stream().anyMatch(finding -> finding.reason() != Reason.TOO_FEW_SHARDS)) {
             return Optional.of(RING_PATIENCE);
         }
         if (!Findings.unscheduled(seen).isEmpty()) {

@@ -19,6 +19,10 @@ record Remedies(Observed seen, Roster roster) {
 
     /** What helps if the node in this pod does not come back by itself, as a sentence without its full stop. */
     String of(String pod) {
+        Optional<String> cordoned = seen.pod(pod).map(PodSeen::cordonedHost);
+        if (cordoned.isPresent()) {
+            return "After the maintenance, run `kubectl uncordon " + cordoned.get() + "`";
+        }
         Optional<Node> member = roster.member(pod);
         if (member.isEmpty()) {
             return "Let " + pod + " start (see `" + kubectl() + " describe pod " + pod + "`), or ask for fewer nodes";

@@ -49,6 +49,13 @@ public final class RingHealth {
                 .isPresent();
     }
 
+    /** Whether pods are ready, but none tells the operator its ring, as while a new admin token is on its way. */
+    public boolean isUnknown() {
+        return isFounded()
+                && seen.ring().isEmpty()
+                && seen.pods().stream().anyMatch(pod -> pod.ready() && pod.answer() instanceof NodeAnswer.Silent);
+    }
+
     /** Which nodes keep a shard from serving and why, as text for the status. */
     public String whyNotServing() {
         Stream<String> full = seen.pods().stream().filter(Shards::isFull).map(pod -> pod.name() + " has a full disk");

@@ -236,8 +236,12 @@ record Scaling(Observed seen, Roster roster) {
             String why = roster.hasOldNodes()
                     ? "some nodes are too old to split shards; update spec.image"
                     : "only 8 or more shards can split, and none can merge; make a new cluster for that";
-            return Optional.of(Turn.refused(new Finding(
-                    ConditionType.SCALING_LIMITED, Reason.RING_CHANGE_UNAVAILABLE, change + " stay: " + why)));
+            // The API server lets nobody lower spec.shards again, so a split that can never happen must not end Ready.
+            Reason reason = shards < Math.min(LEAST_TO_SPLIT, seen.spec().shards())
+                    ? Reason.TOO_FEW_SHARDS
+                    : Reason.RING_CHANGE_UNAVAILABLE;
+            return Optional.of(
+                    Turn.refused(new Finding(ConditionType.SCALING_LIMITED, reason, change + " stay: " + why)));
         }
         var split = new Action.Order(new RingOrder.Split(2 * shards), shards + " shards into " + 2 * shards);
         return Optional.of(

@@ -10,7 +10,6 @@ import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -85,19 +84,21 @@ final class VolumeClaims {
 
     /**
      * Deletes the volume claims of nodes that have left the cluster, once their pods are gone. A claim stays unless
-     * {@code storage.whenScaled} is Delete, or it was given up.
+     * {@code storage.whenScaled} is Delete, or it was given up. One that never got a volume goes too, because a later
+     * pool of that name would inherit its wrong size or class.
      */
     static Step release(Observed seen, DesiredState desired) {
         boolean deletes = seen.spec().storage().whenScaled() == Storage.Policy.DELETE;
         return Step.proceed(
                 "release claims",
                 seen.claims().stream()
-                        .filter(claim -> (deletes || claim.isGivenUp())
+                        .filter(claim -> (deletes || claim.isGivenUp() || claim.isBlank())
                                 && seen.leader().isPresent()
                                 && claim.isRetired()
                                 && !desired.running().has(claim.place())
                                 && pod(seen, claim).isEmpty())
-                        .map(claim -> new Action.Remove(reference(seen, claim), Reason.REMOVED, "its node has left"))
+                        .map(claim ->
+                                new Action.Remove(claim.reference(seen.cluster()), Reason.REMOVED, "its node has left"))
                         .toList());
     }
 
@@ -107,15 +108,5 @@ final class VolumeClaims {
 
     private static Optional<PodSeen> pod(Observed seen, ClaimSeen claim) {
         return seen.pod(seen.cluster().pod(claim.place().zone(), claim.place().ordinal()));
-    }
-
-    private static PersistentVolumeClaim reference(Observed seen, ClaimSeen claim) {
-        return new PersistentVolumeClaimBuilder()
-                .withNewMetadata()
-                .withNamespace(seen.cluster().namespace())
-                .withName(claim.name())
-                .withUid(claim.uid())
-                .endMetadata()
-                .build();
     }
 }

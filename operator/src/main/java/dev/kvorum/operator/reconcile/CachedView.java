@@ -78,6 +78,14 @@ final class CachedView implements ClusterView {
                 .getItems();
     }
 
+    /** Lists by name, so that the operator needs no second permission. */
+    @Override
+    public Optional<HostSeen> host(String name) {
+        return context.getClient().nodes().withField("metadata.name", name).list().getItems().stream()
+                .findFirst()
+                .map(HostSeen::of);
+    }
+
     /** Reads in pages, because thousands of Nodes at once would not fit the operator's memory. */
     @Override
     public List<HostSeen> hosts() {

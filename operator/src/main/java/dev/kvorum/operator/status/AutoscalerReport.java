@@ -37,7 +37,7 @@ public final class AutoscalerReport {
     static @Nullable AutoscalerStatus status(Observed seen, Instant now) {
         String since = now.truncatedTo(ChronoUnit.SECONDS).toString();
         return news(seen)
-                .map(decision -> new AutoscalerStatus(decision.replicas(), decision.message(), since))
+                .map(decision -> new AutoscalerStatus(decision.replicas(), decision.messageAt(since), since))
                 .or(() -> former(seen))
                 .filter(status -> isOn(seen))
                 .orElse(null);

@@ -174,6 +174,8 @@ public final class StatusReport {
                     "False",
                     finding.get().reason(),
                     finding.get().message());
+        } else if (ring.isUnknown()) {
+            conditions.add(ConditionType.AVAILABLE, "Unknown", Reason.NODES_SILENT, ring.whyNotServing());
         } else if (ring.isFounded()) {
             conditions.add(ConditionType.AVAILABLE, "False", Reason.QUORUM_MISSING, ring.whyNotServing());
         } else {

@@ -25,7 +25,8 @@ class NodeLoadTest {
                  "disk": {"volumeBytes": 10000000000, "freeBytes": 850, "tableBytes": 250, "reserveBytes": 100},
                  "topShards": [{"shard": 17, "perSecond": 61.5}]}
                 """);
-        assertThat(NodeLoad.of(stats, 0)).isEqualTo(new NodeLoad(9, 1.5, 900, 451, 2.5, 3, 0.25, Map.of(17, 61.5)));
+        assertThat(NodeLoad.of(stats, 0, DiskUse::share))
+                .isEqualTo(new NodeLoad(9, 1.5, 900, 451, 2.5, 3, 0.25, Map.of(17, 61.5)));
     }
 
     @ParameterizedTest
@@ -56,6 +57,7 @@ class NodeLoadTest {
 
     @Test
     void refusesAnotherDocument() {
-        assertThatThrownBy(() -> NodeLoad.of(json.createObjectNode(), 0)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> NodeLoad.of(json.createObjectNode(), 0, DiskUse::share))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 }

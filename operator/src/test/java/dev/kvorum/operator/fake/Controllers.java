@@ -2,6 +2,7 @@ package dev.kvorum.operator.fake;
 
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.fake.Ground.Beside;
+import dev.kvorum.operator.fake.Ground.PodFault;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
@@ -21,6 +22,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,15 @@ final class Controllers {
             .endLastState()
             .build();
 
+    private static final PodStatus PENDING = new PodStatusBuilder()
+            .addNewCondition()
+            .withType("PodScheduled")
+            .withStatus("False")
+            .withMessage("0/3 nodes are available")
+            .withLastTransitionTime("2026-01-01T00:00:00Z")
+            .endCondition()
+            .build();
+
     private final FakeCluster api;
     private final FakeNodes nodes;
     private final Map<String, String> addresses = new TreeMap<>();
@@ -54,6 +65,9 @@ final class Controllers {
     private final Set<String> hostless = new HashSet<>();
     private final Map<String, ContainerState> beside = new TreeMap<>();
     private Optional<String> refusal = Optional.empty();
+    private final IdentityHashMap<StatefulSet, String> revisions = new IdentityHashMap<>();
+    private final Set<String> sound = new HashSet<>();
+    private @Nullable PodFault fault;
     private int told;
 
     Controllers(FakeCluster api, FakeNodes nodes) {
@@ -71,7 +85,22 @@ final class Controllers {
         refusal = Optional.of(why);
     }
 
+    void failOtherPods(PodFault how) {
+        fault = how;
+        api.shared(Pod.class).map(Controllers::nameAndRevision).forEach(sound::add);
+    }
+
+    private boolean fails(Pod pod, PodFault how) {
+        return fault == how && !sound.contains(nameAndRevision(pod));
+    }
+
+    private static String nameAndRevision(Pod pod) {
+        return pod.getMetadata().getName() + " " + pod.getMetadata().getLabels().get("controller-revision-hash");
+    }
+
     void allowPods() {
+        fault = null;
+        sound.clear();
         refusal = Optional.empty();
     }
 
@@ -132,7 +161,7 @@ final class Controllers {
                 .forEach(set -> api.delete(StatefulSet.class, set));
         api.shared(StatefulSet.class).forEach(this::runStatefulSet);
         api.volumes.step();
-        api.shared(Pod.class).forEach(this::runPod);
+        api.shared(Pod.class).forEach(this::schedule);
         api.shared(Pod.class)
                 .filter(pod -> !api.has(StatefulSet.class, owner(pod)) && !api.isOrphaning(owner(pod)))
                 .forEach(pod -> delete(pod.getMetadata().getName()));
@@ -145,9 +174,11 @@ final class Controllers {
 
     private void runStatefulSet(StatefulSet set) {
         String name = set.getMetadata().getName();
-        String revision = name + "-"
-                + Integer.toHexString(
-                        Serialization.asJson(set.getSpec().getTemplate()).hashCode());
+        String revision = revisions.computeIfAbsent(
+                set,
+                _ -> name + "-"
+                        + Integer.toHexString(Serialization.asJson(set.getSpec().getTemplate())
+                                .hashCode()));
         StatefulSetStatus status = new StatefulSetStatusBuilder()
                 .withUpdateRevision(revision)
                 .withObservedGeneration(set.getMetadata().getGeneration())
@@ -172,10 +203,11 @@ final class Controllers {
         }
         String what =
                 "create Pod " + pod + " in StatefulSet " + set.getMetadata().getName();
-        if (refusal.isPresent()) {
-            report(set, "FailedCreate", what + " failed error: " + refusal.get());
+        Pod made = pod(set, pod, revision);
+        if (refusal.isPresent() || fails(made, PodFault.DENIED)) {
+            report(set, "FailedCreate", what + " failed error: " + refusal.orElse("forbidden"));
         } else {
-            api.put(pod(set, pod, revision));
+            api.put(made);
             nodes.restart(api.uid(PersistentVolumeClaim.class, "data-" + pod));
             report(set, "SuccessfulCreate", what + " successful");
         }
@@ -221,6 +253,17 @@ final class Controllers {
                 .endMetadata()
                 .withSpec(set.getSpec().getTemplate().getSpec())
                 .build();
+    }
+
+    private void schedule(Pod pod) {
+        String name = pod.getMetadata().getName();
+        if (fails(pod, PodFault.PENDING) || api.volumes.cannotProvision("data-" + name)) {
+            api.edit(Pod.class, name, live -> live.setStatus(PENDING));
+        } else if (fails(pod, PodFault.CRASH)) {
+            api.edit(Pod.class, name, live -> live.setStatus(status(ENDED, null, false)));
+        } else {
+            runPod(pod);
+        }
     }
 
     private void runPod(Pod pod) {

@@ -242,11 +242,16 @@ public final class FakeCluster implements Api, ClusterView {
     @Override
     public List<HostSeen> hosts() {
         ROLE.check("list", Node.class, "");
+        reads++;
         if (hidesHosts) {
             throw refused(403, "nodes is forbidden");
         }
-        reads++;
         return shared(Node.class).map(HostSeen::of).toList();
+    }
+
+    @Override
+    public Optional<HostSeen> host(String name) {
+        return hosts().stream().filter(host -> host.name().equals(name)).findFirst();
     }
 
     /** Refuses to list Nodes from now on, as with {@code rbac.readNodes: false}. */
@@ -320,6 +325,11 @@ public final class FakeCluster implements Api, ClusterView {
         put(object);
         ObjectNode json = Stored.jsonOf(object);
         json.remove("status");
+        if (object instanceof PersistentVolumeClaim) {
+            // The StatefulSet controller has set these.
+            json.remove("spec");
+            json.withObject("/metadata").remove("labels");
+        }
         applied.put(key(object), json);
     }
 

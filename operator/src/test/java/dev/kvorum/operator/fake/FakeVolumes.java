@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.operator.observe.ClaimSize;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Fakes a storage driver, and the API server's rules for the sizes of claims. */
@@ -22,6 +24,8 @@ public final class FakeVolumes {
 
     private final FakeCluster api;
     private final Map<String, Driver> drivers = new TreeMap<>();
+    private final Set<String> unprovisioned = new HashSet<>();
+    private long maxBytes = Long.MAX_VALUE;
 
     FakeVolumes(FakeCluster api) {
         this.api = api;
@@ -29,6 +33,15 @@ public final class FakeVolumes {
 
     public void drive(String pod, Driver driver) {
         drivers.put("data-" + pod, driver);
+    }
+
+    /** The driver refuses larger volumes, new ones as well as enlarged ones. */
+    public void limitTo(String size) {
+        maxBytes = ClaimSize.parse(size);
+    }
+
+    boolean cannotProvision(String claim) {
+        return unprovisioned.contains(claim);
     }
 
     private Driver driver(String claim) {
@@ -44,17 +57,41 @@ public final class FakeVolumes {
         if (!live.path("spec").equals(next.path("spec")) && (driver == Driver.FIXED || driver == Driver.UNBOUND)) {
             throw FakeCluster.refused(403, "the storageclass that provisions the pvc must support resize");
         }
+        String request = "/spec/resources/requests/storage";
+        if (bytes(next, request) < bytes(live, request)
+                && bytes(next, request) <= bytes(live, "/status/capacity/storage")) {
+            throw FakeCluster.refused(422, "field can not be less than status.capacity");
+        }
+    }
+
+    private static long bytes(JsonNode claim, String pointer) {
+        return ClaimSize.parse(claim.at(pointer).asText("0"));
     }
 
     void step() {
+        unprovisioned.clear();
         api.shared(PersistentVolumeClaim.class)
                 .filter(this::isDue)
                 .forEach(claim -> api.edit(
-                        PersistentVolumeClaim.class,
-                        claim.getMetadata().getName(),
-                        live -> live.setStatus(new PersistentVolumeClaimStatusBuilder()
-                                .withCapacity(claim.getSpec().getResources().getRequests())
-                                .build())));
+                        PersistentVolumeClaim.class, claim.getMetadata().getName(), this::resize));
+    }
+
+    private void resize(PersistentVolumeClaim claim) {
+        ClaimSize size = ClaimSize.of(claim);
+        var status = new PersistentVolumeClaimStatusBuilder();
+        if (size.askedBytes() <= maxBytes) {
+            status.withCapacity(claim.getSpec().getResources().getRequests());
+        } else if (size.gotBytes() == 0) {
+            unprovisioned.add(claim.getMetadata().getName());
+        } else {
+            status.withCapacity(claim.getStatus().getCapacity())
+                    .addNewCondition()
+                    .withType("ControllerResizeError")
+                    .withStatus("True")
+                    .withMessage("the size is out of range")
+                    .endCondition();
+        }
+        claim.setStatus(status.build());
     }
 
     private boolean isDue(PersistentVolumeClaim claim) {

@@ -104,7 +104,8 @@ public final class Ground {
         return ground;
     }
 
-    private static String text(String resource) {
+    /** The content of a class path resource. */
+    public static String text(String resource) {
         try (InputStream stream = Objects.requireNonNull(Ground.class.getResourceAsStream("/" + resource))) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -202,6 +203,18 @@ public final class Ground {
 
     public void refusePods(String why) {
         controllers.refusePods(why);
+    }
+
+    /** From now on, each pod fails unless it has the name and the template of a present one. */
+    public void failOtherPods(PodFault fault) {
+        controllers.failOtherPods(fault);
+    }
+
+    /** How a pod fails: its container crashes, it finds no host, or the API server refuses it. */
+    public enum PodFault {
+        CRASH,
+        PENDING,
+        DENIED
     }
 
     public void allowPods() {

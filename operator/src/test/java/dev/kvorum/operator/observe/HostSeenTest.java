@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HostSeenTest {
 
     private static final HostSeen HOST = new HostSeen(
-            "a", Map.of("rack", "7"), List.of(new Taint("NoSchedule", "only", null, "kv")), Instant.EPOCH, false);
+            "a", Map.of("rack", "7"), List.of(new Taint("NoSchedule", "only", null, "kv")), Instant.EPOCH, false, "");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -125,6 +126,28 @@ class AutoscalingTest {
         }
         ground.runUntilIdle().sample(90);
         assertThat(status().autoscaler()).extracting("targetReplicas").isEqualTo(3);
+    }
+
+    @Test
+    void figuresInTheStatusNameTheirTime() {
+        mode("Auto");
+        serve(100);
+        serve(10);
+        var shown = Objects.requireNonNull(status().autoscaler());
+        assertThat(shown.reason()).contains("(at " + shown.since() + ": 100 ops/s");
+    }
+
+    @Test
+    void annotationComparesTablesWithTheWholeVolumeButAFullNodeStillCounts() {
+        ground.change("autoscaling: {mode: Recommend, maxReplicas: 6, targets: {storageUtilization: 60}}");
+        ground.annotate("utilization-of-whole-volume", "true");
+        ground.nodes.report(() -> FakeStats.onHostsDisk(20L << 30, 500L << 30));
+        ground.runUntilIdle().sample(120);
+        assertThat(status().autoscaler()).extracting("targetReplicas").isEqualTo(3);
+
+        ground.nodes.report(() -> FakeStats.onHostsDisk(20L << 30, 1L << 30));
+        ground.sample(120);
+        assertThat(status().autoscaler()).extracting("targetReplicas").isEqualTo(6);
     }
 
     private void mode(String mode) {

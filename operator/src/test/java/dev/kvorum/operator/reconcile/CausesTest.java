@@ -163,6 +163,38 @@ class CausesTest {
         }
     }
 
+    @Test
+    void availabilityIsUnknownWhileReadyPodsGiveTheOperatorNoAnswer() {
+        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.api
+                .all(Pod.class)
+                .forEach(pod -> ground.nodes.stop(pod.getStatus().getPodIP()));
+
+        ground.passOnce();
+        assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("Unknown");
+
+        ground.runUntilIdle();
+        assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("False");
+    }
+
+    @Test
+    void requestedRestartIsCalledSo() {
+        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.change("pod: {annotations: {kvorum.dev/restarted-at: now}}");
+        ground.passOnce();
+        assertThat(ground.condition(ConditionType.PROGRESSING).message()).endsWith("a restart was requested");
+    }
+
+    /** The API server lets nobody set the number back. */
+    @Test
+    void shardsThatAreTooFewToSplitLeaveTheClusterReady() {
+        Ground ground = Ground.ofThree();
+        ground.change("shards: 4");
+        ground.runUntilIdle().change("shards: 8");
+        assertThat(ground.runUntilIdle().cluster().getStatus().phase()).isEqualTo("Ready");
+        assertThat(ground.condition(ConditionType.SCALING_LIMITED).message()).contains("only 8 or more shards");
+    }
+
     private static PodStatus unscheduled(String why) {
         return new PodStatusBuilder()
                 .addNewCondition()

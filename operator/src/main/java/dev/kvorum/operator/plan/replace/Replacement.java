@@ -5,6 +5,7 @@ import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.observe.DeadNote;
+import dev.kvorum.operator.observe.HostNote;
 import dev.kvorum.operator.observe.Machines;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
@@ -63,6 +64,7 @@ public final class Replacement {
         var replacement = new Replacement(seen, machines, isLeaving, now);
         if (!seen.spec().asleep() && !machines.claims().isEmpty()) {
             replacement.note();
+            machines.hostNotes().forEach(replacement::noteHost);
             Candidate.all(seen, machines).forEach(replacement::freePod);
             Candidate.all(seen, machines).forEach(replacement::judge);
         }
@@ -117,6 +119,11 @@ public final class Replacement {
                 .filter(claim -> Machines.isNoted(claim) && !claim.isMarkedForDeletion())
                 .forEach(claim ->
                         notes.add(new Action.NoteClaim(patch(claim, null, ClusterRef.DEAD, ClusterRef.REPLACING))));
+    }
+
+    private void noteHost(String name, HostNote note) {
+        Optional.ofNullable(machines.claims().get(name))
+                .ifPresent(claim -> notes.add(new Action.NoteClaim(patch(claim, note.text(), HostNote.ANNOTATION))));
     }
 
     private void noteDead(PersistentVolumeClaim claim) {

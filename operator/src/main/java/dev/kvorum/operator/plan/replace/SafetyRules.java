@@ -5,6 +5,7 @@ import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.DeadNote;
+import dev.kvorum.operator.observe.HostNote;
 import dev.kvorum.operator.observe.HostSeen;
 import dev.kvorum.operator.observe.Machines;
 import dev.kvorum.operator.observe.Observed;
@@ -98,9 +99,23 @@ record SafetyRules(Observed seen, Machines machines, Candidate it, Instant now) 
         String own = it.pod().map(PodSeen::host).orElse("");
         return machines.hosts().stream()
                 .filter(host -> (host.matches(reach) || host.name().equals(own)) && !host.isOutOfService())
+                .filter(host -> !hasOtherDisks(host, reach))
                 .findFirst()
-                .map(host ->
-                        "Node " + host.name() + " matches its volume, and lacks the taint " + HostSeen.OUT_OF_SERVICE);
+                .map(host -> "Node " + host.name() + " matches its volume, and "
+                        + (host.readySince() == null
+                                ? "lacks the taint " + HostSeen.OUT_OF_SERVICE
+                                : "is ready; the pod's events show whether the volume is still there"));
+    }
+
+    /** Clouds recreate a Node under its name, with empty local disks. A container that runs has found its volume. */
+    private boolean hasOtherDisks(HostSeen host, NodeSelector reach) {
+        return host.readySince() != null
+                && host.isAloneIn(reach)
+                && it.pod().filter(PodSeen::running).isEmpty()
+                && it.claim()
+                        .flatMap(HostNote::of)
+                        .filter(note -> note.isSucceededBy(host))
+                        .isPresent();
     }
 
     private Optional<String> zone() {

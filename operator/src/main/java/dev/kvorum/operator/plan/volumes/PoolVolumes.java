@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The volumes of one entry of {@code spec.zones}, which all get the same size. A claim counts once it is bound, because
  * Kubernetes lets no other grow, and only while its pod is to run.
  *
- * @param inForceBytes the most that the spec or one of the claims asks for
+ * @param inForceBytes the most that the spec or one of the claims asks for, not counting failed requests
  */
 record PoolVolumes(
         String name, long specBytes, long inForceBytes, List<Volume> volumes, Optional<Storage.AutoGrow> autoGrow) {
@@ -23,16 +23,18 @@ record PoolVolumes(
     private static final long MIB = 1L << 20;
     private static final long GIB = 1L << 30;
 
-    static PoolVolumes of(Observed seen, Topology running, Zone pool) {
+    static PoolVolumes of(Observed seen, Topology running, Zone pool, Instant now) {
         Storage storage = seen.spec().storage();
         List<Volume> volumes = seen.claims().stream()
                 .filter(claim -> claim.place().zone().equals(pool.name()) && running.has(claim.place()))
                 .filter(claim -> claim.size().gotBytes() > 0)
-                .map(claim -> Volume.of(seen, claim))
+                .map(claim -> Volume.of(seen, claim, now))
                 .toList();
         long specBytes = ClaimSize.parse(pool.sizeOr(storage.size()));
-        long inForceBytes =
-                volumes.stream().mapToLong(volume -> volume.size().askedBytes()).reduce(specBytes, Math::max);
+        long inForceBytes = volumes.stream()
+                .filter(volume -> !volume.hasFailed())
+                .mapToLong(volume -> volume.size().askedBytes())
+                .reduce(specBytes, Math::max);
         return new PoolVolumes(pool.name(), specBytes, inForceBytes, volumes, Optional.ofNullable(storage.autoGrow()));
     }
 
@@ -46,7 +48,7 @@ record PoolVolumes(
                 .filter(volume -> volume.disk()
                         .filter(disk -> disk.usedPercent() >= rule.atPercent())
                         .isPresent())
-                .mapToLong(volume -> next(volume.size().bytes(), rule))
+                .mapToLong(volume -> next(volume.bytes(), rule))
                 .reduce(inForceBytes, Math::max);
     }
 
@@ -61,18 +63,36 @@ record PoolVolumes(
     boolean isSettling() {
         return volumes.stream()
                 .filter(volume -> volume.disk().isPresent())
-                .anyMatch(volume -> volume.size().bytes() < inForceBytes || volume.lags());
+                .anyMatch(volume -> volume.bytes() < inForceBytes || volume.lags());
     }
 
     boolean isBelowMaxSize() {
         return autoGrow.map(rule -> ClaimSize.parse(rule.maxSize()))
-                .filter(most ->
-                        volumes.stream().allMatch(volume -> volume.size().bytes() < most))
+                .filter(most -> volumes.stream().allMatch(volume -> volume.bytes() < most))
                 .isPresent();
     }
 
     boolean hasGrown() {
         return !volumes.isEmpty() && volumes.stream().allMatch(volume -> volume.has(inForceBytes));
+    }
+
+    /** The size for later claims. A claim whose request failed counts with its capacity, up to the present size. */
+    long templateBytes(long presentBytes) {
+        return volumes.stream()
+                .filter(Volume::hasFailed)
+                .mapToLong(volume -> Math.min(presentBytes, volume.bytes()))
+                .reduce(inForceBytes, Math::max);
+    }
+
+    /** The first failed request that cannot be withdrawn, and the least size that replaces it, for the status. */
+    Optional<String> failedRequest() {
+        long bytes = wantedBytes();
+        return volumes.stream()
+                .filter(volume -> volume.keepsFailedRequest(bytes))
+                .findFirst()
+                .map(volume -> volume.claim().name() + " requests "
+                        + ClaimSize.text(volume.size().askedBytes()) + ", and the least possible size is "
+                        + ClaimSize.text((volume.bytes() / MIB + 1) * MIB));
     }
 
     boolean holdsTurn(Instant now) {

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Gives a StatefulSet a larger claim template, which Kubernetes does not let anybody change. It takes four writes:
+ * Gives a StatefulSet a claim template of another size, which Kubernetes lets nobody change. It takes four writes:
  *
  * <ol>
  *   <li>Note the StatefulSet in the ConfigMap.
@@ -56,7 +56,7 @@ public final class Remake {
         var notes = new TreeMap<String, String>();
         zoneSettings.forEach((zone, settings) -> {
             Optional<StatefulSet> live = seen.statefulSet(zone).filter(set -> !set.isMarkedForDeletion());
-            live.filter(set -> claimBytes(set) < ClaimSize.parse(settings.volumeSize()))
+            live.filter(set -> claimBytes(set) != ClaimSize.parse(settings.volumeSize()))
                     .filter(set -> restoration(seen, set).isEmpty())
                     .map(set -> noteOf(seen, set))
                     .or(() -> stored(seen, zone)
@@ -73,7 +73,7 @@ public final class Remake {
             return Optional.empty();
         }
         Optional<Action> restoration = restoration(seen, set);
-        if (restoration.isPresent() || claimBytes(set) >= claimBytes(next)) {
+        if (restoration.isPresent() || claimBytes(set) == claimBytes(next)) {
             return restoration.map(List::of);
         }
         StatefulSet orphaning = reference(set)

@@ -11,8 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A bound claim, with its pod and its node's last report of the disk. */
-record Volume(ClaimSeen claim, Optional<PodSeen> pod, Optional<DiskUse> disk) {
+/**
+ * A bound claim, with its pod and its node's last report of the disk.
+ *
+ * @param hasFailed whether the driver refuses or ignores the claim's request for a larger volume
+ */
+record Volume(ClaimSeen claim, Optional<PodSeen> pod, Optional<DiskUse> disk, boolean hasFailed) {
 
     /** How long one pool keeps the next waiting. The volumes of a zone that is down may never answer. */
     private static final Duration TURN = Duration.ofMinutes(2);
@@ -27,10 +31,39 @@ record Volume(ClaimSeen claim, Optional<PodSeen> pod, Optional<DiskUse> disk) {
     /** A file system keeps some of its volume for itself, but offers at least this share. */
     private static final int LEAST_USABLE_PERCENT = 85;
 
-    static Volume of(Observed seen, ClaimSeen claim) {
+    static Volume of(Observed seen, ClaimSeen claim, Instant now) {
         String pod = seen.cluster().pod(claim.place().zone(), claim.place().ordinal());
         return new Volume(
-                claim, seen.pod(pod), Optional.ofNullable(seen.advice().disks().get(pod)));
+                claim,
+                seen.pod(pod),
+                Optional.ofNullable(seen.advice().disks().get(pod)),
+                hasFailed(claim.size(), now));
+    }
+
+    /** A refused attempt to lower the request has replaced the note that showed its age. */
+    private static boolean hasFailed(ClaimSize size, Instant now) {
+        boolean isIgnored = size.note()
+                .filter(note -> note.refusal().isEmpty()
+                        ? note.wantedBytes() == size.askedBytes() && note.at().isBefore(now.minus(DRIVER_PATIENCE))
+                        : note.wantedBytes() < size.askedBytes())
+                .isPresent();
+        return size.isGrowing()
+                && size.pendingSince().isEmpty()
+                && (size.error().isPresent() || isIgnored);
+    }
+
+    /** The size that the volume has, or is about to get. */
+    long bytes() {
+        return hasFailed ? size().gotBytes() : size().bytes();
+    }
+
+    /** Whether a failed request is unwanted but stays, because Kubernetes lowers none to the capacity or below. */
+    boolean keepsFailedRequest(long bytes) {
+        return hasFailed && bytes <= size().gotBytes();
+    }
+
+    private boolean needsRequest(long bytes) {
+        return bytes() < bytes && size().askedBytes() != bytes;
     }
 
     ClaimSize size() {
@@ -53,6 +86,9 @@ record Volume(ClaimSeen claim, Optional<PodSeen> pod, Optional<DiskUse> disk) {
 
     /** Whether the node reports a disk from before the last growth, so that its fullness says nothing. */
     boolean lags() {
+        if (hasFailed) {
+            return false;
+        }
         long formerBytes = size().note()
                 .filter(note -> note.refusal().isEmpty())
                 .map(GrowthNote::formerBytes)
@@ -65,7 +101,7 @@ record Volume(ClaimSeen claim, Optional<PodSeen> pod, Optional<DiskUse> disk) {
     }
 
     Optional<Action> request(long bytes, Instant now) {
-        boolean isDue = size().bytes() < bytes
+        boolean isDue = needsRequest(bytes)
                 && refusal(bytes)
                         .filter(note -> note.at().isAfter(now.minus(ASK_AGAIN)))
                         .isEmpty();
@@ -92,7 +128,10 @@ record Volume(ClaimSeen claim, Optional<PodSeen> pod, Optional<DiskUse> disk) {
 
     /** Why the volume does not get this size. */
     Optional<String> obstacle(long bytes, Instant now) {
-        if (size().bytes() < bytes) {
+        if (keepsFailedRequest(bytes)) {
+            return Optional.empty();
+        }
+        if (needsRequest(bytes)) {
             return refusal(bytes).map(GrowthNote::refusal);
         }
         Instant longAgo = now.minus(DRIVER_PATIENCE);

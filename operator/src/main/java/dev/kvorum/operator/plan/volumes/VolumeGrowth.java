@@ -1,17 +1,22 @@
 package dev.kvorum.operator.plan.volumes;
 
+import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Topology;
 import dev.kvorum.operator.desired.ZoneSettings;
+import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.ClaimSize;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.health.Others;
+import dev.kvorum.operator.plan.spec.Identity;
+import dev.kvorum.operator.plan.spec.Pools;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.PodRef;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,28 +37,88 @@ public final class VolumeGrowth {
     public VolumeGrowth(Observed seen, Topology running) {
         this.seen = seen;
         this.running = running;
-        this.pools = seen.spec().zones().stream()
-                .map(pool -> PoolVolumes.of(seen, running, pool))
-                .toList();
+        this.pools = keepsSizes() ? List.of() : allPools().toList();
     }
 
-    /**
-     * Raises the size of the claims that each StatefulSet makes. It waits until the pool's volumes have that size, so
-     * one that the storage refuses can be taken back.
-     */
+    private boolean keepsSizes() {
+        return seen.advice().isSet(ClusterRef.KEEP_VOLUME_SIZES);
+    }
+
+    private Stream<PoolVolumes> allPools() {
+        return seen.spec().zones().stream()
+                .map(pool -> PoolVolumes.of(seen, running, pool, seen.advice().at()));
+    }
+
+    /** Sets the size of the claims that each StatefulSet makes. */
     public SortedMap<String, ZoneSettings> sized(SortedMap<String, ZoneSettings> zoneSettings) {
         var sized = new TreeMap<>(zoneSettings);
         for (PoolVolumes pool : pools) {
-            long bytes = seen.statefulSet(pool.name())
-                    .map(set -> Math.max(Remake.claimBytes(set), pool.hasGrown() ? pool.inForceBytes() : 0))
-                    .orElse(pool.inForceBytes());
-            sized.computeIfPresent(
-                    pool.name(),
-                    (_, settings) -> ClaimSize.parse(settings.volumeSize()) < bytes
-                            ? settings.withVolume(ClaimSize.text(bytes), settings.storageClassName())
-                            : settings);
+            sized.computeIfPresent(pool.name(), (_, settings) -> {
+                long storedBytes = ClaimSize.parse(settings.volumeSize());
+                long bytes = templateBytes(
+                        pool,
+                        Math.max(
+                                storedBytes,
+                                seen.statefulSet(pool.name())
+                                        .map(Remake::claimBytes)
+                                        .orElse(pool.inForceBytes())));
+                return bytes == storedBytes
+                        ? settings
+                        : settings.withVolume(ClaimSize.text(bytes), settings.storageClassName());
+            });
         }
         return sized;
+    }
+
+    /**
+     * The template follows once the pool's volumes have their size, so one that the storage refuses can be taken back.
+     * A pool that has lost its volumes keeps its template, because the data need that size again.
+     */
+    private long templateBytes(PoolVolumes pool, long presentBytes) {
+        if (pool.hasGrown()) {
+            return pool.templateBytes(presentBytes);
+        }
+        return pool.volumes().isEmpty() && hasNoMember(pool) ? Math.min(presentBytes, pool.specBytes()) : presentBytes;
+    }
+
+    private boolean hasNoMember(PoolVolumes pool) {
+        return Identity.of(seen) instanceof Identity.Fresh
+                || (seen.leader().isPresent()
+                        && seen.ring().orElseThrow().nodes().stream()
+                                .flatMap(node -> Pools.placeOf(seen, node).stream())
+                                .noneMatch(place -> place.zone().equals(pool.name())));
+    }
+
+    /**
+     * Deletes pending claims that ask for too much, with their pods, because an unbound claim cannot be changed. This
+     * happens while the StatefulSet is away, so that it cannot make them again from its former template.
+     */
+    public Step removeOversized() {
+        List<Action> removals = pools.stream()
+                .filter(pool -> seen.formerSets().containsKey(pool.name())
+                        && seen.statefulSet(pool.name()).isEmpty())
+                .flatMap(pool -> seen.claims().stream()
+                        .filter(claim -> claim.place().zone().equals(pool.name()) && isOversized(claim)))
+                .flatMap(this::podAndClaim)
+                .<Action>map(object -> new Action.Remove(object, Reason.REMOVED, "the pending PVC has a former size"))
+                .toList();
+        return Step.proceed("remove oversized claims", removals);
+    }
+
+    private boolean isOversized(ClaimSeen claim) {
+        return claim.isBlank()
+                && seen.zoneSettings(claim.place().zone())
+                        .filter(next -> ClaimSize.parse(next.volumeSize())
+                                < claim.size().askedBytes())
+                        .isPresent();
+    }
+
+    private Stream<HasMetadata> podAndClaim(ClaimSeen claim) {
+        return Stream.concat(
+                seen.pods().stream()
+                        .filter(pod -> pod.place().equals(claim.place()))
+                        .map(pod -> PodRef.of(seen.cluster(), pod)),
+                Stream.of(claim.reference(seen.cluster())));
     }
 
     public Step grow(Instant now) {
@@ -93,6 +158,7 @@ public final class VolumeGrowth {
     /** Whether full disks are still a matter for {@code autoGrow}, and not for more nodes. */
     public boolean makesRoom(Instant now) {
         return seen.spec().storage().autoGrow() != null
+                && !keepsSizes()
                 && pools.stream().allMatch(pool -> pool.obstacle(now).isEmpty())
                 && (pools.stream().allMatch(PoolVolumes::isBelowMaxSize)
                         || pools.stream()
@@ -113,10 +179,21 @@ public final class VolumeGrowth {
                         say(
                                 ConditionType.DEGRADED,
                                 Reason.VOLUME_CANNOT_GROW,
-                                "volumes cannot grow; mend the cause, take the size back, "
+                                "volumes cannot grow; fix the cause, correct the size, "
                                         + "or add a pool and remove the old one: ",
                                 pools.stream().flatMap(pool -> pool.obstacle(now).stream())),
                         say(ConditionType.PROGRESSING, Reason.VOLUMES_GROWING, "volumes grow: ", growing),
+                        say(
+                                ConditionType.UPDATE_AVAILABLE,
+                                Reason.VOLUME_REQUEST_STAYS,
+                                "Kubernetes lowers a failed request only to above the volume's capacity, so the driver"
+                                        + " may still grant it. To replace it, set storage.size: ",
+                                pools.stream().flatMap(pool -> pool.failedRequest().stream())),
+                        say(
+                                ConditionType.UPDATE_AVAILABLE,
+                                Reason.VOLUME_SIZES_KEPT,
+                                "remove the annotation " + ClusterRef.KEEP_VOLUME_SIZES + " to let these grow: ",
+                                keepsSizes() ? allPools().flatMap(pool -> pool.growing(now)) : Stream.empty()),
                         say(ConditionType.UPDATE_AVAILABLE, Reason.VOLUMES_LARGER, "no volume can shrink: ", larger))
                 .flatMap(Optional::stream)
                 .toList();
@@ -125,7 +202,8 @@ public final class VolumeGrowth {
     private boolean isRemade(PoolVolumes pool) {
         return seen.formerSets().containsKey(pool.name())
                 || seen.statefulSet(pool.name())
-                        .filter(set -> pool.hasGrown() && Remake.claimBytes(set) < pool.inForceBytes())
+                        .map(Remake::claimBytes)
+                        .filter(bytes -> templateBytes(pool, bytes) != bytes)
                         .isPresent();
     }
 
