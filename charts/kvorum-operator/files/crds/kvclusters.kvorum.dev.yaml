@@ -137,7 +137,8 @@ spec:
                         minimum: 1
                         type: "integer"
                       storageUtilization:
-                        description: "Percentage of the volume."
+                        description: "Percentage of the volume, less its reserve and\
+                          \ logs."
                         maximum: 90
                         minimum: 1
                         type: "integer"
@@ -319,7 +320,7 @@ spec:
                       type: "integer"
                     maxPairBytes:
                       description: "The most bytes of a key and its value together.\
-                        \ It can only rise. Absent: 10240."
+                        \ Raising it is final. Absent: 10240."
                       maximum: 131072
                       minimum: 10240
                       type: "integer"
@@ -382,7 +383,7 @@ spec:
                       - type: "integer"
                       - type: "string"
                       description: "W of this bucket: one, quorum, all or an unquoted\
-                        \ number. Absent: the cluster's."
+                        \ number. Lowering it is final. Absent: the cluster's."
                       x-kubernetes-int-or-string: true
                       x-kubernetes-validations:
                       - messageExpression: "'spec.buckets[].write is ' + (type(self)\
@@ -1044,6 +1045,27 @@ spec:
                     description: "Annotations added to the pods."
                     maxProperties: 32
                     type: "object"
+                  env:
+                    description: "Environment variables of the nodes, such as JAVA_TOOL_OPTIONS\
+                      \ or KV_NODE_TLS."
+                    items:
+                      properties:
+                        name:
+                          description: "Its name. `KVORUM_*`, `KV_NODE_KEYS` and `KV_NODE_STORE_*`\
+                            \ are the operator's; node settings go into config."
+                          maxLength: 253
+                          minLength: 1
+                          pattern: "^[-._a-zA-Z][-._a-zA-Z0-9]*$"
+                          type: "string"
+                        value:
+                          description: "Its value. Absent: empty."
+                          maxLength: 1024
+                          type: "string"
+                      required:
+                      - "name"
+                      type: "object"
+                    maxItems: 32
+                    type: "array"
                   imagePullSecrets:
                     default: []
                     description: "Secrets with registry credentials, each by its name\
@@ -1245,7 +1267,8 @@ spec:
                     type: "string"
                   factor:
                     default: 3
-                    description: "N: copies of each shard."
+                    description: "N: copies of each shard. It is final once the cluster\
+                      \ holds data."
                     maximum: 7
                     minimum: 1
                     type: "integer"
@@ -1271,7 +1294,8 @@ spec:
                     - type: "string"
                     default: "quorum"
                     description: "W: replicas a write waits for: one, quorum, all\
-                      \ or an unquoted number."
+                      \ or an unquoted number. Lowering it is final for the existing\
+                      \ buckets that use it."
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - messageExpression: "'spec.replication.write is ' + (type(self)\
@@ -1664,7 +1688,7 @@ spec:
               shards:
                 default: 256
                 description: "Slices of the key space, the unit of movement. A power\
-                  \ of two; stays or doubles."
+                  \ of two. From 8 on it can double, which is final."
                 maximum: 16384
                 minimum: 1
                 type: "integer"
@@ -1728,7 +1752,7 @@ spec:
                       atPercent:
                         default: 70
                         description: "When one volume is fuller than this, all of\
-                          \ its pool grow."
+                          \ its pool grow. Growth is final."
                         maximum: 95
                         minimum: 1
                         type: "integer"
@@ -1748,7 +1772,7 @@ spec:
                   size:
                     default: "10Gi"
                     description: "Size of each volume, such as 10Gi, 1.5Ti or 2G.\
-                      \ Volumes grow to it, but never shrink."
+                      \ Volumes grow to it, and growth is final."
                     maxLength: 16
                     type: "string"
                     x-kubernetes-validations:
@@ -1896,7 +1920,8 @@ spec:
                         \ spec.storage."
                       properties:
                         size:
-                          description: "Size of each volume. Absent: spec.storage.size."
+                          description: "Size of each volume. Growth is final. Absent:\
+                            \ spec.storage.size."
                           maxLength: 16
                           type: "string"
                           x-kubernetes-validations:
@@ -2077,7 +2102,7 @@ spec:
                 description: "What the autoscaler last decided."
                 properties:
                   reason:
-                    description: "Why."
+                    description: "Why, with the load at the time of the decision."
                     maxLength: 256
                     type: "string"
                   since:

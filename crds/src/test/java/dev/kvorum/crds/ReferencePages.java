@@ -34,6 +34,15 @@ final class ReferencePages {
             | `kvorum.dev/replace-peer-key` | Replaces the key between nodes, once all members answer. |
             | `kvorum.dev/renew-certificate` | Renews the doors' certificate, if it is the operator's. |
             | `kvorum.dev/replace-ca` | Publishes a new CA beside the former one, and switches after 30 days. |
+
+            ## Annotations for volumes
+
+            Each holds while it has any value but `false`. It can be set before the operator and its CRDs are updated.
+
+            | annotation | effect |
+            |---|---|
+            | `kvorum.dev/keep-volume-sizes` | Existing pools keep their sizes, whatever `size` and `autoGrow` say. |
+            | `kvorum.dev/utilization-of-whole-volume` | `storageUtilization` is a share of the whole file system. |
             """;
 
     private final StringBuilder page = new StringBuilder();

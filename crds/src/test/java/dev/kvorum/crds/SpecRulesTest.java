@@ -68,6 +68,15 @@ class SpecRulesTest {
                 .isEmpty();
     }
 
+    @Test
+    void environmentCannotReplaceTheOperatorsVariablesOrNameOneTwice() {
+        assertThat(broken("pod: {env: [{name: KV_NODE_TLS, value: jdk}, {name: TZ}]}"))
+                .isEmpty();
+        assertThat(broken("pod: {env: [{name: KVORUM_DATA_DIR}, {name: KV_NODE_KEYS}, {name: a=b}]}"))
+                .hasSize(3);
+        assertThat(broken("pod: {env: [{name: TZ}, {name: TZ}]}")).hasSize(1);
+    }
+
     private static List<String> broken(String field) {
         return SpecRules.broken(
                 Serialization.unmarshal("replicas: 3\nzones: [{name: zone-a}]\n" + field, KVClusterSpec.class));

@@ -83,7 +83,7 @@ public record Autoscaling(
             @JsonPropertyDescription("Percentage of requests.cpu.") @Min(1) @Max(100) @Nullable
             Integer cpuUtilization,
 
-            @JsonPropertyDescription("Percentage of the volume.") @Min(1) @Max(90) @Nullable
+            @JsonPropertyDescription("Percentage of the volume, less its reserve and logs.") @Min(1) @Max(90) @Nullable
             Integer storageUtilization,
 
             @JsonPropertyDescription("99th percentile of request times in milliseconds.") @Min(1) @Max(60_000) @Nullable

@@ -60,7 +60,8 @@ public record Bucket(
         @Nullable
         IntOrString read,
 
-        @JsonPropertyDescription("W of this bucket: one, quorum, all or an unquoted number. Absent: the cluster's.")
+        @JsonPropertyDescription("W of this bucket: one, quorum, all or an unquoted number. Lowering it is final."
+                + " Absent: the cluster's.")
         @ValidationRule(value = Level.RULE, messageExpression = "'spec.buckets[].write" + Level.REMEDY)
         @Nullable
         IntOrString write,
@@ -85,7 +86,7 @@ public record Bucket(
         @Nullable
         Boolean splitTransactions,
 
-        @JsonPropertyDescription("The most bytes of a key and its value together. It can only rise. Absent: 10240.")
+        @JsonPropertyDescription("The most bytes of a key and its value together. Raising it is final. Absent: 10240.")
         @Min(Bucket.PAIR_STANDARD_BYTES)
         @Max(131_072)
         @Nullable

@@ -130,7 +130,8 @@ public record KVClusterSpec(
         @JsonPropertyDescription("How many copies, and how many must answer.") @Default("{}")
         Replication replication,
 
-        @JsonPropertyDescription("Slices of the key space, the unit of movement. A power of two; stays or doubles.")
+        @JsonPropertyDescription("Slices of the key space, the unit of movement. A power of two."
+                + " From 8 on it can double, which is final.")
         @Default("256")
         @Min(1)
         @Max(16384)

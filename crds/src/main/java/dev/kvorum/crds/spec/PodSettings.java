@@ -7,6 +7,8 @@ import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -63,7 +65,12 @@ public record PodSettings(
         @JsonPropertyDescription("Annotations of the pods' ServiceAccount, such as a role for workload identity.")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @Size(max = 32)
-        Map<String, @Size(max = 1024) String> serviceAccountAnnotations) {
+        Map<String, @Size(max = 1024) String> serviceAccountAnnotations,
+
+        @JsonPropertyDescription("Environment variables of the nodes, such as JAVA_TOOL_OPTIONS or KV_NODE_TLS.")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @Size(max = 32)
+        List<Variable> env) {
 
     static final PodSettings DEFAULT = new PodSettings(List.of(), null, null, List.of(), Map.of(), Map.of());
 
@@ -73,9 +80,10 @@ public record PodSettings(
         labels = Objects.requireNonNullElse(labels, Map.of());
         annotations = Objects.requireNonNullElse(annotations, Map.of());
         serviceAccountAnnotations = Objects.requireNonNullElse(serviceAccountAnnotations, Map.of());
+        env = List.copyOf(Objects.requireNonNullElse(env, List.of()));
     }
 
-    /** Settings without annotations for the ServiceAccount. */
+    /** Settings without annotations for the ServiceAccount, and without environment variables. */
     public PodSettings(
             List<Toleration> tolerations,
             @Nullable Map<String, Object> affinity,
@@ -83,7 +91,31 @@ public record PodSettings(
             List<String> imagePullSecrets,
             Map<String, String> labels,
             Map<String, String> annotations) {
-        this(tolerations, affinity, priorityClassName, imagePullSecrets, labels, annotations, Map.of());
+        this(tolerations, affinity, priorityClassName, imagePullSecrets, labels, annotations, Map.of(), List.of());
+    }
+
+    /**
+     * An environment variable. It has no {@code valueFrom}: whoever writes a KVCluster chooses its image, and could
+     * then read every Secret of the namespace.
+     */
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record Variable(
+            @JsonPropertyDescription("Its name. `KVORUM_*`, `KV_NODE_KEYS` and `KV_NODE_STORE_*` are the operator's;"
+                    + " node settings go into config.")
+            @Required
+            @Size(min = 1, max = 253)
+            @Pattern(NAME)
+            String name,
+
+            @JsonPropertyDescription("Its value. Absent: empty.") @Size(max = 1024) @Nullable
+            String value) {
+
+        static final String NAME = "^[-._a-zA-Z][-._a-zA-Z0-9]*$";
+
+        public Variable {
+            // The API server drops an empty value from a pod template, which would look like drift.
+            value = "".equals(value) ? null : value;
+        }
     }
 
     /** A toleration, with the same fields as in a pod's spec. */

@@ -31,7 +31,10 @@ import java.util.Objects;
                 "'spec.replication.write is ' + digit(int(self.write)) + ', more than spec.replication.factor '"
                         + " + digit(self.factor) + '; use one, quorum, all or a number up to the factor'")
 public record Replication(
-        @JsonPropertyDescription("N: copies of each shard.") @Default("3") @Min(1) @Max(7)
+        @JsonPropertyDescription("N: copies of each shard. It is final once the cluster holds data.")
+        @Default("3")
+        @Min(1)
+        @Max(7)
         Integer factor,
 
         @JsonPropertyDescription("R: replicas a read waits for: one, quorum, all or an unquoted number.")
@@ -39,7 +42,8 @@ public record Replication(
         @ValidationRule(value = Level.RULE, messageExpression = "'spec.replication.read" + Level.REMEDY)
         IntOrString read,
 
-        @JsonPropertyDescription("W: replicas a write waits for: one, quorum, all or an unquoted number.")
+        @JsonPropertyDescription("W: replicas a write waits for: one, quorum, all or an unquoted number."
+                + " Lowering it is final for the existing buckets that use it.")
         @Default("quorum")
         @ValidationRule(value = Level.RULE, messageExpression = "'spec.replication.write" + Level.REMEDY)
         IntOrString write,

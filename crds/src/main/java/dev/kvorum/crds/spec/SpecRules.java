@@ -289,6 +289,15 @@ public final class SpecRules {
                                         key -> key.startsWith("kvorum.dev/") || key.startsWith("app.kubernetes.io/")),
                 "spec.pod.labels has what is no label, or one of the operator's own; change or remove it");
         pod.tolerations().forEach(this::judgeToleration);
+        List<String> variables =
+                pod.env().stream().map(PodSettings.Variable::name).toList();
+        unless(isDistinct(variables), "spec.pod.env names a variable twice; keep one");
+        variables.forEach(name -> unless(
+                name != null
+                        && name.matches(PodSettings.Variable.NAME)
+                        && !name.matches("KVORUM_.*|KV_NODE_KEYS|KV_NODE_STORE_.*"),
+                "spec.pod.env has " + name + ", which is no valid name or is the operator's; remove it, and put node"
+                        + " settings into spec.config"));
     }
 
     private void judgeToleration(PodSettings.Toleration toleration) {

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
                 + " at least spec.storage.size ' + self.size")
 public record Storage(
         @JsonPropertyDescription(
-                "Size of each volume, such as 10Gi, 1.5Ti or 2G. Volumes grow to it, but never shrink.")
+                "Size of each volume, such as 10Gi, 1.5Ti or 2G. Volumes grow to it, and growth is final.")
         @Default("10Gi")
         @Size(max = 16)
         @ValidationRule(
@@ -86,7 +86,7 @@ public record Storage(
     /** When and how far volumes grow by themselves. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record AutoGrow(
-            @JsonPropertyDescription("When one volume is fuller than this, all of its pool grow.")
+            @JsonPropertyDescription("When one volume is fuller than this, all of its pool grow. Growth is final.")
             @Default("70")
             @Min(1)
             @Max(95)

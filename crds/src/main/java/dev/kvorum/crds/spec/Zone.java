@@ -108,7 +108,7 @@ public record Zone(
     /** The volumes of a pool. What is absent is as in {@code spec.storage}. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Volume(
-            @JsonPropertyDescription("Size of each volume. Absent: spec.storage.size.")
+            @JsonPropertyDescription("Size of each volume. Growth is final. Absent: spec.storage.size.")
             @Size(max = 16)
             @ValidationRule(
                     value = Storage.SIZE_RULE,

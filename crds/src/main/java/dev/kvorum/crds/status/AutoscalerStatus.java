@@ -15,7 +15,7 @@ public record AutoscalerStatus(
         @JsonPropertyDescription("The size it wants.") @Nullable
         Integer targetReplicas,
 
-        @JsonPropertyDescription("Why.") @Size(max = 256) @Nullable
+        @JsonPropertyDescription("Why, with the load at the time of the decision.") @Size(max = 256) @Nullable
         String reason,
 
         @JsonPropertyDescription("Since when.") @Size(max = 40) @Nullable

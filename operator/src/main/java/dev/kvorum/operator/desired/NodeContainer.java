@@ -55,6 +55,9 @@ final class NodeContainer {
                 .withEnv(environment(blueprint.cluster(), zone))
                 .addAllToEnv(zoneSettings.mountsKeys() ? List.of(variable(KEYS_VARIABLE, KEYS_PATH)) : List.of())
                 .addAllToEnv(zoneSettings.ofStores(StoreVolume::variable))
+                .addAllToEnv(zoneSettings.pod().env().stream()
+                        .map(own -> variable(own.name(), own.value()))
+                        .toList())
                 .withPorts(ports(blueprint, zoneSettings))
                 .withVolumeMounts(mounts())
                 .addAllToVolumeMounts(zoneSettings.mountsKeys() ? List.of(mount(KEYS, KEYS_PATH)) : List.of())
@@ -126,7 +129,7 @@ final class NodeContainer {
                 variable("KVORUM_ADMIN_TOKEN_FILE", ADMIN_PATH + "/" + AdminSecret.TOKEN));
     }
 
-    private static EnvVar variable(String name, String value) {
+    private static EnvVar variable(String name, @Nullable String value) {
         return new EnvVarBuilder().withName(name).withValue(value).build();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.crds.status.Endpoints;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -99,6 +100,18 @@ class InheritedObjectsTest {
 
         assertThat(budget().getMinAvailable()).isEqualTo(new IntOrString(2));
         assertThat(budget().getMaxUnavailable()).isNull();
+    }
+
+    @Test
+    void environmentVariablesReachAllPods() {
+        ground.runUntilIdle().change("pod: {env: [{name: KV_NODE_TLS, value: jdk}, {name: EMPTY, value: ''}]}");
+
+        assertThat(ground.runUntilIdle().api.all(Pod.class))
+                .hasSize(3)
+                .allSatisfy(pod -> assertThat(
+                                pod.getSpec().getContainers().getFirst().getEnv())
+                        .endsWith(new EnvVar("KV_NODE_TLS", "jdk", null), new EnvVar("EMPTY", null, null)));
+        assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
     private PodDisruptionBudgetSpec budget() {
