@@ -2,6 +2,7 @@ package dev.kvorum.operator.observe;
 
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Topology.Place;
+import dev.kvorum.operator.observe.host.HostNote;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;

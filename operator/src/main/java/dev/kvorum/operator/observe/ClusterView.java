@@ -1,6 +1,7 @@
 package dev.kvorum.operator.observe;
 
 import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.observe.host.HostSeen;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -1,6 +1,9 @@
 package dev.kvorum.operator.observe;
 
 import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.desired.Stamp;
+import dev.kvorum.operator.observe.host.HostNote;
+import dev.kvorum.operator.observe.host.HostSeen;
 import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
@@ -35,6 +38,7 @@ public record Machines(
     public static final Machines NONE = new Machines(Map.of(), List.of(), Map.of(), Optional.empty(), Map.of());
 
     private static final Logger LOG = Logger.getLogger(Machines.class);
+    private static final int FORBIDDEN = 403;
 
     /** May block. The spec of {@code seen} must be valid. */
     public static Machines read(Observed seen, ClusterView view, Instant now) {
@@ -52,7 +56,7 @@ public record Machines(
             due.forEach(claim -> reach(claim, view)
                     .ifPresent(to -> reach.put(claim.getMetadata().getName(), to)));
             return new Machines(
-                    claims, hosts, reach, Optional.empty(), claims.isEmpty() ? Map.of() : HostNote.due(seen, view));
+                    claims, hosts, reach, Optional.empty(), claims.isEmpty() ? Map.of() : hostNotes(seen, view));
         } catch (KubernetesClientException e) {
             String why = e.getStatus() == null
                     ? "the API server does not answer"
@@ -108,5 +112,47 @@ public record Machines(
 
     public static boolean isNoted(PersistentVolumeClaim claim) {
         return isBegun(claim) || claim.getMetadata().getAnnotations().containsKey(ClusterRef.DEAD);
+    }
+
+    /** The notes that are missing or outdated, by the name of the PVC. May block. */
+    private static Map<String, HostNote> hostNotes(Observed seen, ClusterView view) {
+        var notes = new TreeMap<String, HostNote>();
+        for (PodSeen pod : seen.pods()) {
+            String host = pod.host();
+            if (host == null
+                    || !pod.running()
+                    || pod.answer().heard().isEmpty()
+                    || seen.spec().paused()) {
+                continue;
+            }
+            String start = Stamp.hash(List.of(pod.uid(), pod.containerId()));
+            seen.claim(pod.name())
+                    .filter(claim -> claim.host()
+                            .filter(note -> note.start().equals(start))
+                            .isEmpty())
+                    .flatMap(_ -> machine(host, view))
+                    .ifPresent(
+                            machine -> notes.put(ClusterRef.claimOf(pod.name()), new HostNote(host, start, machine)));
+        }
+        return notes;
+    }
+
+    /** Without the permission the machine is noted as unknown, so that the operator does not ask in each reconcile. */
+    private static Optional<String> machine(String host, ClusterView view) {
+        try {
+            return Optional.of(view.host(host).map(HostSeen::machine).orElse(""));
+        } catch (KubernetesClientException e) {
+            LOG.debugf("the machine id of %s stays unknown: %s", host, e.getMessage());
+            return e.getCode() == FORBIDDEN ? Optional.of("") : Optional.empty();
+        }
+    }
+
+    /** False also if the host cannot be read; the status then quotes the scheduler. May block. */
+    static boolean isCordoned(String host, ClusterView view) {
+        try {
+            return view.host(host).filter(HostSeen::isClosed).isPresent();
+        } catch (KubernetesClientException e) {
+            return false;
+        }
     }
 }

@@ -14,6 +14,7 @@ import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.node.Sessions;
 import dev.kvorum.operator.node.Trust;
 import dev.kvorum.operator.observe.NodeWatch.Pace;
+import dev.kvorum.operator.observe.host.HostNote;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -157,7 +158,7 @@ public class Observer {
         return claims.stream()
                 .filter(claim -> claim.place().equals(place))
                 .flatMap(claim -> claim.host().stream())
-                .filter(note -> note.isCordoned(view))
+                .filter(note -> Machines.isCordoned(note.host(), view))
                 .map(HostNote::host)
                 .findFirst();
     }

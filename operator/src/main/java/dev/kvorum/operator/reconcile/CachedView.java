@@ -4,7 +4,7 @@ import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.act.ServerWords;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.observe.ClusterView;
-import dev.kvorum.operator.observe.HostSeen;
+import dev.kvorum.operator.observe.host.HostSeen;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;

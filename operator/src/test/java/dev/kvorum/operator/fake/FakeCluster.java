@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.operator.act.Api;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.observe.ClusterView;
-import dev.kvorum.operator.observe.HostSeen;
+import dev.kvorum.operator.observe.host.HostSeen;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;

@@ -6,7 +6,7 @@ import dev.kvorum.operator.fake.FakeHosts;
 import dev.kvorum.operator.fake.FakeRing;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.RingOrder;
-import dev.kvorum.operator.observe.HostSeen;
+import dev.kvorum.operator.observe.host.HostSeen;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;

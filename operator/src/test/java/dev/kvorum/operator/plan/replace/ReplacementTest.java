@@ -9,7 +9,7 @@ import dev.kvorum.operator.fake.FakeRing;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.RingOrder;
-import dev.kvorum.operator.observe.HostSeen;
+import dev.kvorum.operator.observe.host.HostSeen;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Node;

@@ -1,4 +1,4 @@
-package dev.kvorum.operator.observe;
+package dev.kvorum.operator.observe.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

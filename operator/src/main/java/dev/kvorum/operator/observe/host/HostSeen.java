@@ -1,4 +1,4 @@
-package dev.kvorum.operator.observe;
+package dev.kvorum.operator.observe.host;
 
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Node;
