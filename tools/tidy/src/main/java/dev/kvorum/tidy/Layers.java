@@ -44,7 +44,7 @@ final class Layers {
      */
     private static final Set<String> FOUNDATION = Set.of(
             "access", "backup", "step", "wire", "ring", "version", "redis", "request", "command", "lane", "explain",
-            "shard");
+            "turn", "shard");
 
     /** The methods and constructors that open a socket, or make something that will, as {@code type#name}. */
     private static final Pattern OPENS_SOCKETS = Pattern.compile(String.join(

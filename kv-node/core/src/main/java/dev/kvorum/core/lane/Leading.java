@@ -22,6 +22,10 @@ public interface Leading {
 
         boolean isAnswered();
 
+        default long deadlineMs() {
+            return Long.MAX_VALUE;
+        }
+
         /** From now on the request may take effect, so a timeout is {@code unknown}. */
         void onJournaled();
 

@@ -27,7 +27,7 @@ public sealed interface ReplicationInput {
      */
     record Tick(long wallMs) implements ReplicationInput {}
 
-    /** The answer to {@link ReplicationEffect.Resume}. */
+    /** The answer to {@link ReplicationEffect.Resume} or {@code Scheduler.resumeLater}. */
     record Resumed(long id) implements ReplicationInput {}
 
     /** A client request. Answered by exactly one {@link ReplicationEffect.Reply} with the same id. */

@@ -25,8 +25,11 @@ import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The leader of one shard in one term. It runs each request in one step, on the keys that it holds in memory. */
 final class Leader {
@@ -50,6 +53,12 @@ final class Leader {
 
     /** The requests that have run, and wait for a round. */
     private final ArrayDeque<Job> undecided = new ArrayDeque<>();
+
+    /** The requests that have their keys, and wait for time to run. */
+    private final Set<Job> deferred = new LinkedHashSet<>();
+
+    /** The one of them that has waited for room in the journal before. */
+    private @Nullable Job dequeued;
 
     private boolean isDue;
 
@@ -103,7 +112,7 @@ final class Leader {
             job.recorder.awaitOwn();
             keys.hold(job, job.call.request().key());
         }
-        if (job.missing == 0) {
+        if (job.missing == 0 && !waitsForTurn(job)) {
             shared.large.beforeRun(job);
             precedence.onRunning(job);
             var times = new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard));
@@ -118,6 +127,27 @@ final class Leader {
             }
             shared.large.afterRun(job);
         }
+    }
+
+    private boolean waitsForTurn(Job job) {
+        if (here.deferrals.admits(job.call.request())) {
+            return false;
+        }
+        deferred.add(job);
+        Runnable resume = () -> {
+            if (deferred.remove(job)) {
+                run(job);
+                if (job == dequeued) {
+                    dequeued = null;
+                    runQueued();
+                }
+            }
+        };
+        here.deferrals.defer(job.call.request(), job.call.deadlineMs(), resume, refusal -> {
+            job.call.answer(refusal);
+            resume.run();
+        });
+        return true;
     }
 
     private void onRun(Job job, Programs.Done done, long revision) {
@@ -217,15 +247,22 @@ final class Leader {
 
     void resume(Map<NodeId, List<ShardTerm>> questions) {
         if (serves()) {
-            while (!queued.isEmpty() && rounds.hasRoom()) {
-                run(queued.remove());
-            }
+            runQueued();
             precedence.resume();
             publishing.answerFlushes();
             rounds.proposeIfWanted();
             confirms.askIfWanted(questions);
         }
         isDue = false;
+    }
+
+    /** Stops at a request that has to wait for time. Otherwise all would run later, only to find the journal full. */
+    private void runQueued() {
+        while (dequeued == null && !queued.isEmpty() && rounds.hasRoom()) {
+            Job job = queued.remove();
+            run(job);
+            dequeued = deferred.contains(job) ? job : null;
+        }
     }
 
     void onTick() {
@@ -256,6 +293,8 @@ final class Leader {
         confirms.end();
         precedence.end();
         queued.forEach(job -> job.call.routeAnew());
+        deferred.forEach(job -> job.call.routeAnew());
+        deferred.clear();
         keys.end();
         rounds.end();
         publishing.end();

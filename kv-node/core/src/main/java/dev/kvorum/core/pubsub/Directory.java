@@ -39,6 +39,7 @@ public final class Directory {
     }
 
     private final TreeMap<Topic, Listeners> topics = new TreeMap<>();
+    private final TreeMap<Integer, Long> patternSteps = new TreeMap<>();
     private long elsewhereBytes;
 
     Directory() {}
@@ -66,9 +67,7 @@ public final class Directory {
 
     /** The most work that the bucket's patterns take for each byte of a channel. */
     public long patternSteps(int bucket) {
-        return range(bucket, Topic.Kind.PATTERN).keySet().stream()
-                .mapToLong(pattern -> Glob.stepsPerByte(pattern.name().length()))
-                .sum();
+        return patternSteps.getOrDefault(bucket, 0L);
     }
 
     /** How many subscriptions in the cluster get a message on this channel. */
@@ -103,12 +102,17 @@ public final class Directory {
     }
 
     void change(Topic topic, Consumer<Listeners> change) {
+        int before = topics.size();
         Listeners listeners = topics.computeIfAbsent(topic, Listeners::new);
         int nodes = listeners.elsewhere.size();
         change.accept(listeners);
         elsewhereBytes += topic.weightBytes() * (listeners.elsewhere.size() - nodes);
         if (listeners.own.isEmpty() && listeners.elsewhere.isEmpty()) {
             topics.remove(topic);
+        }
+        if (topic.kind() == Topic.Kind.PATTERN) {
+            long steps = Glob.stepsPerByte(topic.name().length());
+            patternSteps.merge(topic.bucket(), steps * (topics.size() - before), Long::sum);
         }
     }
 

@@ -248,6 +248,9 @@ final class Forwards {
             }
             left = OlderNodes.asked(left);
         }
+        if (left.connection() != 0 && !here.table().has(Feature.FAIR_TURNS)) {
+            left = left.from(0);
+        }
         long number = numbers.merge(forward.target, 1L, Long::sum);
         here.send(forward.target, new Forward(forward.id, here.session(), number, forward.detour, left));
     }

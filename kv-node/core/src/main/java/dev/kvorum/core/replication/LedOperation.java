@@ -48,6 +48,11 @@ final class LedOperation extends ClientOperation implements Leading.Forwardable 
     }
 
     @Override
+    public long deadlineMs() {
+        return deadlineMs;
+    }
+
+    @Override
     public void onJournaled() {
         isJournaled = true;
     }

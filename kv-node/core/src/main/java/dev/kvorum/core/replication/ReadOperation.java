@@ -19,6 +19,9 @@ final class ReadOperation extends ClientOperation {
     Phase phase = Phase.GATHERING;
     KvObject merged = KvObject.ABSENT;
 
+    /** Whether it has its object, and waits for time to run its command on it. */
+    boolean isDeferred;
+
     /**
      * Whether the client's context is so old that the writes in it may have been deleted, and their tombstones removed.
      * Possibly no replica knows those writes any more, so the read does not insist on finding them.
@@ -33,5 +36,11 @@ final class ReadOperation extends ClientOperation {
 
     ReadOperation(long id, Origin origin, ClientRequest request, int shard, long deadlineMs) {
         super(id, origin, request, shard, deadlineMs);
+    }
+
+    /** A deferred read needs nothing more of other replicas. */
+    @Override
+    boolean isAnswered() {
+        return isDeferred || super.isAnswered();
     }
 }

@@ -355,12 +355,20 @@ final class Reads {
     private void answer(ReadOperation read, KvObject object, List<NodeId> nodes, Repair repair) {
         ShardEntry entry = here.entry(read.shard);
         Achieved achieved = here.achieved(nodes, Durability.FSYNC, entry, repair);
-        end(
-                read,
-                read.request.operation() instanceof Operation.Call
-                        ? Programs.read(read.request, object, here, here.wallMs(), read.id)
-                                .with(achieved)
-                        : new ClientReply.Value(object, here.wallMs(), achieved));
+        long wallMs = here.wallMs();
+        if (!(read.request.operation() instanceof Operation.Call)) {
+            end(read, new ClientReply.Value(object, wallMs, achieved));
+            return;
+        }
+        Runnable run = () -> end(
+                read, Programs.read(read.request, object, here, wallMs, read.id).with(achieved));
+        if (here.deferrals.admits(read.request)) {
+            run.run();
+        } else {
+            read.isDeferred = true;
+            operations.remove(read.id);
+            here.deferrals.defer(read.request, read.deadlineMs, run, refusal -> end(read, refusal));
+        }
     }
 
     private void end(ReadOperation read, ClientReply reply) {

@@ -144,9 +144,33 @@ final class Writes {
             objects.finish(first.key());
             return;
         }
+        if (!here.deferrals.admits(first.request)) {
+            defer(first);
+            return;
+        }
         applyGroup(first);
         showFailed(first);
         objects.finish(first.key());
+    }
+
+    /** The write keeps its key meanwhile, so that its base stays the key's object. */
+    private void defer(WriteOperation write) {
+        write.phase = Phase.WAITING;
+        here.deferrals.defer(write.request, write.deadlineMs, () -> onResumed(write), refusal -> {
+            end(write, refusal);
+            objects.finish(write.key());
+        });
+    }
+
+    private void onResumed(WriteOperation write) {
+        if (write.isAnswered()) {
+            objects.finish(write.key());
+        } else if (here.serves() && write.takeOver == here.homes.takeOver(write.shard)) {
+            commit(write);
+        } else {
+            write.hasTakenOver = false;
+            objects.restart(write);
+        }
     }
 
     /** Applies the writes that wait for one key together, and replicates the resulting object. */
@@ -155,7 +179,7 @@ final class Writes {
         WriteOperation last = first;
         for (int size = 1; size < GROUP_MOST; size++) {
             WriteOperation next = (WriteOperation) objects.nextWrite(first.key());
-            if (next == null || !mayFollow(next, lead)) {
+            if (next == null || !mayFollow(next, lead) || !here.deferrals.admits(next.request)) {
                 break;
             }
             objects.takeNextWrite(first.key());

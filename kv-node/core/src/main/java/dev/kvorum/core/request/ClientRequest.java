@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutMs how many milliseconds are left from now until the client gives up
  * @param id by which the home recognises a repeated write; null when the client sent none. Reads ignore it
  * @param explain whether the client wants to know how the request was carried out
+ * @param connection tells apart the connections whose programs share a home's time; 0 if it is not known
  */
 public record ClientRequest(
         Key key,
@@ -21,24 +22,29 @@ public record ClientRequest(
         long contextHlc,
         int timeoutMs,
         @Nullable RequestId id,
-        boolean explain) {
+        boolean explain,
+        int connection) {
 
     public ClientRequest(
             Key key, Operation operation, Levels levels, @Nullable Version context, long contextHlc, int timeoutMs) {
-        this(key, operation, levels, context, contextHlc, timeoutMs, null, false);
+        this(key, operation, levels, context, contextHlc, timeoutMs, null, false, 0);
     }
 
     public ClientRequest withId(@Nullable RequestId given) {
-        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, given, explain);
+        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, given, explain, connection);
+    }
+
+    public ClientRequest from(int sender) {
+        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain, sender);
     }
 
     public ClientRequest explained() {
-        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, true);
+        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, true, connection);
     }
 
     /** A copy of this request with {@code leftMs} as its remaining timeout. */
     public ClientRequest withTimeoutMs(int leftMs) {
-        return new ClientRequest(key, operation, levels, context, contextHlc, leftMs, id, explain);
+        return new ClientRequest(key, operation, levels, context, contextHlc, leftMs, id, explain, connection);
     }
 
     /** Whether this is a read whose reply depends only on its key and levels, and so can serve other such reads. */

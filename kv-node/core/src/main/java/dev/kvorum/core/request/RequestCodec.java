@@ -31,10 +31,11 @@ public final class RequestCodec {
     /** Marks a write that does not ask for the previous value. Below feature level 9, all writes ask for it. */
     private static final int RESULT_ONLY = 0x80;
 
-    /** These two may stand before the operation, in this order. */
+    /** These three may stand before the operation, in this order. */
     private static final int ID = 0x7E;
 
     private static final int EXPLAIN = 0x7F;
+    private static final int CONNECTION = 0x7D;
 
     private static final int VALUE = 1;
     private static final int WRITTEN = 2;
@@ -59,6 +60,9 @@ public final class RequestCodec {
         }
         if (request.explain()) {
             out.putByte(EXPLAIN);
+        }
+        if (request.connection() != 0) {
+            out.putByte(CONNECTION).putInt(request.connection());
         }
         writeOperation(request.operation(), RESULT_ONLY, out);
     }
@@ -135,8 +139,10 @@ public final class RequestCodec {
         tag = id == null ? tag : in.getByte();
         boolean explain = tag == EXPLAIN;
         tag = explain ? in.getByte() : tag;
+        int connection = tag == CONNECTION ? in.getInt() : 0;
+        tag = tag == CONNECTION ? in.getByte() : tag;
         Operation operation = tag == PROGRAM ? readProgram(in) : readOperation(tag, in);
-        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain);
+        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection);
     }
 
     private static Operation.Program readProgram(WireReader in) {

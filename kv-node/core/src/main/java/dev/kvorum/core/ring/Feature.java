@@ -30,7 +30,9 @@ public enum Feature {
     /** The authority records backups, rehearsals and restores, and a cluster can be founded from a backup. */
     BACKUPS(11),
     /** Buckets can be deleted. */
-    BUCKET_DELETION(12);
+    BUCKET_DELETION(12),
+    /** A forwarded program names its connection, so that the home can share its time fairly. */
+    FAIR_TURNS(12);
 
     /** The highest feature level that this build supports. */
     public static final int KNOWN_LEVEL = 12;

@@ -23,6 +23,7 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class LaneState implements ShardOutlook, Host {
     public final Lane lane;
     public final ReplicationConfig config;
     public final Timers timers = new Timers();
+    public final Deferrals deferrals = new Deferrals(this::nextId);
     public final Clocks clocks = new Clocks();
     public Audience audience = Audience.NOBODY;
     public final Homes homes;

@@ -136,6 +136,10 @@ final class ThreeLanes {
         run(0);
     }
 
+    Replication machine(int node) {
+        return Objects.requireNonNull(running.get(node));
+    }
+
     Leaders leaders(int node) {
         return Objects.requireNonNull(running.get(node)).leaders();
     }

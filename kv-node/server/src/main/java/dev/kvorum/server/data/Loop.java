@@ -1,5 +1,6 @@
 package dev.kvorum.server.data;
 
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationInput;
@@ -34,6 +35,7 @@ import dev.kvorum.server.stream.Streams;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.OwnThread;
+import dev.kvorum.server.thread.TurnBudget;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.cache.ObjectCache;
 import dev.kvorum.storage.commit.CommitListener;
@@ -113,6 +115,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private final Node node;
     private final int number;
     private final Outbox outbox;
+    private final TurnBudget turn;
     private final Budget budget;
     private final Map<Long, ReplySink> sinks = new HashMap<>();
     private final Map<Long, Consumer<WatchMessage.Answer>> askers = new HashMap<>();
@@ -138,6 +141,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         this.vertx = vertx;
         this.context = context;
         this.number = number;
+        this.turn = TurnBudget.of(context);
         this.node = node;
         this.thread = new OwnThread(node::onBug);
         this.outbox = new Outbox(context, this::syncedCommit, budget.peers());
@@ -160,6 +164,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, long cacheBytes) {
         data = new LaneLoop(number, lanes, machines, this);
         machines().forEach(machine -> machine.speakTo(node.broker()));
+        machines().forEach(machine -> machine.scheduleBy(new LaneTurns(turn, this::step)));
         store = new StoreAccess(vertx, storage, new ObjectCache(cacheBytes), this, budget.objects());
         onTick();
     }
@@ -182,6 +187,20 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
 
     @Override
     public void submit(ClientRequest request, ReplySink sink) {
+        if (data == null || !thread.isThis() || Programs.isProgram(request.operation()) || turn.hasTime()) {
+            ask(request, sink);
+        } else {
+            // A key in the cache is answered at once, and its answer submits the next one of a batch or pipeline.
+            long deadlineMs = Clock.nowMs() + request.timeoutMs();
+            turn.later(
+                    TurnBudget.Part.KEYS,
+                    "",
+                    this,
+                    () -> ask(request.withTimeoutMs((int) Math.max(0, deadlineMs - Clock.nowMs())), sink));
+        }
+    }
+
+    private void ask(ClientRequest request, ReplySink sink) {
         Failed refusal = node.refusal();
         LaneLoop begun = data;
         if (refusal != null || begun == null) {
@@ -459,7 +478,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     @Override
     public void onMessage(NodeId from, ReplicationMessage message) {
         if (message instanceof ReplicationMessage.ForBroker(byte[] encoded)) {
-            node.broker().step(new BrokerInput.Received(from, BrokerMessage.decode(encoded)));
+            node.broker().receive(from, BrokerMessage.decode(encoded));
         } else {
             step(new ReplicationInput.Received(from, message));
         }

@@ -17,10 +17,13 @@ import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.memory.TopicMemory;
 import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.TurnBudget;
 import io.vertx.core.Context;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -67,6 +70,8 @@ public final class BrokerShell implements Audience {
     private final TopicMemory topics;
     private final Allowance queued;
     private final Holding elsewhere;
+    private final Allowance unmatched;
+    private final Map<Integer, MatchQueue> matchQueues = new HashMap<>();
     private final Map<Long, Client> clients = new HashMap<>();
     private final Map<Long, String> blockedUsers = new HashMap<>();
     private volatile boolean isIdle = true;
@@ -81,6 +86,7 @@ public final class BrokerShell implements Audience {
         this.sender = sender;
         this.topics = new TopicMemory(budget.clients().mostBytes());
         this.queued = new Allowance(budget.clients().mostBytes() / 8);
+        this.unmatched = new Allowance(budget.clients().mostBytes() / 8);
         this.elsewhere = topics.forOtherNodes();
     }
 
@@ -108,10 +114,37 @@ public final class BrokerShell implements Audience {
         return question.apply(broker);
     }
 
-    /** Returns the number of receivers in the cluster. */
-    public synchronized long publish(Published message) {
-        step(new BrokerInput.Publish(message));
-        return broker.directory().receivers(message.channel());
+    /** Tells the number of receivers in the cluster, or nothing if the message was dropped, on the caller's loop. */
+    public void publish(Published message, Context caller, Consumer<OptionalLong> then) {
+        var receivers = new CompletableFuture<OptionalLong>();
+        Runnable publish = () -> {
+            step(new BrokerInput.Publish(message));
+            receivers.complete(OptionalLong.of(broker.directory().receivers(message.channel())));
+        };
+        match(message.channel().bucket(), message.sizeBytes(), publish, () -> receivers.complete(OptionalLong.empty()));
+        if (receivers.isDone()) {
+            then.accept(receivers.join());
+        } else {
+            var _ = receivers.thenAccept(count -> hand(caller, 0, () -> then.accept(count)));
+        }
+    }
+
+    public void receive(NodeId from, BrokerMessage message) {
+        var input = new BrokerInput.Received(from, message);
+        if (message instanceof Published it) {
+            match(it.channel().bucket(), it.sizeBytes(), () -> step(input), () -> dropped++);
+        } else {
+            step(input);
+        }
+    }
+
+    private synchronized void match(int bucket, int bytes, Runnable match, Runnable drop) {
+        MatchQueue queue = matchQueues.computeIfAbsent(bucket, _ -> new MatchQueue(this, unmatched));
+        if (queue.isEmpty() && patternSteps(bucket) == 0) {
+            match.run();
+        } else {
+            queue.add(bytes, match, drop);
+        }
     }
 
     public synchronized void enter(long id, Client client) {
@@ -159,7 +192,7 @@ public final class BrokerShell implements Audience {
                 Reading.of("blocked_clients", "Connections that wait in a blocking command.", blockedUsers.size()),
                 Reading.of("pubsub_topic_bytes", "Memory for subscriptions and blocked clients.", topics.usedBytes()),
                 Reading.of("pubsub_delivered_total", "Messages handed to this node's subscribers.", delivered),
-                Reading.of("pubsub_dropped_total", "Messages for other nodes that found no room.", dropped),
+                Reading.of("pubsub_dropped_total", "Messages that found no room or no time.", dropped),
                 Reading.of("pubsub_disconnects_total", "Subscribers closed because they fell behind.", disconnected));
     }
 
@@ -190,7 +223,16 @@ public final class BrokerShell implements Audience {
         CurrentRing current = ring.get();
         if (!isIdle && current != null && bucket < current.buckets().size()) {
             BucketSettings settings = current.buckets().get(bucket);
-            step(new BrokerInput.Noticed(bucket, settings.hasDatabase() ? settings.database() : 0, notices));
+            for (Notice notice : notices) {
+                var input = new BrokerInput.Noticed(
+                        bucket, settings.hasDatabase() ? settings.database() : 0, List.of(notice));
+                switch (notice) {
+                    case Notice.Filled _ -> step(input);
+                    case Notice.Event it -> match(bucket, it.key().bytes().length, () -> step(input), () -> dropped++);
+                    case Notice.Message it ->
+                        match(bucket, it.channel().length + it.message().length, () -> step(input), () -> dropped++);
+                }
+            }
         }
     }
 
@@ -247,10 +289,10 @@ public final class BrokerShell implements Audience {
             return false;
         }
         try {
-            loop.runOnContext(here -> {
+            loop.runOnContext(here -> TurnBudget.of(loop).inOrder(() -> {
                 queued.add(-bytes);
                 task.run();
-            });
+            }));
             return true;
         } catch (RejectedExecutionException stopping) {
             return false;

@@ -52,6 +52,7 @@ public record Options(
                 context == null ? 0 : context.hlc(),
                 chosen.timeoutMs() == 0 ? defaultTimeoutMs : chosen.timeoutMs(),
                 id,
-                explain);
+                explain,
+                0);
     }
 }

@@ -3,6 +3,7 @@ package dev.kvorum.server.web;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.thread.TurnBudget;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Arrays;
@@ -109,6 +110,14 @@ public final class BodyReader {
     }
 
     private void onEnd() {
+        if (over || TurnBudget.current().hasTime()) {
+            handOver();
+        } else {
+            new Guard(request).later(this::handOver);
+        }
+    }
+
+    private void handOver() {
         if (!over) {
             byte[] body = size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
             finish();

@@ -2,6 +2,7 @@ package dev.kvorum.server.web;
 
 import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.thread.TurnBudget;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 
@@ -17,6 +18,12 @@ public record Guard(HttpServerRequest request) {
         } catch (Throwable bug) {
             fail(bug);
         }
+    }
+
+    /** Runs the work in a later turn of the event loop. */
+    void later(Runnable work) {
+        TurnBudget.current()
+                .later(TurnBudget.Part.CONNECTIONS, "HTTP " + request.method(), request.connection(), () -> run(work));
     }
 
     /** Closes the connection because of an exception that no answer stands for. */

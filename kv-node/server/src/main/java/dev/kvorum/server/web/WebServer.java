@@ -13,12 +13,14 @@ import dev.kvorum.server.net.Acceptance;
 import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.NewConnections;
 import dev.kvorum.server.net.Tls;
+import dev.kvorum.server.thread.TurnBudget;
 import dev.kvorum.server.web.WebPeer.Place;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
@@ -146,6 +148,25 @@ public final class WebServer {
             return;
         }
         peer.requestBegins(request);
+        TurnBudget turn = TurnBudget.current();
+        // A request with a body waits when that has been read, and is charged to the memory budget.
+        if (turn.hasTime() || !request.method().equals(HttpMethod.GET)) {
+            onTurn(request, peer);
+            return;
+        }
+        request.pause();
+        new Guard(request).later(() -> {
+            boolean staysPaused = peer.delay().isOn();
+            if (!request.response().closed()) {
+                onTurn(request, peer);
+            }
+            if (!staysPaused) {
+                request.resume();
+            }
+        });
+    }
+
+    private void onTurn(HttpServerRequest request, WebPeer peer) {
         if (peer.delay().isOn()) {
             peer.delay().add(request);
         } else {

@@ -23,11 +23,13 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.turn.Scheduler;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -62,6 +64,8 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         this.pins = new Pins(node, this);
         this.begunMs = node.nowMs();
         this.data = new LaneLoop(number, lanes, machines, this);
+        var turns = new SpentTurns(node, new SplittableRandom(begunMs + number), this::step);
+        data.machines().forEach(machine -> machine.scheduleBy(turns));
         this.frames = new FrameWriter[world.nodes().size()];
         for (int i = 0; i < frames.length; i++) {
             frames[i] = new FrameWriter();
@@ -373,5 +377,19 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     void receive(NodeId from, FrameReader reader) {
         reader.drain(node.nowMs(), message -> step(new ReplicationInput.Received(from, message)));
+    }
+
+    /** Lets a quarter of a loop's programs wait for up to 5 ms, as if its turn were spent. */
+    private record SpentTurns(Node node, SplittableRandom luck, Consumer<ReplicationInput> lanes) implements Scheduler {
+
+        @Override
+        public boolean hasTime() {
+            return luck.nextInt(4) > 0;
+        }
+
+        @Override
+        public void resumeLater(long id, ClientRequest request) {
+            node.later(luck.nextInt(50, 5_000), () -> lanes.accept(new ReplicationInput.Resumed(id)));
+        }
     }
 }

@@ -55,6 +55,7 @@ import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.shard.Table;
 import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.step.Machine;
+import dev.kvorum.core.turn.Scheduler;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
 import java.util.SortedSet;
@@ -148,6 +149,11 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         here.audience = audience;
     }
 
+    /** Sets who decides when programs run. Must be called before the first {@link #step}. */
+    public void scheduleBy(Scheduler scheduler) {
+        here.deferrals.scheduleBy(scheduler);
+    }
+
     /** The number of client requests that are not answered yet. */
     public int operationsInFlight() {
         return coordinator.operationsInFlight();
@@ -236,7 +242,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             case Loaded(long loadId, KvObject object, var _) -> objects.onLoaded(loadId, object);
             case Tick(long wallMs) -> onTick(wallMs);
             case StoreFailed(long storeId) -> onStoreFailed(storeId);
-            case ReplicationInput.Resumed _ -> leaders.onResumed();
+            case ReplicationInput.Resumed(long id) -> onResumed(id);
             case LoadFailed(long loadId) -> objects.onLoadFailed(loadId);
             case Scanned page -> onScanned(page);
             case ScanFailed(long scanId) -> onScanFailed(scanId);
@@ -257,6 +263,12 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     private void onSubmit(long requestId, ClientRequest request) {
         here.throttle.onClientWork(here.nowMs());
         coordinator.onSubmit(requestId, request);
+    }
+
+    private void onResumed(long id) {
+        if (!here.deferrals.onResumed(id)) {
+            leaders.onResumed();
+        }
     }
 
     private void onStoreFailed(long storeId) {
@@ -305,6 +317,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         here.clocks.onTick(here.nowMs(), wallMs);
         links.onTick();
         claims.onTick();
+        here.deferrals.onTick(here.nowMs());
         leaders.onTick();
         coordinator.retryWaiting();
         replica.onTick();

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.overload.Caller;
 import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.request.ClientReply;
@@ -147,9 +148,16 @@ public final class Pipeline {
         Requests store = loop.requests().admitted();
         Key line = KeyOrder.lineOf(request.key());
         if (order.take(line)) {
-            store.submit(request, sink);
+            store.submit(signed(request), sink);
         } else {
-            order.await(line, new JoinedRequest(request, sink, store, turn(request, store, sink), order.last(line)));
+            order.await(
+                    line,
+                    new JoinedRequest(
+                            request.from(System.identityHashCode(this)),
+                            sink,
+                            store,
+                            turn(request, store, sink),
+                            order.last(line)));
         }
     }
 
@@ -212,9 +220,14 @@ public final class Pipeline {
                 sink.reply(ClientReply.Failed.notApplied(
                         ErrorCode.TIMEOUT, "an earlier command of this connection on this key took all the time"));
             } else {
-                store.submit(request, sink);
+                store.submit(signed(request), sink);
             }
         };
+    }
+
+    /** Connections of different nodes may have the same id, so the home gets a number that is random instead. */
+    private ClientRequest signed(ClientRequest request) {
+        return Programs.isProgram(request.operation()) ? request.from(System.identityHashCode(this)) : request;
     }
 
     private static Former endOf(ClientReply reply) {

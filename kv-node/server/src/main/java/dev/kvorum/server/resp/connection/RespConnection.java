@@ -25,9 +25,6 @@ public final class RespConnection {
     /** The error for a command that would fit into the node's memory, if other clients had not taken it. */
     public static final String NO_ROOM = "BUSY overloaded other requests take this node's memory; try again";
 
-    /** How many waiting reads one turn works off, so that a long pipeline does not keep the loop from other work. */
-    private static final int TURN_READS = 4;
-
     private final RespLoop loop;
     private final NetSocketInternal socket;
     private final RespClient client;
@@ -36,16 +33,18 @@ public final class RespConnection {
     private final InputBuffer input;
     private final RespOutput output;
     private final Intake intake;
+    private final SocketEvents events;
     private final ReplyQueue owed = new ReplyQueue();
     private final Pipeline pipeline;
     private final Admission admission;
     private final Session session = new Session(this);
     private final Listening listening = new Listening(this);
 
+    private final TurnWait turnWait;
     private long lastReadMs;
     private long halfSinceMs;
     private long turnNs;
-    private int turnReads;
+
     private boolean lookDue;
     private boolean progress;
     private boolean inTurn;
@@ -69,13 +68,14 @@ public final class RespConnection {
         this.input = new InputBuffer(loop.shared(), loop.budget().clients());
         this.output = new RespOutput(socket, client, loop, loop.onLoop(this::onDrained));
         this.intake = new Intake(socket, loop, output);
+        this.turnWait = new TurnWait(loop, parser, input, this::onDrained);
         this.pipeline = new Pipeline(loop, this);
         this.admission = new Admission(this, loop.enter(socket, this::abort));
         socket.messageHandler(this::onMessage);
         socket.closeHandler(gone -> onClosed());
         socket.exceptionHandler(broken -> socket.close());
         socket.shutdownHandler(stopping -> leave());
-        SocketEvents.watch(
+        this.events = SocketEvents.watch(
                 socket.channelHandlerContext(), loop.onLoop(this::onHalfClosed), loop.onLoop(this::onDrained));
     }
 
@@ -237,7 +237,7 @@ public final class RespConnection {
 
     void flush() {
         output.flush();
-        boolean isOver = ending || (leaving && !held && !hasInput());
+        boolean isOver = ending || (leaving && !held && !events.hasUndelivered() && !hasInput());
         if (isOver && !closed && owed.isEmpty() && output.isFlushed() && !listening.holds()) {
             socket.close();
         }
@@ -245,6 +245,7 @@ public final class RespConnection {
 
     private void onMessage(Object message) {
         ByteBuf received = (ByteBuf) message;
+        events.onDelivered();
         pipeline.onBytesArrived();
         try {
             if (!ending && !input.append(received)) {
@@ -257,6 +258,7 @@ public final class RespConnection {
                 hold();
             } else {
                 turn();
+                endIfAllIsRead();
             }
         } catch (Throwable bug) {
             fail(bug);
@@ -269,7 +271,6 @@ public final class RespConnection {
     private void turn() {
         turnNs = System.nanoTime();
         progress = false;
-        turnReads = 0;
         boolean more;
         do {
             inTurn = true;
@@ -280,9 +281,10 @@ public final class RespConnection {
         keepInput();
         held = !closed && mustHold();
         noteHalf();
-        if (held) {
+        // A connection that only waits for its turn is paused when more bytes come, which saves two system calls.
+        if (held && !turnWait.isOn()) {
             hold();
-        } else {
+        } else if (!held) {
             intake.flow();
         }
     }
@@ -308,14 +310,12 @@ public final class RespConnection {
     private boolean work() {
         try {
             while (!ending && !input.isEmpty()) {
-                if (mustHold() || !admission.mayParse()) {
+                if (mustHold() || turnWait.begins(held) || !admission.mayParse()) {
                     return true;
                 }
                 if (step()) {
                     progress = true;
-                } else if (input.showMore()) {
-                    turnReads++;
-                } else {
+                } else if (!input.showMore()) {
                     return false;
                 }
             }
@@ -449,7 +449,7 @@ public final class RespConnection {
      * commands are held, because they and those in the socket must still be carried out.
      */
     private void endIfAllIsRead() {
-        if (halfClosed && !held && !ending) {
+        if (halfClosed && !held && !events.hasUndelivered() && !ending) {
             endWhenAnswered();
         }
     }
@@ -467,20 +467,18 @@ public final class RespConnection {
         }
     }
 
-    /** Sets a timer if needed, because no event says that a client has stalled or that the next turn is due. */
+    /** Sets a timer if needed, because no event says that a client has stalled. */
     private void hold() {
         intake.hold();
-        boolean yields = turnReads >= TURN_READS;
         boolean mayStall = output.hasUnsent() && intake.isPaused() && output.stalledMs(loop.nowMs()) < Intake.STALL_MS;
-        if (!lookDue && (yields || mayStall)) {
+        if (!lookDue && mayStall) {
             lookDue = true;
-            loop.after(yields ? 1 : Intake.STALL_MS, this::lookAgain);
+            loop.after(Intake.STALL_MS, this::lookAgain);
         }
     }
 
     private void lookAgain() {
         lookDue = false;
-        turnReads = 0;
         if (!closed && intake.isHopeless(loop.nowMs())) {
             giveUp(loop.nowMs());
         }
@@ -491,7 +489,7 @@ public final class RespConnection {
         int most = loop.config().respPipelineDepth();
         // Pausing a socket costs two system calls, so under load pause only a client that has more input waiting.
         boolean heldBack = admission.isWaiting() || (!input.isEmpty() && (listening.holds() || pipeline.isHeldBack()));
-        return heldBack || turnReads >= TURN_READS || pipeline.isFull() || owed.size() >= most || !output.hasRoom();
+        return heldBack || turnWait.isOn() || pipeline.isFull() || owed.size() >= most || !output.hasRoom();
     }
 
     private void onClosed() {

@@ -14,6 +14,7 @@ final class SocketEvents extends ChannelDuplexHandler {
 
     private final Runnable halfClosed;
     private final Runnable drained;
+    private int undelivered;
 
     private SocketEvents(Runnable halfClosed, Runnable drained) {
         this.halfClosed = halfClosed;
@@ -28,9 +29,26 @@ final class SocketEvents extends ChannelDuplexHandler {
      *     may still be undelivered
      * @param drained called when the socket can take replies again
      */
-    static void watch(ChannelHandlerContext vertx, Runnable halfClosed, Runnable drained) {
+    static SocketEvents watch(ChannelHandlerContext vertx, Runnable halfClosed, Runnable drained) {
         vertx.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-        vertx.pipeline().addBefore(vertx.name(), "socket-events", new SocketEvents(halfClosed, drained));
+        var events = new SocketEvents(halfClosed, drained);
+        vertx.pipeline().addBefore(vertx.name(), "socket-events", events);
+        return events;
+    }
+
+    void onDelivered() {
+        undelivered--;
+    }
+
+    /** Whether Vert.x still has reads from the time of a pause. It delivers them only some time after its end. */
+    boolean hasUndelivered() {
+        return undelivered > 0;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        undelivered++;
+        context.fireChannelRead(message);
     }
 
     @Override

@@ -67,7 +67,8 @@ public final class JoinedRequest implements KeyOrder.Turn {
                 .toList();
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
         store.submit(
-                new ClientRequest(request.key(), program, request.levels(), null, 0, request.timeoutMs()),
+                new ClientRequest(request.key(), program, request.levels(), null, 0, request.timeoutMs())
+                        .from(request.connection()),
                 reply -> onReply(all, reply));
     }
 

@@ -78,7 +78,15 @@ public record LibraryFetch(CurrentRing.Bucket bucket, Allowance memory, Requests
             return;
         }
         var request = new ClientRequest(
-                asked.key(), operation, asked.levels(), null, 0, asked.timeoutMs(), asked.id(), asked.explain());
+                asked.key(),
+                operation,
+                asked.levels(),
+                null,
+                0,
+                asked.timeoutMs(),
+                asked.id(),
+                asked.explain(),
+                asked.connection());
         next.submit(request, reply -> {
             holding.release();
             sink.reply(reply);

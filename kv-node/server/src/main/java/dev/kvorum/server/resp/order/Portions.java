@@ -49,7 +49,8 @@ public final class Portions {
         List<Step> next = steps.subList(done, Math.min(steps.size(), done + mostSteps));
         var program = new Operation.Program(next, List.of(), Operation.Program.OnUnmet.GO_ON);
         store.submit(
-                new ClientRequest(next.getFirst().key(), program, whole.levels(), null, 0, whole.timeoutMs()),
+                new ClientRequest(next.getFirst().key(), program, whole.levels(), null, 0, whole.timeoutMs())
+                        .from(whole.connection()),
                 this::onReply);
     }
 

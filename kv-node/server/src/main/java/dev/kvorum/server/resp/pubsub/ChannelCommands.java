@@ -22,6 +22,8 @@ import dev.kvorum.server.resp.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,6 +32,8 @@ import java.util.stream.Stream;
 public final class ChannelCommands {
     public static final String EVENTS_SETTING = "notify-keyspace-events";
 
+    private static final Reply TOO_MANY_MESSAGES =
+            Reply.error("BUSY overloaded too many messages wait to be matched against this bucket's patterns");
     private static final Needs LOGIN = Needs.of(Need.LOGIN);
     private static final Needs PUBSUB =
             LOGIN.with(Need.LIST, "channels", "numsub", "numpat", "shardchannels", "shardnumsub");
@@ -96,18 +100,21 @@ public final class ChannelCommands {
             return;
         }
         var message = BrokerMessage.Published.on(channel, arguments.bytes(2));
-        connection.listening().runAlone(() -> {
-            Reply receivers = Reply.number(node.broker().publish(message));
+        Consumer<OptionalLong> answer = receivers -> {
+            Reply reply = receivers.isPresent() ? Reply.number(receivers.getAsLong()) : TOO_MANY_MESSAGES;
             if (node.broker().isBusy()) {
                 connection
                         .loop()
                         .after(
                                 1 + message.sizeBytes() / 16_384,
-                                () -> connection.listening().end(receivers));
+                                () -> connection.listening().end(reply));
             } else {
-                connection.listening().end(receivers);
+                connection.listening().end(reply);
             }
-        });
+        };
+        connection
+                .listening()
+                .runAlone(() -> node.broker().publish(message, connection.loop().context(), answer));
     }
 
     private void count(RespConnection connection, Arguments arguments) {

@@ -97,6 +97,19 @@ public final class InputBuffer {
         return holding.bytes();
     }
 
+    /** The first letters that the parser has not seen. Between two commands, they are the name of the next. */
+    public String nextWord() {
+        StringBuilder word = new StringBuilder();
+        for (int at = from; at < Math.min(to, from + 32); at++) {
+            if (bytes[at] >= 'A') {
+                word.append(Character.toUpperCase((char) bytes[at]));
+            } else if (!word.isEmpty()) {
+                break;
+            }
+        }
+        return word.toString();
+    }
+
     public void consume(int count) {
         from += count;
     }
