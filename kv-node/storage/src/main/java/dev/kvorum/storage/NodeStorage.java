@@ -239,7 +239,10 @@ public final class NodeStorage implements AutoCloseable {
         return reader.get(Family.DATA, StoredKey.of(slot, bucket, key));
     }
 
-    /** As {@link #getBlocking}, for several {@link StoredKey}s at once. The answers are in the order of the keys. */
+    /**
+     * As {@link #getBlocking}, for several {@link StoredKey}s at once. The answers are in the order of the keys. Once
+     * the values are large, the other keys get {@link Read.NeedsIo}, and must be asked for again.
+     */
     public List<Read> getAllBlocking(List<byte[]> storedKeys) {
         return reader.getAll(Family.DATA, storedKeys);
     }

@@ -69,9 +69,22 @@ final class StoreReader {
         }
         try {
             List<Read> reads = new ArrayList<>(keys.size());
-            for (byte[] value : store.getReadable(family, keys)) {
-                // Only a single look-up tells an absent key from an unreadable one. Bloom filters make it cheap.
-                reads.add(value == null ? get(family, keys.get(reads.size())) : new Read.Found(value));
+            List<? extends byte @Nullable []> values = store.getReadable(family, keys);
+            long bytes = 0;
+            for (byte[] value : values) {
+                bytes += value == null ? 0 : value.length;
+            }
+            for (byte[] value : values) {
+                if (value != null) {
+                    reads.add(new Read.Found(value));
+                } else if (bytes > RocksStore.MAX_BATCH_BYTES) {
+                    reads.add(new Read.NeedsIo());
+                } else {
+                    // Only a single look-up tells an absent key from an unreadable one. Bloom filters make it cheap.
+                    Read single = get(family, keys.get(reads.size()));
+                    bytes += single instanceof Read.Found(byte[] found) ? found.length : 0;
+                    reads.add(single);
+                }
             }
             return reads;
         } catch (RocksDBException failure) {

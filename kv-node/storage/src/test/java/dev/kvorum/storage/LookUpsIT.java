@@ -51,12 +51,31 @@ class LookUpsIT {
         }
         Harm.FLIP.to(table, table, Files.size(table) / 3);
         try (NodeStorage storage = volume.open()) {
-            List<Read> reads = storage.getAllBlocking(keys(LongStream.rangeClosed(1, 5_000)));
+            List<Read> reads = LongStream.range(0, 50)
+                    .boxed()
+                    .flatMap(batch ->
+                            storage
+                                    .getAllBlocking(keys(LongStream.rangeClosed(100 * batch + 1, 100 * batch + 100)))
+                                    .stream())
+                    .toList();
             assertThat(reads)
                     .filteredOn(read -> !(read instanceof Read.Found))
                     .hasSizeBetween(1, 30)
                     .hasOnlyElementsOfType(Read.Damaged.class);
             assertThat(storage.damage()).isPresent();
+        }
+    }
+
+    @Test
+    void aBatchLeavesOutKeysOnceItsValuesAreLarge() {
+        try (NodeStorage storage = volume.open()) {
+            Volume.writeTogether(storage, 1, 5_000);
+            List<Read> reads = storage.getAllBlocking(keys(LongStream.rangeClosed(1, 5_000)));
+            assertThat(reads).hasOnlyElementsOfTypes(Read.Found.class, Read.NeedsIo.class);
+            assertThat(reads.stream()
+                            .mapToInt(read -> read instanceof Read.Found(byte[] value) ? value.length : 0)
+                            .sum())
+                    .isBetween(384 << 10, 420 << 10);
         }
     }
 

@@ -15,6 +15,7 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
 
     private static final int SEARCH_STEPS = 64;
     private static final int ENTRY_STEPS = 48;
+    private static final int ENTRY_BYTES = 56;
     private static final int READ_AHEAD_MOST_BYTES = 2 << 20;
 
     /** An entry also holds what orders it, such as a hash and a score, which does not count against the element. */
@@ -81,6 +82,7 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
     @Override
     public List<Entry> range(long fromRank, long toRank) {
         cells.spend(SEARCH_STEPS + Math.max(0, toRank - fromRank) * ENTRY_STEPS);
+        cells.draft.effort.expect(Math.max(0, toRank - fromRank) * ENTRY_BYTES);
         List<Entry> entries = tree.range(fromRank, toRank);
         for (Entry entry : entries) {
             cells.spend((entry.name().length + entry.value().length) / 2);

@@ -107,6 +107,7 @@ public final class Draft {
     /** Returns null if the program must run again, to undo a command. */
     private @Nullable ClientReply attempt(ClientRequest request, long horizonMs) {
         effort.heldBytes = 0;
+
         try {
             return runAndSave(request, horizonMs);
         } catch (NotLoaded lacking) {

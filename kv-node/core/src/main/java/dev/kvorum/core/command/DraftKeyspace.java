@@ -77,7 +77,8 @@ final class DraftKeyspace implements Keyspace {
         wouldBlock = spec != null
                 && spec.blocking() != null
                 && (answer instanceof Answer.Nil || answer instanceof Answer.NilArray);
-        show(Answer.sizeBytes(answer));
+
+        show(Answer.sizeBytes(answer), Answer.heapBytes(answer));
         return new ClientReply.Answered(answer, notices, cells.revision(), Achieved.NOTHING);
     }
 
@@ -161,12 +162,15 @@ final class DraftKeyspace implements Keyspace {
     }
 
     private void show(long bytes) {
+        show(bytes, 0);
+    }
+
+    private void show(long bytes, long heapBytes) {
         shownBytes += bytes;
         if (shownBytes > Draft.ANSWERS_MOST_BYTES) {
             throw new Discard(Draft.tooLarge("read", Draft.ANSWERS_MOST_BYTES));
         }
-        // The objects of short elements take several times their bytes.
-        draft.effort.hold(3 * bytes);
+        draft.effort.hold(bytes + heapBytes);
     }
 
     @Override

@@ -55,7 +55,7 @@ final class DraftPages implements Pages {
             throw new LimitPassed("a command or transaction may read at most " + MOST_READ + " pages and "
                     + MOST_READ_BYTES + " bytes of collections: use smaller ranges, or a scan");
         }
-        draft.effort.hold(bytes);
+        draft.effort.holdPage(bytes);
     }
 
     @Override

@@ -118,8 +118,9 @@ public final class Programs {
      *
      * @param id differs from request to request, for random choices
      */
-    public static ClientReply read(ClientRequest request, KvObject object, Host host, long nowMs, long id) {
-        return new Draft(new Shown(object, nowMs * 31 + id), nowMs, host, new Effort()).run(request, 0);
+    public static ClientReply read(
+            ClientRequest request, KvObject object, Host host, long nowMs, long id, Effort effort) {
+        return new Draft(new Shown(object, nowMs * 31 + id), nowMs, host, effort).run(request, 0);
     }
 
     private record Shown(KvObject only, long unique) implements Draft.Keys {

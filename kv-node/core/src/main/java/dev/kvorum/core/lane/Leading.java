@@ -35,9 +35,14 @@ public interface Leading {
         /** Lets a request that has had no effect, and will have none, begin again at the present home. */
         void routeAnew();
 
-        /** Like {@link #routeAnew}, with the answer for the case that the request waits until its deadline. */
-        default void postpone(ClientReply.Failed atDeadline) {
-            routeAnew();
+        /**
+         * Charges what the request keeps in memory. If this returns false, it must be answered with {@code
+         * Effort.CROWDED}. The node's own calls are few at a time, and are not charged.
+         *
+         * @param expectedBytes what the request will probably need in the end
+         */
+        default boolean hold(long bytes, long expectedBytes) {
+            return true;
         }
     }
 

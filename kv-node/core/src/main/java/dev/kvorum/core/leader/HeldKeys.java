@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys that one leader has in memory, and the slots in which its own store is known to lack nothing. */
 final class HeldKeys {
+    private static final int FIRST_LOADS = 16;
+
     private final Leader leader;
     private final Map<Key, Held> held = new LinkedHashMap<>();
     private final BitSet caughtUp = new BitSet();
@@ -54,11 +57,35 @@ final class HeldKeys {
                 one.load = new KeyLoad(leader, one);
                 one.load.begin();
             }
-            one.load.waiting.add(job);
-            job.missing++;
+            one.load.join(job);
         } else {
+            job.loadedBytes += one.object.heapBytes();
             job.recorder.onOwn(one.object);
         }
+    }
+
+    /**
+     * Loads further keys that the request lacks: a few at first, and twice as many with each round. So little is loaded
+     * in vain if the values prove too large for the memory that is free.
+     */
+    void holdMore(Job job) {
+        while (job.asked < job.lacking.size() && 2 * job.missing < FIRST_LOADS + job.keys.size() && !job.isAnswered()) {
+            hold(job, job.lacking.get(job.asked++));
+        }
+    }
+
+    /** Charges the request's keys. Without memory it lets them go, sends the request to wait, and returns false. */
+    boolean charge(Job job, long lastBytes) {
+        boolean fits = job.holdKeys(lastBytes);
+        if (!fits) {
+            crowdOut(job);
+        }
+        return fits;
+    }
+
+    void crowdOut(Job job) {
+        release(job);
+        job.call.answer(Effort.CROWDED);
     }
 
     void release(Job job) {
@@ -73,6 +100,7 @@ final class HeldKeys {
     void releaseExcept(Job job, Set<Key> needed) {
         for (Held one : job.keys) {
             if (!needed.contains(one.key)) {
+                job.loadedBytes -= one.object == null ? 0 : one.object.heapBytes();
                 one.users--;
                 dropIfUnused(one);
             }

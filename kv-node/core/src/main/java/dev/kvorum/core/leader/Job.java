@@ -7,6 +7,7 @@ import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,13 +15,24 @@ import org.jspecify.annotations.Nullable;
 
 /** A client request at the leader: first the keys that it needs, then its reply and what that waits for. */
 final class Job {
+    /** About the heap for the bookkeeping of one key. */
+    private static final int KEY_BYTES = 256;
+
     final Leading.Call call;
     final Recorder recorder;
-    final Effort effort = new Effort();
+    final Effort effort = new Effort(this::holdForRun);
     final List<Held> keys = new ArrayList<>(2);
 
     /** How many of the keys are being loaded. */
     int missing;
+
+    /** The keys that the last run has lacked, of which the first {@link #asked} are among {@link #keys}. */
+    List<Key> lacking = List.of();
+
+    int asked;
+
+    /** The heap that the loaded keys take. */
+    long loadedBytes;
 
     int reruns;
 
@@ -47,6 +59,19 @@ final class Job {
 
     boolean isAnswered() {
         return call.isAnswered();
+    }
+
+    /** Charges the loaded keys, and expects the missing ones to be like the last. Returns whether they fit. */
+    boolean holdKeys(long lastBytes) {
+        return call.hold(keyBytes(), keyBytes() + lastBytes * Math.max(0, missing - 1 + lacking.size() - asked));
+    }
+
+    private boolean holdForRun(long runBytes, long expectedBytes) {
+        return call.hold(keyBytes() + runBytes, keyBytes() + expectedBytes);
+    }
+
+    private long keyBytes() {
+        return loadedBytes + (long) KEY_BYTES * keys.size();
     }
 
     boolean hasNotices() {

@@ -30,6 +30,9 @@ import java.util.OptionalLong;
 final class KeyLoad implements LocalObjects.Task {
     private static final int ANSWER_MS = 5_000;
 
+    /** A request that has loaded more keeps its further objects in their compact form. */
+    private static final int COMPACT_FROM_BYTES = 2 << 20;
+
     final Leader leader;
     final List<Job> waiting = new ArrayList<>(1);
     private final LaneState here;
@@ -39,6 +42,7 @@ final class KeyLoad implements LocalObjects.Task {
     private KvObject own = KvObject.ABSENT;
     private KvObject newest = KvObject.ABSENT;
     private Scope agreed = Scope.SHARD;
+    private int chargedBytes;
     private int needed;
     private int answered;
     private boolean hasEnded;
@@ -69,6 +73,10 @@ final class KeyLoad implements LocalObjects.Task {
         record(object);
         own = object;
         newest = object;
+        charge();
+        if (hasEnded) {
+            return;
+        }
         held.noteStored(object, here.hashes);
         needed = leader.keys.isCaughtUp(key().slot()) ? 0 : othersToRead();
         if (needed == 0) {
@@ -77,6 +85,24 @@ final class KeyLoad implements LocalObjects.Task {
             here.trace(Event.FIRST_READ, leader.shard);
             retry.begin(here.nowMs());
             ask(here.hashes.isKnown(key().slot()) ? hashedRead() : read());
+        }
+    }
+
+    void join(Job job) {
+        waiting.add(job);
+        job.missing++;
+        job.loadedBytes += chargedBytes;
+    }
+
+    /** Charges the newest object to the requests that wait for it. If none of them has the memory, the load ends. */
+    private void charge() {
+        int moreBytes = Math.max(0, newest.heapBytes() - chargedBytes);
+        chargedBytes += moreBytes;
+        for (Job job : waiting) {
+            job.loadedBytes += moreBytes;
+            if (leader.keys.charge(job, chargedBytes) && job.loadedBytes > COMPACT_FROM_BYTES) {
+                newest.forgetEncoded();
+            }
         }
     }
 
@@ -138,7 +164,8 @@ final class KeyLoad implements LocalObjects.Task {
         answered |= leader.majority.of(from);
         newest = newest.merge(object);
         agreed = scope.compareTo(agreed) < 0 ? scope : agreed;
-        if (Integer.bitCount(answered) == needed) {
+        charge();
+        if (!hasEnded && Integer.bitCount(answered) == needed) {
             learn();
             finish();
         }
@@ -165,7 +192,9 @@ final class KeyLoad implements LocalObjects.Task {
         leader.rounds.reach(newest.highestHlc());
         for (Job job : waiting) {
             job.recorder.onOwn(own);
-            if (--job.missing == 0) {
+            job.missing--;
+            leader.keys.holdMore(job);
+            if (job.missing == 0) {
                 leader.run(job);
             }
         }

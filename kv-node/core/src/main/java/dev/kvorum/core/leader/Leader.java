@@ -112,20 +112,14 @@ final class Leader {
             job.recorder.awaitOwn();
             keys.hold(job, job.call.request().key());
         }
-        if (job.missing == 0 && !waitsForTurn(job)) {
-            shared.large.beforeRun(job);
+        if (job.missing == 0 && keys.charge(job, 0) && !waitsForTurn(job)) {
             precedence.onRunning(job);
             var times = new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard));
             switch (Programs.run(job.call.request(), key -> keys.show(job, key), times, here, job.effort)) {
                 case Programs.Missing missing -> precedence.load(job, missing.keys());
-                case Programs.Done done
-                when done.reply().equals(Effort.CROWDED) -> {
-                    keys.release(job);
-                    job.call.postpone(Effort.CROWDED);
-                }
+                case Programs.Done done when done.reply().equals(Effort.CROWDED) -> keys.crowdOut(job);
                 case Programs.Done done -> onRun(job, done, times.revision());
             }
-            shared.large.afterRun(job);
         }
     }
 
@@ -266,7 +260,6 @@ final class Leader {
     }
 
     void onTick() {
-        shared.large.forgetAnswered();
         election.onTick();
         rounds.onTick();
         keys.onTick();

@@ -51,7 +51,9 @@ final class Precedence {
             leader.becomeDue();
             return;
         }
-        missing.forEach(key -> leader.keys.hold(job, key));
+        job.lacking = missing;
+        job.asked = 0;
+        leader.keys.holdMore(job);
     }
 
     /** Returns true if the changes must be discarded; the request is then run again in its turn. */

@@ -27,8 +27,6 @@ final class Shared {
     /** The leaders that have something to send when the event loop's turn ends. */
     final ArrayDeque<Leader> due = new ArrayDeque<>();
 
-    final LargeJobs large = new LargeJobs();
-
     long journalBytes;
 
     Shared(LaneState here, LocalObjects objects, Replica replica, Leaders.Unacknowledged unacknowledged) {

@@ -122,6 +122,18 @@ public sealed interface Answer {
         };
     }
 
+    /** About the heap that the answer takes. For short elements, that is several times their bytes. */
+    static long heapBytes(Answer answer) {
+        List<Answer> elements = answer instanceof Array it
+                ? it.elements()
+                : answer instanceof Members it ? it.elements() : answer instanceof Pairs it ? it.elements() : List.of();
+        long bytes = 32 + (elements.isEmpty() ? sizeBytes(answer) : 0);
+        for (Answer element : elements) {
+            bytes += heapBytes(element);
+        }
+        return bytes;
+    }
+
     /** Appends the binary form, and returns {@code out}. */
     static WireWriter write(Answer answer, WireWriter out) {
         return switch (answer) {

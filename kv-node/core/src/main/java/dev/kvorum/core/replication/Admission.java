@@ -37,24 +37,26 @@ final class Admission {
         void enter(Origin origin, ClientRequest request);
     }
 
-    private record Early(
-            Origin origin,
-            ClientRequest request,
-            long deadlineMs,
-            @Nullable Failed atDeadline) {}
+    private static final Failed NO_MEMORY = Failed.notApplied(
+            ErrorCode.OVERLOADED,
+            "the request waited too long for memory: read less at a time, or raise requestTimeoutMs");
+
+    private record Early(Origin origin, ClientRequest request, long deadlineMs) {}
 
     private final LaneState here;
+    private final Entrance restart;
     final LongMap<ClientOperation> operations;
     private final List<Early> early = new ArrayList<>();
 
-    Admission(LaneState here, LongMap<ClientOperation> operations) {
+    Admission(LaneState here, LongMap<ClientOperation> operations, Entrance restart) {
+        this.restart = restart;
         this.here = here;
         this.operations = operations;
     }
 
     /** The number of requests that wait until they may proceed. */
     int waiting() {
-        return early.size();
+        return early.size() + here.charges.waiting();
     }
 
     /** Whether the request may proceed now. If not, it has been refused or waits. */
@@ -81,13 +83,19 @@ final class Admission {
      * it later starts from the beginning.
      */
     void hold(Origin origin, ClientRequest request, long deadlineMs) {
-        hold(origin, request, deadlineMs, null);
+
+        here.explanations.of(origin).onHeld();
+        early.add(new Early(origin, request, deadlineMs));
     }
 
-    /** The same for another reason, which the client is told if its time runs out. */
-    void hold(Origin origin, ClientRequest request, long deadlineMs, @Nullable Failed atDeadline) {
+    /** Lets a request that has had no effect wait for memory. It keeps a third of its time for its work. */
+    void awaitMemory(Origin origin, ClientRequest request, long deadlineMs) {
         here.explanations.of(origin).onHeld();
-        early.add(new Early(origin, request, deadlineMs, atDeadline));
+        here.charges.await(
+                origin,
+                deadlineMs - here.remainingMs(deadlineMs) / 3,
+                () -> restart.enter(origin, request.withTimeoutMs(here.remainingMs(deadlineMs))),
+                () -> origin.answer(here, NO_MEMORY));
     }
 
     /** Tries the waiting requests again. Called at each tick, and when more replicas may be live. */
@@ -100,7 +108,7 @@ final class Admission {
         for (Early request : waited) {
             int leftMs = here.remainingMs(request.deadlineMs);
             if (leftMs == 0) {
-                request.origin.answer(here, request.atDeadline == null ? noHome() : request.atDeadline);
+                request.origin.answer(here, noHome());
             } else {
                 entrance.enter(request.origin, request.request.withTimeoutMs(leftMs));
             }
@@ -139,7 +147,7 @@ final class Admission {
         if (here.hasStopped(shard)) {
             return Failed.notApplied(ErrorCode.POSSIBLE_LOSS, here.table().possibleLoss(shard));
         }
-        int inFlight = operations.size() + early.size();
+        int inFlight = operations.size() + waiting();
         if (inFlight >= here.config.maxOperations()) {
             here.trace(Event.REFUSED_OVERLOAD, -1);
             return Failed.notApplied(ErrorCode.OVERLOADED, inFlight + " operations are in flight here");

@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.shard.LaneState;
@@ -24,6 +25,21 @@ abstract sealed class ClientOperation permits WriteOperation, ReadOperation, For
 
     boolean isAnswered() {
         return answered;
+    }
+
+    /** Charges what this attempt keeps in memory. If this returns false, it must end with {@link Effort#CROWDED}. */
+    boolean hold(LaneState here, long bytes) {
+        return answered || here.charges.hold(origin, bytes, bytes);
+    }
+
+    /** Answers the request, or lets it wait for memory after {@link Effort#CROWDED}. */
+    void end(LaneState here, Admission admission, ClientReply reply) {
+        if (!answered && Effort.CROWDED.equals(reply)) {
+            answered = true;
+            admission.awaitMemory(origin, request, deadlineMs);
+        } else {
+            answer(here, reply);
+        }
     }
 
     void answer(LaneState here, ClientReply reply) {

@@ -10,7 +10,9 @@ import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Explanation.State;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -40,6 +42,9 @@ public final class Coordinator implements Settling.Requests {
         void onAnswered(long id, Key key, List<NodeId> acked);
     }
 
+    /** About the heap for the objects of one step or key of a request. */
+    private static final int STEP_BYTES = 128;
+
     private final LaneState here;
     private final Replica replica;
     private final LongMap<ClientOperation> operations = new LongMap<>();
@@ -54,10 +59,10 @@ public final class Coordinator implements Settling.Requests {
             LaneState here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged, Leading leading) {
         this.here = here;
         this.replica = replica;
-        admission = new Admission(here, operations);
+        admission = new Admission(here, operations, this::restart);
         gathers = new Gathers(here, objects, new GatherRouting());
         writes = new Writes(here, objects, gathers, admission, unacknowledged);
-        reads = new Reads(here, objects, gathers, operations);
+        reads = new Reads(here, objects, gathers, admission);
         forwards = new Forwards(here, gathers, operations, admission);
         requests = new Requests(here, writes, reads, forwards, leading);
     }
@@ -73,6 +78,10 @@ public final class Coordinator implements Settling.Requests {
 
     public void onSubmit(long requestId, ClientRequest request) {
         requests.take(new Origin.Door(requestId), request);
+    }
+
+    private void restart(Origin origin, ClientRequest request) {
+        requests.take(origin, request);
     }
 
     /** Tries again the requests that wait for a shard's home to be agreed, or for more reachable replicas. */
@@ -91,7 +100,22 @@ public final class Coordinator implements Settling.Requests {
         } else if (request.timeoutMs() <= 0) {
             replica.refuse(from, forward.id(), Reason.EXPIRED);
         } else {
-            requests.take(new Origin.Peer(from, forward.id(), forward.detour()), request);
+            takeForwarded(new Origin.Peer(from, forward.id(), forward.detour()), request);
+        }
+    }
+
+    /** The senders' gates do not bound the sum, because all nodes may forward to the same home. */
+    private void takeForwarded(Origin origin, ClientRequest request) {
+        if (here.charges.receive(
+                origin,
+                request.operation().sizeBytes()
+                        + (long) STEP_BYTES * request.operation().weight())) {
+            requests.take(origin, request);
+        } else {
+            origin.answer(
+                    here,
+                    Failed.notApplied(
+                            ErrorCode.OVERLOADED, "other requests take the memory of node " + here.self.shortName()));
         }
     }
 
@@ -287,6 +311,15 @@ public final class Coordinator implements Settling.Requests {
             switch (gather.owner) {
                 case ReadOperation read -> reads.onGathered(read, gather);
                 case WriteOperation write -> writes.onGathered(write, gather);
+                case ForwardOperation _, LedOperation _ -> throw new IllegalStateException("it gathers nothing");
+            }
+        }
+
+        @Override
+        public void onCrowded(Gather gather) {
+            switch (gather.owner) {
+                case ReadOperation read -> reads.onCrowded(read);
+                case WriteOperation write -> writes.onCrowded(write);
                 case ForwardOperation _, LedOperation _ -> throw new IllegalStateException("it gathers nothing");
             }
         }

@@ -101,7 +101,13 @@ final class Forwards {
     }
 
     private void begin(ForwardOperation forward) {
+        if (!here.charges.mayForward(
+                forward.origin, forward.target, forward.request.operation().sizeBytes())) {
+            admission.awaitMemory(forward.origin, forward.request, forward.deadlineMs);
+            return;
+        }
         here.explanations.of(forward.origin).follow(forward.id);
+
         operations.put(forward.id, forward);
         here.timers.at(forward.deadlineMs + GRACE_MS, forward.id, Timers.Cause.GRACE);
         send(forward);

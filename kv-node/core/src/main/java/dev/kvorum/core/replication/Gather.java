@@ -40,6 +40,9 @@ final class Gather {
     @Nullable
     Offer offer;
 
+    /** What the objects of the answers take. */
+    long heapBytes;
+
     Gather(long id, ClientOperation owner, Detail detail, int need, boolean withSelf) {
         this.id = id;
         this.owner = owner;

@@ -34,6 +34,9 @@ final class Gathers {
         void onGathered(Gather gather);
 
         void onGatherFailed(Gather gather);
+
+        /** There is no memory for the answers. */
+        void onCrowded(Gather gather);
     }
 
     private final LaneState here;
@@ -208,7 +211,12 @@ final class Gathers {
 
     private void take(Gather gather, Answer answer) {
         gather.answers.add(answer);
-        if (gather.isComplete()) {
+        KvObject object = answer.object();
+        gather.heapBytes += object == null ? 0 : object.heapBytes();
+        if (!gather.owner.hold(here, gather.heapBytes)) {
+            drop(gather);
+            listener.onCrowded(gather);
+        } else if (gather.isComplete()) {
             drop(gather);
             listener.onGathered(gather);
         }

@@ -61,21 +61,21 @@ final class LedOperation extends ClientOperation implements Leading.Forwardable 
     public void answer(ClientReply reply) {
         if (!isAnswered()) {
             admission.operations.remove(id);
-            answer(here, reply);
+            end(here, admission, reply);
         }
     }
 
     @Override
-    public void routeAnew() {
-        postpone(null);
+    public boolean hold(long bytes, long expectedBytes) {
+        return isAnswered() || here.charges.hold(origin, bytes, expectedBytes);
     }
 
     @Override
-    public void postpone(@Nullable Failed atDeadline) {
+    public void routeAnew() {
         if (!isAnswered()) {
             hasLeft = true;
             admission.operations.remove(id);
-            admission.hold(origin, request, deadlineMs, atDeadline);
+            admission.hold(origin, request, deadlineMs);
         }
     }
 
@@ -90,6 +90,7 @@ final class LedOperation extends ClientOperation implements Leading.Forwardable 
         var peer = (Origin.Peer) origin;
         hasLeft = true;
         admission.operations.remove(id);
+        here.charges.onAnswered(origin);
         here.send(peer.node(), new Unconfirmed(peer.id(), shard, term, reply));
     }
 

@@ -74,6 +74,9 @@ final class Mutations {
         if (!OlderNodes.understand(write.request) && !here.table().has(Feature.LEADERS)) {
             return new Result.Refused(OlderNodes.TOO_OLD);
         }
+        if (!write.hold(here, heapBytes(write))) {
+            return new Result.Refused(Effort.CROWDED);
+        }
         write.judgedByMs = here.wallMs();
         Result result = write.request.id() == null && !Receipts.areIn(write.base) ? run(write) : runWithReceipts(write);
         if (result instanceof Result.Unchanged(ClientReply reply)
@@ -81,8 +84,17 @@ final class Mutations {
                 && vouches(write.operation, reply)) {
             result = storeAgain(write, reply);
         }
+        if (result instanceof Result.Written written && !write.hold(here, written.object.heapBytes())) {
+            // A few bytes, as in SETRANGE, can make a large value.
+            return new Result.Refused(Effort.CROWDED);
+        }
         Failed overLimit = result instanceof Result.Written written ? overLimit(write, written.object) : null;
         return overLimit == null ? result : new Result.Refused(overLimit);
+    }
+
+    /** The former object, and the new one unless that comes from the request, which is charged where it arrives. */
+    private static long heapBytes(WriteOperation write) {
+        return (write.operation instanceof Operation.Put ? 1L : 2L) * write.base.heapBytes();
     }
 
     /** Whether a command that may write has succeeded with a result, which a pop that finds nothing has not. */
@@ -169,7 +181,11 @@ final class Mutations {
     }
 
     private Result runProgram(WriteOperation write) {
-        Draft draft = new Draft(new OneKey(write), write.judgedByMs, here, new Effort());
+        Draft draft = new Draft(
+                new OneKey(write),
+                write.judgedByMs,
+                here,
+                new Effort((bytes, _) -> write.hold(here, heapBytes(write) + bytes)));
         // A horizon that a wrong clock has left far ahead would fail every watch of an absent key.
         long horizonMs = here.horizons.ms(write.shard);
         ClientReply reply = draft.run(write.request, horizonMs > write.judgedByMs ? 0 : horizonMs);

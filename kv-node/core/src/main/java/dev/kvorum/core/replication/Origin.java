@@ -6,9 +6,11 @@ import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.shard.memory.Charges;
+import org.jspecify.annotations.Nullable;
 
 /** Where the answer to a request goes. */
-sealed interface Origin {
+sealed interface Origin extends Charges.Payer {
 
     /** The answer goes to a client that is connected to this node. */
     record Door(long requestId) implements Origin {}
@@ -16,7 +18,13 @@ sealed interface Origin {
     /** The answer goes to another node, which forwarded the request. */
     record Peer(NodeId node, long id, Detour detour) implements Origin {}
 
+    @Override
+    default @Nullable NodeId receiver() {
+        return this instanceof Peer peer ? peer.node() : null;
+    }
+
     default void answer(LaneState here, ClientReply plain) {
+        here.charges.onAnswered(this);
         ClientReply reply = here.explanations.isIdle() ? plain : here.explanations.end(this, plain, here.ring());
         switch (this) {
             case Door(long requestId) -> here.emit(new ReplicationEffect.Reply(requestId, reply));

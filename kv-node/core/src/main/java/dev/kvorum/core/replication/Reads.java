@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
@@ -43,14 +44,16 @@ final class Reads {
     private final LaneState here;
     private final LocalObjects objects;
     private final Gathers gathers;
+    private final Admission admission;
     private final LongMap<ClientOperation> operations;
     private final Map<Key, ArrayDeque<ReadOperation>> repairs = new HashMap<>();
 
-    Reads(LaneState here, LocalObjects objects, Gathers gathers, LongMap<ClientOperation> operations) {
+    Reads(LaneState here, LocalObjects objects, Gathers gathers, Admission admission) {
         this.here = here;
         this.objects = objects;
         this.gathers = gathers;
-        this.operations = operations;
+        this.admission = admission;
+        this.operations = admission.operations;
     }
 
     void start(ReadOperation read) {
@@ -89,6 +92,10 @@ final class Reads {
                         : Failed.notApplied(
                                 ErrorCode.QUORUM_UNAVAILABLE,
                                 "fewer than " + gather.need + " replicas of shard " + read.shard + " can be read"));
+    }
+
+    void onCrowded(ReadOperation read) {
+        end(read, Effort.CROWDED);
     }
 
     private void answerIfCovered(ReadOperation read, Gather gather, KvObject object) {
@@ -360,8 +367,11 @@ final class Reads {
             end(read, new ClientReply.Value(object, wallMs, achieved));
             return;
         }
+        var effort = new Effort((bytes, _) -> read.hold(here, object.heapBytes() + bytes));
         Runnable run = () -> end(
-                read, Programs.read(read.request, object, here, wallMs, read.id).with(achieved));
+                read,
+                Programs.read(read.request, object, here, wallMs, read.id, effort)
+                        .with(achieved));
         if (here.deferrals.admits(read.request)) {
             run.run();
         } else {
@@ -373,6 +383,6 @@ final class Reads {
 
     private void end(ReadOperation read, ClientReply reply) {
         operations.remove(read.id);
-        read.answer(here, reply);
+        read.end(here, admission, reply);
     }
 }

@@ -165,6 +165,7 @@ final class Requests {
     private void goToHome(Origin origin, ClientRequest request, int shard, long deadlineMs, NodeId home) {
         if (origin instanceof Origin.Peer(NodeId node, long id, Detour detour) && detour == Detour.NONE) {
             here.explanations.forget(origin);
+            here.charges.onAnswered(origin);
             here.send(node, new NotHome(id, home));
         } else {
             forwards.start(origin, request, shard, deadlineMs, home);

@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
@@ -89,6 +90,9 @@ final class Writes {
             String why = "node " + here.self + " was fenced before the write's turn";
             end(write, Failed.notApplied(ErrorCode.FENCED, why));
         }
+        if (!write.hold(here, object.heapBytes())) {
+            end(write, Effort.CROWDED);
+        }
         if (write.isAnswered()) {
             objects.finish(write.key());
             return;
@@ -124,6 +128,11 @@ final class Writes {
         write.hasTakenOver = here.homes.isSelf(write.shard) && here.votes() && !write.readsTooFew;
         takeOverReads.rememberSlots(write, gather);
         commit(write);
+    }
+
+    void onCrowded(WriteOperation write) {
+        end(write, Effort.CROWDED);
+        objects.finish(write.key());
     }
 
     void onGatherFailed(WriteOperation write) {
@@ -450,6 +459,6 @@ final class Writes {
         if (!write.isRepeated) {
             here.audience.onAcknowledged(write.request, reply);
         }
-        write.answer(here, reply);
+        write.end(here, admission, reply);
     }
 }

@@ -140,6 +140,18 @@ public sealed interface ClientReply {
         };
     }
 
+    /** About the heap that the values in this reply take. */
+    default long heapBytes() {
+        return switch (this) {
+            case Value it -> 2L * it.object.valueBytes();
+            case ConditionFailed it -> 2L * it.object.valueBytes();
+            case Written it -> it.result.previous() == null ? 0 : it.result.loadedBytes();
+            case Ran it -> it.steps.stream().mapToLong(ClientReply::heapBytes).sum();
+            case Answered it -> Answer.heapBytes(it.answer);
+            case Failed _ -> 0;
+        };
+    }
+
     /** What the commands of this request have to tell other clients, in their order. */
     default List<Notice> notices() {
         return this instanceof Ran ran

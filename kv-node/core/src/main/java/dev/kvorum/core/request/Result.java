@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param number the new number after an increment, and the new length after an append. After a change of expiry it is
  *     the former expiry, 0 for never
  * @param previous the former value, if there was one and {@link Operation.WithPrevious} asked for it
- * @param loadedBytes the size of all values that the key had, by which a door paces its requests
+ * @param loadedBytes the size of all values that the key had
  */
 public record Result(boolean existed, long number, @Nullable Sibling previous, int loadedBytes) {
 

@@ -23,6 +23,7 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.shard.memory.Charges;
 import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
@@ -45,6 +46,7 @@ public final class LaneState implements ShardOutlook, Host {
     public final Timers timers = new Timers();
     public final Deferrals deferrals = new Deferrals(this::nextId);
     public final Clocks clocks = new Clocks();
+    public final Charges charges = new Charges();
     public Audience audience = Audience.NOBODY;
     public final Homes homes;
     public final Horizons horizons = new Horizons();

@@ -18,6 +18,7 @@ import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LocalObjects.Merge;
+import dev.kvorum.core.shard.memory.Charges;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Limits;
 import java.util.ArrayDeque;
@@ -35,6 +36,9 @@ public final class Replica {
 
     private static final int MOST_PARKED = 4_096;
 
+    /** So much may wait to be merged even if this node's own clients take all its memory. */
+    private static final int FREE_MERGING_BYTES = 1 << 20;
+
     /** A message that waits because its sender has a newer ring than this node. */
     record Parked(NodeId from, ReplicationMessage message, long sinceMs, long deadlineMs) {}
 
@@ -45,6 +49,8 @@ public final class Replica {
         void receive(NodeId from, ReplicationMessage message);
     }
 
+    private record Merging(NodeId receiver, long id) implements Charges.Payer {}
+
     private record PageFor(NodeId node, long id, int shard) {}
 
     private final LaneState here;
@@ -52,6 +58,7 @@ public final class Replica {
     private final LongMap<PageFor> scans = new LongMap<>();
     private final TreeMap<Integer, ArrayDeque<Parked>> parked = new TreeMap<>();
     private int parkedCount;
+    private long mergingBytes;
 
     public Replica(LaneState here, LocalObjects objects) {
         this.here = here;
@@ -60,13 +67,31 @@ public final class Replica {
 
     public void onWrite(NodeId from, WriteReplica write) {
         int shard = here.shardOf(write.key());
-        if (takes(from, write)) {
+        if (takes(from, write) && charge(from, write)) {
             objects.modify(new Merge(
                     write.key(),
                     write.object(),
                     write.durability(),
                     here.nowMs() + write.remainingMs(),
                     new AfterStore.AckTo(from, write.id(), shard, write.epoch())));
+        }
+    }
+
+    /** Homes do not wait for the slowest replica, so nothing else bounds the writes that wait here for a look-up. */
+    private boolean charge(NodeId from, WriteReplica write) {
+        int bytes = write.object().valueBytes();
+        if (mergingBytes > FREE_MERGING_BYTES && !here.charges.receive(new Merging(from, write.id()), 2L * bytes)) {
+            refuse(from, write.id(), Reason.OVERLOADED);
+            return false;
+        }
+        mergingBytes += bytes;
+        return true;
+    }
+
+    private void release(Merge merge) {
+        if (merge.after() instanceof AfterStore.AckTo ack) {
+            mergingBytes -= merge.incoming().valueBytes();
+            here.charges.onAnswered(new Merging(ack.node(), ack.id()));
         }
     }
 
@@ -94,6 +119,7 @@ public final class Replica {
     }
 
     public void onTurn(Merge merge, KvObject object) {
+        release(merge);
         if (merge.after() instanceof AfterStore.AckTo(NodeId from, long id, int shard, long epoch)
                 && !mayApply(from, id, shard, epoch, merge.deadlineMs())) {
             objects.finish(merge.key());
@@ -172,6 +198,7 @@ public final class Replica {
     }
 
     public void onTurnFailed(Merge merge) {
+        release(merge);
         objects.finish(merge.key());
     }
 

@@ -246,6 +246,17 @@ public final class KvObject {
         return object;
     }
 
+    /** About the heap that the object takes, which holds its values both plain and encoded. */
+    public int heapBytes() {
+        byte[] bytes = encoded;
+        return 2 * (bytes == null ? valueBytes() : bytes.length);
+    }
+
+    /** Frees the encoded form until it is needed again. */
+    public void forgetEncoded() {
+        encoded = null;
+    }
+
     /** The length of the encoded form, in bytes. */
     public int sizeBytes() {
         return encode().length;

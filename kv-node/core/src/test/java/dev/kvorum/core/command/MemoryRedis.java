@@ -132,7 +132,7 @@ public final class MemoryRedis {
 
     private Programs.Done runUntilLoaded(ClientRequest request) {
         Map<Key, KvObject> loaded = new LinkedHashMap<>();
-        Effort effort = new Effort();
+        Effort effort = new Effort((_, _) -> true);
         List<Key> missing = List.of(request.key());
         hlc++;
         for (runs = 1; !missing.isEmpty(); runs++) {

@@ -60,7 +60,7 @@ class ProgramsTest {
                         store::get,
                         new Programs.Times(hlc, 0, 0),
                         Host.of(BucketSettings.led("led")),
-                        new Effort()))
+                        new Effort((_, _) -> true)))
                 .keys();
         assertThat(missing).startsWith(A, B).allMatch(key -> key.slot() == A.slot() && key.baseBucket() == 3);
         assertThat(missing).extracting(Key::isHidden).containsExactly(false, false, true);
@@ -185,7 +185,7 @@ class ProgramsTest {
                 this::object,
                 new Programs.Times(hlc, hlc - 1, horizonMs),
                 Host.of(BucketSettings.led("led")),
-                new Effort());
+                new Effort((_, _) -> true));
         store.putAll(done.changed());
         assertThat(sent(done.reply())).isEqualTo(done.reply());
         return done.reply();

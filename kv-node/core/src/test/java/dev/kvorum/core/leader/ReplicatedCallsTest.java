@@ -3,7 +3,6 @@ package dev.kvorum.core.leader;
 import static dev.kvorum.core.leader.ThreeLanes.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.MemoryRedis;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.redis.Answer;
@@ -19,7 +18,6 @@ import dev.kvorum.core.ring.BucketSettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests Redis commands on three lanes, in both modes. */
 class ReplicatedCallsTest {
 
-    private static final BucketSettings LED = BucketSettings.led("default");
+    static final BucketSettings LED = BucketSettings.led("default");
     private static final Answer ONE = Answer.integer(1);
 
     static List<BucketSettings> buckets() {
@@ -87,28 +85,11 @@ class ReplicatedCallsTest {
         assertThat(answer(nodes, call("SADD", "key", "a"))).isEqualTo(Answer.integer(0));
     }
 
-    @Test
-    void largeReadsTakeTurnsAndLetSmallOnesPass() {
-        var nodes = new ThreeLanes(LED);
-        IntStream.range(0, 450).forEach(_ -> answer(nodes, call("RPUSH", "key", "x".repeat(10_000))));
-        nodes.run(1_000);
-        List<Long> reads = Stream.generate(() -> nodes.submit(0, call("LRANGE", "key", "0", "-1")))
-                .limit(4)
-                .toList();
-        long hurried = nodes.submit(0, call("LRANGE", "key", "0", "-1").withTimeoutMs(15));
-        long small = nodes.submit(0, call("LINDEX", "key", "200"));
-        nodes.run(0);
-        assertThat(nodes.isAnswered(small)).isTrue();
-        assertThat(reads).filteredOn(nodes::isAnswered).hasSize(1);
-        assertThat(reads).allMatch(read -> Answer.sizeBytes(MemoryRedis.answer(nodes.reply(read))) > 4_500_000);
-        assertThat(nodes.reply(hurried)).isEqualTo(Effort.CROWDED);
-    }
-
-    private static Answer answer(ThreeLanes nodes, ClientRequest request) {
+    static Answer answer(ThreeLanes nodes, ClientRequest request) {
         return MemoryRedis.answer(nodes.reply(nodes.submit(2, request)));
     }
 
-    private static ClientRequest call(String... words) {
+    static ClientRequest call(String... words) {
         boolean onlyReads = Objects.requireNonNull(Specs.named(words[0])).onlyReads();
         return ThreeLanes.request(KEY, new Operation.Call(Words.of(words), List.of(KEY), onlyReads, Grant.ALL));
     }

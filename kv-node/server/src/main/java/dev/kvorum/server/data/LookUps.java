@@ -2,6 +2,7 @@ package dev.kvorum.server.data;
 
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.storage.Read;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -21,6 +22,9 @@ final class LookUps {
     private static final long BATCH_NANOS = 2_000_000;
 
     private static final int MOST_BATCH_KEYS = 64;
+
+    /** The store bounds the bytes of a batch, so this bounds the values that no lane has charged yet. */
+    private static final int MAX_BATCHES = 16;
 
     /** After a batch that found this many keys, the loop does not try RocksDB's memory. */
     private static final int MANY_FOUND = 3;
@@ -46,6 +50,7 @@ final class LookUps {
         /** Never waits for the disk, and may answer {@link Read.NeedsIo} instead. */
         Read fromMemory(Key key);
 
+        /** Answers {@link Read.NeedsIo} for the keys that it has left out because the values are large. */
         void fromDisk(List<Miss> batch, Consumer<Answers> then);
 
         /** Runs the task when the loop has handled the inputs that wait now. */
@@ -54,7 +59,8 @@ final class LookUps {
 
     private final Store store;
     private final BiConsumer<Miss, Read> listener;
-    private List<Miss> misses = new ArrayList<>();
+    private final ArrayDeque<Miss> misses = new ArrayDeque<>();
+    private int batchesInFlight;
     private boolean triesMemory = true;
     private int mostKeys = MOST_BATCH_KEYS;
 
@@ -92,22 +98,37 @@ final class LookUps {
     }
 
     private void send() {
-        List<Miss> all = misses;
-        misses = new ArrayList<>();
-        int batches = Math.ceilDiv(all.size(), mostKeys);
-        for (int i = 0; i < batches; i++) {
-            List<Miss> batch = all.subList(all.size() * i / batches, all.size() * (i + 1) / batches);
+        while (!misses.isEmpty() && batchesInFlight < MAX_BATCHES) {
+            int size = misses.size() / Math.ceilDiv(misses.size(), mostKeys);
+            List<Miss> batch = new ArrayList<>(size);
+            while (batch.size() < size) {
+                batch.add(misses.remove());
+            }
+            batchesInFlight++;
             store.fromDisk(batch, answers -> onAnswers(batch, answers));
         }
     }
 
     private void onAnswers(List<Miss> batch, Answers answers) {
         resize(answers.nanos() / batch.size());
+        boolean wereAllBusy = batchesInFlight-- == MAX_BATCHES;
+        int unread = 0;
         int found = 0;
         for (int i = 0; i < batch.size(); i++) {
             Read read = answers.reads().get(i);
             found += read instanceof Read.Found ? 1 : 0;
-            listener.accept(batch.get(i), read);
+            if (read instanceof Read.NeedsIo) {
+                unread++;
+                misses.addFirst(batch.get(i));
+            } else {
+                listener.accept(batch.get(i), read);
+            }
+        }
+        if (unread > 0) {
+            mostKeys = Math.clamp(batch.size() - (long) unread, 1, mostKeys);
+        }
+        if (wereAllBusy || unread > 0) {
+            send();
         }
         triesMemory = found < MANY_FOUND;
         if (credit < 0) {

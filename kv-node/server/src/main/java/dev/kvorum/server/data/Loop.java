@@ -28,6 +28,7 @@ import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.memory.LaneMemory;
 import dev.kvorum.server.peer.Outbox;
 import dev.kvorum.server.peer.PeerLink;
 import dev.kvorum.server.peer.PeerLinks;
@@ -48,8 +49,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -119,7 +118,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private final Budget budget;
     private final Map<Long, ReplySink> sinks = new HashMap<>();
     private final Map<Long, Consumer<WatchMessage.Answer>> askers = new HashMap<>();
-    private final Queue<LoopInput> handed = new ConcurrentLinkedQueue<>();
+    private final HandedInputs handed;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final EnumMap<Event, long[]> events = new EnumMap<>(Event.class);
     private final OwnThread thread;
@@ -146,6 +145,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         this.thread = new OwnThread(node::onBug);
         this.outbox = new Outbox(context, this::syncedCommit, budget.peers());
         this.budget = budget;
+        this.handed = new HandedInputs(budget.work());
         for (Event event : Event.values()) {
             events.put(event, new long[1]);
         }
@@ -165,7 +165,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         data = new LaneLoop(number, lanes, machines, this);
         machines().forEach(machine -> machine.speakTo(node.broker()));
         machines().forEach(machine -> machine.scheduleBy(new LaneTurns(turn, this::step)));
-        store = new StoreAccess(vertx, storage, new ObjectCache(cacheBytes), this, budget.objects());
+        machines().forEach(machine -> machine.chargeTo(new LaneMemory(budget, outbox::waitingBytes)));
+        store = new StoreAccess(vertx, storage, new ObjectCache(cacheBytes), this);
         onTick();
     }
 

@@ -16,7 +16,6 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.data.LookUps.Miss;
-import dev.kvorum.server.memory.ObjectSize;
 import dev.kvorum.server.thread.Workers;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.PageLimits;
@@ -28,9 +27,12 @@ import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.rocks.StoredKey;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,14 +50,20 @@ final class StoreAccess {
      */
     private static final PageLimits PAGE = new PageLimits(256, 1 << 20);
 
+    /** A lane charges an object only after the step that asked for it, and one step can ask for thousands. */
+    private static final int MAX_BURST_BYTES = 1 << 20;
+
     private final Vertx vertx;
     private final NodeStorage storage;
     private final ObjectCache cache;
     private final Loop loop;
-    private final ObjectSize sizes;
+
     private final LookUps lookUps;
     final NoteAccess notes;
     final Pins pins;
+    private final ArrayDeque<ReplicationEffect.Load> deferred = new ArrayDeque<>();
+    private long burstBytes;
+    private boolean isBurstDue;
     private boolean waking;
 
     /** What is found within {@link #load} was in memory, because the event loop never waits for the disk. */
@@ -67,8 +75,7 @@ final class StoreAccess {
      */
     private boolean refusing;
 
-    StoreAccess(Vertx vertx, NodeStorage storage, ObjectCache cache, Loop loop, ObjectSize sizes) {
-        this.sizes = sizes;
+    StoreAccess(Vertx vertx, NodeStorage storage, ObjectCache cache, Loop loop) {
         this.vertx = vertx;
         this.storage = storage;
         this.cache = cache;
@@ -129,6 +136,36 @@ final class StoreAccess {
     }
 
     void load(long loadId, Key key) {
+        if (burstBytes < MAX_BURST_BYTES && deferred.isEmpty()) {
+            lookUp(loadId, key);
+            return;
+        }
+        deferred.add(new ReplicationEffect.Load(loadId, key));
+        if (!isBurstDue) {
+            loadDeferredSoon();
+        }
+    }
+
+    private void loadDeferredSoon() {
+        isBurstDue = true;
+        var context = (ContextInternal) loop.context();
+        // Unlike a plain task, a scheduled one lets the loop serve its sockets and timers first.
+        var _ = context.nettyEventLoop().schedule(() -> context.dispatch(this::loadDeferred), 0, TimeUnit.NANOSECONDS);
+    }
+
+    private void loadDeferred() {
+        burstBytes = 0;
+        while (burstBytes < MAX_BURST_BYTES && !deferred.isEmpty()) {
+            ReplicationEffect.Load load = deferred.remove();
+            lookUp(load.loadId(), load.key());
+        }
+        isBurstDue = false;
+        if (!deferred.isEmpty()) {
+            loadDeferredSoon();
+        }
+    }
+
+    private void lookUp(long loadId, Key key) {
         byte[] stored = stored(key);
         byte[] cached = cache.get(stored);
         source = Source.MEMORY;
@@ -168,7 +205,7 @@ final class StoreAccess {
      * reporting the key as absent would hide the loss.
      */
     private void loaded(long loadId, byte[] value) {
-        sizes.note(value.length);
+        burstBytes += value.length;
         KvObject object;
         try {
             object = KvObject.decode(value);

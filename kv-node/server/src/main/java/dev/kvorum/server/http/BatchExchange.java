@@ -68,7 +68,10 @@ final class BatchExchange {
             KeyExchange.describe(request, first, reply);
             if (reply instanceof ClientReply.Failed failed) {
                 Answers.problem(request, Problem.of(failed));
+            } else if (program.onlyReads() && !holding.tryResize(reply.heapBytes())) {
+                Answers.problem(request, BodyReader.NO_ROOM);
             } else {
+                holding.release();
                 onRan((ClientReply.Ran) reply);
             }
         });

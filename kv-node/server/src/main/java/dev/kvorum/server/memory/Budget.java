@@ -8,11 +8,9 @@ package dev.kvorum.server.memory;
  *     replies that wait for their turn
  * @param replies the direct memory for replies that the clients' sockets have not taken yet
  * @param peers the direct memory for messages that the sockets to other nodes have not taken yet
- * @param loadedBytes the size of the stored objects that requests in flight may have loaded. They take about twice as
- *     much heap, because replicas answer with copies
- * @param objects the size to expect of such an object
+ * @param work the heap for what requests have loaded, and for their answers until a connection or link has them
  */
-public record Budget(Allowance clients, Allowance replies, Allowance peers, long loadedBytes, ObjectSize objects) {
+public record Budget(Allowance clients, Allowance replies, Allowance peers, Allowance work, Overdraft overdraft) {
 
     /** What an open connection of a client is charged, with the objects of Netty and Vert.x. */
     public static final int CONNECTION_BYTES = 4_096;
@@ -29,8 +27,8 @@ public record Budget(Allowance clients, Allowance replies, Allowance peers, long
                 new Allowance(clientBytes),
                 new Allowance(Math.min(networkBytes, clientBytes) / 4),
                 new Allowance(networkBytes / 2),
-                clientBytes / 6,
-                new ObjectSize());
+                new Allowance(clientBytes / 4),
+                new Overdraft());
     }
 
     /**

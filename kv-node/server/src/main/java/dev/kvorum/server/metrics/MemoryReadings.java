@@ -8,7 +8,8 @@ import java.util.List;
 public final class MemoryReadings {
 
     private static final String LIMIT = "memory_limit_bytes";
-    private static final String LIMIT_HELP = "The size of a part of the memory budget: clients, replies or peers.";
+    private static final String LIMIT_HELP =
+            "The size of a part of the memory budget: clients, work, replies or peers.";
     private static final String USED = "memory_used_bytes";
     private static final String USED_HELP = "What is taken of a part of the memory budget.";
 
@@ -21,8 +22,16 @@ public final class MemoryReadings {
                 Reading.of(
                         LIMIT, LIMIT_HELP, "part", "replies", budget.replies().mostBytes()),
                 Reading.of(LIMIT, LIMIT_HELP, "part", "peers", budget.peers().mostBytes()),
+                Reading.of(LIMIT, LIMIT_HELP, "part", "work", budget.work().mostBytes()),
                 Reading.of(USED, USED_HELP, "part", "clients", budget.clients().usedBytes()),
                 Reading.of(USED, USED_HELP, "part", "replies", budget.replies().usedBytes()),
-                Reading.of(USED, USED_HELP, "part", "peers", budget.peers().usedBytes()));
+                Reading.of(USED, USED_HELP, "part", "peers", budget.peers().usedBytes()),
+                Reading.of(USED, USED_HELP, "part", "work", workBytes(budget)));
+    }
+
+    /** The overdraft shows as a whole further part, because its request is not measured. */
+    private static long workBytes(Budget budget) {
+        return budget.work().usedBytes()
+                + (budget.overdraft().isTaken() ? budget.work().mostBytes() : 0);
     }
 }

@@ -4,15 +4,12 @@ import dev.kvorum.server.admin.AdminDoor;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.door.GatedRequests;
-import dev.kvorum.server.door.PacedRequests;
 import dev.kvorum.server.http.HttpDoor;
-import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.SlotMeter;
 import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.Sockets;
 import dev.kvorum.server.resp.RespDoor;
-import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
 import dev.kvorum.server.volume.ClosedMark;
@@ -160,12 +157,10 @@ public final class NodeServer {
 
     private Future<Void> openClientDoors(Loop loop) {
         SlotMeter slots = metrics.slotMeter();
-        Budget budget = config.doors().budget();
-        long loadedBytes = budget.loadedBytes() / process.loops().size();
-        var paced = new PacedRequests(loadedBytes, budget.objects(), Clock::nowMs, loop);
+
         var requests = new GatedRequests(config.doors().now().gate(), (request, sink) -> {
             slots.asked(request.key());
-            paced.submit(request, sink);
+            loop.submit(request, sink);
         });
         HttpDoor http = new HttpDoor(vertx, config.doors(), requests, process, metrics.meter("http"));
         RespDoor resp = new RespDoor(vertx, config.doors(), requests, process, metrics.meter("resp"));

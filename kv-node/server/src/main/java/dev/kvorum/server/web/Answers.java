@@ -2,6 +2,7 @@ package dev.kvorum.server.web;
 
 import dev.kvorum.server.json.Problem;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -12,6 +13,9 @@ import io.vertx.core.http.HttpServerResponse;
 public final class Answers {
 
     private static final String JSON = "application/json";
+
+    /** An answer up to this size is neither refused nor sent in pieces. */
+    private static final int SMALL_BYTES = 16 << 10;
 
     private Answers() {}
 
@@ -37,13 +41,42 @@ public final class Answers {
         if (response.ended() || response.closed()) {
             return;
         }
+        WebMemory memory = body.length > SMALL_BYTES ? WebMemory.of(request) : null;
+        if (memory != null && status < 400 && request.method().equals(HttpMethod.GET) && !memory.hasRoomForAnswer()) {
+            response.headers().remove(HttpHeaders.ETAG).remove("Kvorum-Context");
+            sendProblem(request, BodyReader.NO_ROOM);
+            return;
+        }
         response.setStatusCode(status).putHeader(HttpHeaders.CONTENT_TYPE, contentType);
         response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
         if (request.method().equals(HttpMethod.HEAD)) {
             charge(request, response.end(), 0);
+        } else if (memory != null && body.length > memory.pieceBytes()) {
+            Promise<Void> sent = Promise.promise();
+            memory.awaitSent(sent.future(), body.length);
+            sendPieces(response, memory, body, 0, sent);
         } else {
             charge(request, response.end(Buffer.buffer(body)), body.length);
         }
+    }
+
+    private static void sendPieces(
+            HttpServerResponse response, WebMemory memory, byte[] body, int from, Promise<Void> sent) {
+        if (response.closed()) {
+            sent.complete();
+            return;
+        }
+        int length = Math.min(body.length - from, memory.pieceBytes());
+        Buffer piece = Buffer.buffer(length).appendBytes(body, from, length);
+        if (from + length == body.length) {
+            response.end(piece).onComplete(sent);
+        } else {
+            // A write may complete at once, so a direct call could overflow the stack.
+            response.write(piece)
+                    .onFailure(sent::fail)
+                    .onSuccess(taken -> memory.later(() -> sendPieces(response, memory, body, from + length, sent)));
+        }
+        memory.onPiece();
     }
 
     public static void empty(HttpServerRequest request, int status) {

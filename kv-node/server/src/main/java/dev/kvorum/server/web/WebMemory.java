@@ -83,6 +83,26 @@ final class WebMemory {
         return closed || bodies.tryResizeFully(bodies.bytes() + bytes);
     }
 
+    /** Whether a large answer to a read may be kept. One always may while memory is to spare, whatever its size. */
+    boolean hasRoomForAnswer() {
+        return budget.clients().hasSpare();
+    }
+
+    /** How much of a long answer the socket gets at a time, for which it needs direct memory. */
+    int pieceBytes() {
+        return budget.replies().hasSpare() ? 128 << 10 : 8 << 10;
+    }
+
+    /** The socket has taken a piece of a long answer, and has got the next. */
+    void onPiece() {
+        movedAtMs = WebPeer.nowMs();
+        addToAnswers(0);
+    }
+
+    void later(Runnable task) {
+        channel.eventLoop().execute(task);
+    }
+
     /** Charges an answer with a body of this size until the socket has taken it. */
     void awaitSent(Future<Void> sent, int bodyBytes) {
         if (closed) {

@@ -97,7 +97,7 @@ class MemoryTest {
         StoreConfig store = memory.shareOut(FORMULAS);
         Budget budget = memory.budget(doors.clientMemoryBytes(), store);
         long queues = loops * doors.requestQueueBytes() + memory.writeQueueBytes();
-        assertThat(budget.clients().mostBytes() + 2 * budget.loadedBytes() + queues)
+        assertThat(budget.clients().mostBytes() + budget.work().mostBytes() + queues)
                 .isLessThan(memory.heapBytes() / 5 * 4);
         assertThat(2 * budget.replies().mostBytes() + budget.peers().mostBytes() + store.objectCacheBytes())
                 .isLessThanOrEqualTo(memory.outsideHeapBytes());

@@ -91,7 +91,7 @@ class FifthFormatIT {
                 this::object,
                 new Programs.Times(revision + 1, revision, 0),
                 Host.PLAIN,
-                new Effort());
+                new Effort((_, _) -> true));
 
         assertThat(Objects.requireNonNull(new FoundingDocument(storage).load())
                         .document()

@@ -115,7 +115,7 @@ class SixthFormatIT {
         long revision = object(request.key()).highestHlc();
         var times = new Programs.Times(revision + 1, revision, 0);
         Host host = Host.of(settings(request.key().baseBucket()));
-        var done = (Programs.Done) Programs.run(request, this::object, times, host, new Effort());
+        var done = (Programs.Done) Programs.run(request, this::object, times, host, new Effort((_, _) -> true));
         return text(((ClientReply.Answered) done.reply()).answer());
     }
 

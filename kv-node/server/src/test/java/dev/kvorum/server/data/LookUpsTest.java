@@ -100,6 +100,14 @@ class LookUpsTest {
         assertThat(store.batches).containsExactly(32, 32);
     }
 
+    @Test
+    void fewBatchesAreInFlightAndKeysThatOneLeavesOutAreAskedAgain() {
+        store.maxFound = 3;
+        turn(2_000);
+        assertThat(answers.values()).containsOnly(FOUND);
+        assertThat(store.peakInFlight).isEqualTo(16);
+    }
+
     /** Keeps the batches of the last turn only. */
     private void turns(int count, int misses) {
         for (int i = 0; i < count; i++) {
@@ -127,6 +135,9 @@ class LookUpsTest {
         IntFunction<Read> content = number -> FOUND;
         long nanosPerKey = 15_000;
         int tries;
+        int maxFound = Integer.MAX_VALUE;
+        int inFlight;
+        int peakInFlight;
 
         @Override
         public Read fromMemory(Key key) {
@@ -137,8 +148,14 @@ class LookUpsTest {
         @Override
         public void fromDisk(List<Miss> batch, Consumer<Answers> then) {
             batches.add(batch.size());
-            List<Read> reads = batch.stream().map(miss -> read(miss.key())).toList();
-            tasks.add(() -> then.accept(new Answers(reads, nanosPerKey * batch.size())));
+            List<Read> reads = batch.stream()
+                    .map(miss -> batch.indexOf(miss) < maxFound ? read(miss.key()) : new Read.NeedsIo())
+                    .toList();
+            peakInFlight = Math.max(peakInFlight, ++inFlight);
+            tasks.add(() -> {
+                inFlight--;
+                then.accept(new Answers(reads, nanosPerKey * batch.size()));
+            });
         }
 
         private Read read(Key key) {

@@ -123,7 +123,7 @@ public final class MapRequests implements Requests {
                 key -> objects.getOrDefault(key, KvObject.ABSENT),
                 new Programs.Times(lastHlc, 0, 0),
                 Host.of(BucketSettings.led("default")),
-                new Effort());
+                new Effort((_, _) -> true));
         objects.putAll(done.changed());
         return done.reply();
     }

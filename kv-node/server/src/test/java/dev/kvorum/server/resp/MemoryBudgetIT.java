@@ -147,6 +147,22 @@ class MemoryBudgetIT {
     }
 
     @Test
+    void aConnectionThatOwesNothingIsServedWhileOthersTakeTheMemory() {
+        open(16 * MIB, Map.of());
+        budget.replies().add(budget.replies().mostBytes() - 100_000);
+        try (RawSocket socket = new RawSocket(port)) {
+            assertThat(socket.send("SET k " + VALUE + "\r\n").read(5)).isEqualTo("+OK\r\n");
+            assertReplies(socket.send("GET k\r\n".repeat(20)), bulk(VALUE), 20);
+            assertReplies(
+                    socket.send("MGET" + " k".repeat(50) + "\r\n"),
+                    "*50\r\n" + bulk(VALUE).repeat(50),
+                    1);
+            assertThat(socket.send("PING\r\n").read(7)).isEqualTo("+PONG\r\n");
+        }
+        budget.replies().add(100_000 - budget.replies().mostBytes());
+    }
+
+    @Test
     void aConnectionForWhichThereIsNoMemoryIsTurnedAway() {
         open(4 * MIB, Map.of());
         budget.clients().add(4L * MIB);

@@ -37,6 +37,9 @@ import org.rocksdb.WriteOptions;
  */
 public final class RocksStore implements AutoCloseable {
 
+    /** {@link #getReadable} leaves out further values once it has found this many bytes. */
+    public static final int MAX_BATCH_BYTES = 384 << 10;
+
     private static final String LIVE_DATA = "rocksdb.estimate-live-data-size";
     private static final String LIVE_TABLES = "rocksdb.live-sst-files-size";
 
@@ -49,6 +52,7 @@ public final class RocksStore implements AutoCloseable {
     private final Map<Family, ColumnFamilyHandle> families = new EnumMap<>(Family.class);
     private final ReadOptions fromMemory;
     private final ReadOptions fromAnywhere;
+    private final ReadOptions inBatch;
     private final CompactRangeOptions manualCompactions;
     private FileSizes sizes;
 
@@ -63,6 +67,7 @@ public final class RocksStore implements AutoCloseable {
             nameFamilies(opened.subList(1, opened.size()));
             this.fromMemory = handles.own(new ReadOptions()).setReadTier(ReadTier.BLOCK_CACHE_TIER);
             this.fromAnywhere = handles.own(new ReadOptions());
+            this.inBatch = handles.own(new ReadOptions()).setValueSizeSoftLimit(MAX_BATCH_BYTES);
             this.manualCompactions = handles.own(new CompactRangeOptions())
                     .setExclusiveManualCompaction(false)
                     .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
@@ -196,7 +201,7 @@ public final class RocksStore implements AutoCloseable {
      * that the key is absent</b>: RocksDB's Java API also returns it for a key that it failed to read.
      */
     public List<? extends byte @Nullable []> getReadable(Family family, List<byte[]> keys) throws RocksDBException {
-        return database.multiGetAsList(fromAnywhere, Collections.nCopies(keys.size(), family(family)), keys);
+        return database.multiGetAsList(inBatch, Collections.nCopies(keys.size(), family(family)), keys);
     }
 
     /**

@@ -54,6 +54,7 @@ import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.shard.Table;
 import dev.kvorum.core.shard.Timers;
+import dev.kvorum.core.shard.memory.NodeMemory;
 import dev.kvorum.core.step.Machine;
 import dev.kvorum.core.turn.Scheduler;
 import dev.kvorum.core.version.KvObject;
@@ -154,6 +155,11 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         here.deferrals.scheduleBy(scheduler);
     }
 
+    /** Sets the memory to which requests are charged. Must be called before the first {@link #step}. */
+    public void chargeTo(NodeMemory memory) {
+        here.charges.limitTo(memory);
+    }
+
     /** The number of client requests that are not answered yet. */
     public int operationsInFlight() {
         return coordinator.operationsInFlight();
@@ -229,6 +235,10 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             }
             leaders.takeOwnMessages();
             objects.runReady();
+            if (here.charges.resume(nowMs)) {
+                leaders.takeOwnMessages();
+                objects.runReady();
+            }
         } finally {
             here.endStep();
         }

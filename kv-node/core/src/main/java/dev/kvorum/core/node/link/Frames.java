@@ -24,6 +24,9 @@ public final class Frames {
     /** The size of the length and the checksum before the content of a frame. */
     static final int PREFIX_BYTES = 8;
 
+    /** A larger buffer is given up after its frame, or each link would keep the size of its largest answer. */
+    private static final int MAX_KEPT_BYTES = 1 << 20;
+
     private final CRC32C checksum = new CRC32C();
     private byte[] bytes = new byte[4_096];
     private int start;
@@ -77,7 +80,11 @@ public final class Frames {
             throw new MalformedException("a frame of " + length + " bytes whose checksum does not match");
         }
         start += Integer.BYTES + length;
-        return new WireReader(bytes, from, length - Integer.BYTES);
+        var content = new WireReader(bytes, from, length - Integer.BYTES);
+        if (bytes.length > MAX_KEPT_BYTES && end - start < MAX_KEPT_BYTES / 2) {
+            moveTo(new byte[MAX_KEPT_BYTES / 2]);
+        }
+        return content;
     }
 
     private void makeRoom(int more) {
@@ -87,12 +94,15 @@ public final class Frames {
         }
         if (bytes.length - end < more) {
             int held = end - start;
-            byte[] target =
-                    held + more <= bytes.length / 2 ? bytes : new byte[Math.max(bytes.length, 2 * (held + more))];
-            System.arraycopy(bytes, start, target, 0, held);
-            bytes = target;
-            start = 0;
-            end = held;
+            int capacity = held + more + Math.min(held + more, MAX_KEPT_BYTES);
+            moveTo(capacity <= bytes.length ? bytes : new byte[capacity]);
         }
+    }
+
+    private void moveTo(byte[] target) {
+        System.arraycopy(bytes, start, target, 0, end - start);
+        bytes = target;
+        end -= start;
+        start = 0;
     }
 }

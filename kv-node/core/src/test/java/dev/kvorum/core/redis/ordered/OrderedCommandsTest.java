@@ -129,7 +129,8 @@ class OrderedCommandsTest {
             return redis.store.getOrDefault(key, KvObject.ABSENT);
         };
         Host host = Host.of(BucketSettings.led("redis"));
-        var done = (Programs.Done) Programs.run(request, load, new Programs.Times(now, now - 1, 0), host, new Effort());
+        var done = (Programs.Done)
+                Programs.run(request, load, new Programs.Times(now, now - 1, 0), host, new Effort((_, _) -> true));
         assertThat(MemoryRedis.answer(done.reply())).isNotInstanceOf(Answer.Failure.class);
         return (int) loaded.stream().distinct().count() - 1;
     }

@@ -54,7 +54,7 @@ final class KeyReply implements ReplySink {
         try {
             Reply reply = manner.reply(shape, answer);
             pending.set(
-                    connection.output().mayKeep(reply.sizeBytes())
+                    connection.output().mayKeep(reply.sizeBytes(), operation)
                             ? reply
                             : manner.reply(shape, RespOutput.noRoomFor(operation)));
             if (asksValue) {

@@ -265,7 +265,7 @@ public final class ManyKeysReply extends PendingReply {
             holding.release();
             connection.session().noteIfSlow(user, command, null, startNs, System.nanoTime());
         }
-        boolean fits = total != Total.VALUES || connection.output().mayKeep(bytes(newest(answer)));
+        boolean fits = total != Total.VALUES || mayKeep(bytes(newest(answer)));
         ClientReply reply = fits ? answer : RespOutput.noRoomFor(READ);
         Sibling newest = newest(reply);
         live += wasLive(reply) ? 1 : 0;
@@ -275,8 +275,24 @@ public final class ManyKeysReply extends PendingReply {
             connection.output().keep(bytes(newest));
         }
         ClientReply.Failed failed = reply.failure();
-        failure = failure == null ? failed : failure;
+        if (failure == null && failed != null) {
+            failure = failed;
+            dropValues();
+        }
         applied |= reply instanceof ClientReply.Written || (failed != null && failed.outcome() == Outcome.UNKNOWN);
+    }
+
+    /** A list that has begun may use the reserve, because it can only fail by closing the connection. */
+    private boolean mayKeep(int bytes) {
+        RespOutput output = connection.output();
+        return failure == null && (listOpen ? output.mayKeepInReserve(bytes) : output.mayKeep(bytes));
+    }
+
+    private void dropValues() {
+        for (int place = written; place < values.length; place++) {
+            connection.output().drop(bytes(values[place]));
+            values[place] = null;
+        }
     }
 
     /**
@@ -338,9 +354,7 @@ public final class ManyKeysReply extends PendingReply {
         } else {
             out.error(manner.line(failed));
         }
-        for (; written < keys.length; written++) {
-            connection.output().drop(bytes(values[written]));
-        }
+        written = keys.length;
         abandon();
     }
 

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespWriter;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ public abstract class PendingReply {
     /** A reply that is written whole, once it is known and the replies to earlier commands are written. */
     public static final class Later extends PendingReply {
 
+        /** Above the size of any published message, which no error may replace. */
+        private static final int MAX_UNASKED_BYTES = 256 << 10;
+
         private final RespOutput output;
         private @Nullable Reply reply;
 
@@ -35,8 +39,9 @@ public abstract class PendingReply {
         }
 
         void set(Reply known) {
-            reply = known;
-            output.keep(known.sizeBytes());
+            boolean fits = known.sizeBytes() <= MAX_UNASKED_BYTES || output.mayKeepInReserve(known.sizeBytes());
+            reply = fits ? known : Reply.error(ErrorLines.of(RespOutput.REPLY_LOST));
+            output.keep(reply.sizeBytes());
         }
 
         @Override

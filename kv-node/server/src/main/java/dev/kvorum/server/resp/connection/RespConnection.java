@@ -225,7 +225,8 @@ public final class RespConnection {
         } else if (owed.isEmpty() && idleMs > 0 && nowMs - lastReadMs > idleMs) {
             endWhenAnswered();
         } else if (held && !closed) {
-            intake.hold();
+            // No event of this connection says that other clients have given memory back.
+            onDrained();
         }
     }
 
@@ -405,6 +406,7 @@ public final class RespConnection {
             }
             owed.removeFirst();
         }
+        output.afterWriting();
         if (!inTurn && !flushDue && (wrote || held)) {
             flushDue = true;
             loop.flushLater(this);

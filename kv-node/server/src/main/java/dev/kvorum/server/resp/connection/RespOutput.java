@@ -9,9 +9,11 @@ import dev.kvorum.server.resp.wire.RespClient;
 import dev.kvorum.server.resp.wire.RespParser;
 import dev.kvorum.server.resp.wire.RespWriter;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.vertx.core.internal.net.NetSocketInternal;
+import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +21,16 @@ import org.jspecify.annotations.Nullable;
  * {@link Budget}. It counts encoded replies, replies that wait behind an earlier one, and values that are still being
  * read from the store. No further request begins without room for its value. The size of a value that is still being
  * read is estimated from the largest recent ones; at first the largest possible size is assumed.
+ *
+ * <p>Direct memory is scarce, so the socket gets only a little at a time. The rest of a long reply waits on the heap.
  */
 final class RespOutput {
+
+    static final ClientReply.Failed REPLY_LOST = ClientReply.Failed.unknown(
+            ErrorCode.OVERLOADED, "the command has run, but this node has no memory for its reply");
+
+    private static final ClientReply.Failed NO_ROOM = ClientReply.Failed.notApplied(
+            ErrorCode.OVERLOADED, "this node has no memory for the reply; ask for less at a time");
 
     private static final int FIRST_BYTES = 512;
     private static final int LAST_MOST_BYTES = 65_536;
@@ -28,6 +38,9 @@ final class RespOutput {
 
     /** The limit in place of {@code outputBufferBytes} while the node's budget is tight. */
     private static final int TIGHT_BYTES = 16_384;
+
+    /** A reply up to this size is never refused, because the error would be no smaller. */
+    private static final int TINY_BYTES = 256;
 
     private final NetSocketInternal socket;
     private final Channel channel;
@@ -38,6 +51,11 @@ final class RespOutput {
     private final Holding encoded;
     private final Holding kept;
     private final int mostBytes;
+
+    /** Encoded replies that come before those in {@link #out}. */
+    private final ArrayDeque<ByteBuf> backlog = new ArrayDeque<>();
+
+    private long backlogBytes;
     private @Nullable ByteBuf out;
     private @Nullable RespWriter writer;
     private int lastBytes = FIRST_BYTES;
@@ -70,7 +88,7 @@ final class RespOutput {
     }
 
     RespWriter writer() {
-        return muted ? new RespWriter(Unpooled.buffer(), client) : audibleWriter();
+        return muted ? new RespWriter(Unpooled.buffer(), client, Unpooled::buffer) : audibleWriter();
     }
 
     /** While the output is muted, all that goes to {@link #writer} is discarded. */
@@ -83,18 +101,38 @@ final class RespOutput {
     }
 
     RespWriter audibleWriter() {
-        if (out != null && out.readableBytes() > LAST_MOST_BYTES) {
-            // Send a large buffer now, because writing more could make Netty double its size.
-            flush();
-        }
         RespWriter open = writer;
         if (open == null) {
-            ByteBuf fresh = channel.alloc().directBuffer(lastBytes);
-            open = new RespWriter(fresh, client);
-            out = fresh;
+            open = new RespWriter(allocate(), client, this::nextBuffer);
             writer = open;
         }
         return open;
+    }
+
+    private ByteBuf allocate() {
+        boolean isScarce =
+                lastBytes > Budget.CONNECTION_BYTES && !budget.replies().hasSpare();
+        ByteBuf fresh = channel.alloc().directBuffer(isScarce ? FIRST_BYTES : lastBytes);
+        out = fresh;
+        return fresh;
+    }
+
+    private ByteBuf nextBuffer() {
+        RespWriter open = writer;
+        flush();
+        writer = open;
+        return allocate();
+    }
+
+    /** Charges a buffer that waits for the end of the turn, in which thousands of connections may get a reply. */
+    void afterWriting() {
+        ByteBuf open = out;
+        if (open != null && open.capacity() > Budget.CONNECTION_BYTES) {
+            encoded.resize(unsentBytes + open.capacity());
+            if (!budget.replies().hasSpare()) {
+                flush();
+            }
+        }
     }
 
     /** Whether the replies encoded but not yet sent exceed the output limit, so that further ones must wait. */
@@ -104,10 +142,12 @@ final class RespOutput {
 
     /**
      * Whether one more command such as {@code GET} may begin: its value, at the size estimated from recent ones, must
-     * fit into the client's limit for unread replies.
+     * fit into the client's limit for unread replies. A connection that owes nothing always has room,
+     * because no reply of its own would end its wait.
      */
     boolean hasRoom() {
-        return !exceedsLimit(writtenBytes() + keptBytes + (asked + 1L) * expectedBytes);
+        return (asked == 0 && keptBytes == 0 && writtenBytes() == 0)
+                || !exceedsLimit(writtenBytes() + keptBytes + (asked + 1L) * expectedBytes);
     }
 
     /**
@@ -130,15 +170,23 @@ final class RespOutput {
 
     /** Whether there is memory for a reply, which may be far larger than its estimate. If so, {@link #keep} follows. */
     boolean mayKeep(int bytes) {
-        return bytes <= TIGHT_BYTES || ((bytes <= mostBytes || !budget.isTight()) && kept.tryResize(keptBytes + bytes));
+        return bytes <= TIGHT_BYTES ? mayKeepInReserve(bytes) : kept.tryResize(backlogBytes + keptBytes + bytes);
+    }
+
+    /** The same for the reply to an operation. That of a write may use the reserve: it cannot be asked again. */
+    boolean mayKeep(int bytes, Operation operation) {
+        return mayKeep(bytes) || (!operation.onlyReads() && mayKeepInReserve(bytes));
+    }
+
+    boolean mayKeepInReserve(int bytes) {
+        return bytes <= TINY_BYTES
+                || keptBytes + bytes <= TIGHT_BYTES
+                || kept.tryResizeFully(backlogBytes + keptBytes + bytes);
     }
 
     /** What the client gets in place of a reply for which there is no memory. */
     static ClientReply.Failed noRoomFor(Operation operation) {
-        String detail = "this node has no memory for the reply; ask for less at a time";
-        return operation.onlyReads()
-                ? ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, detail)
-                : ClientReply.Failed.unknown(ErrorCode.OVERLOADED, detail);
+        return operation.onlyReads() ? NO_ROOM : REPLY_LOST;
     }
 
     /** Counts a reply that is known but cannot be encoded yet. */
@@ -156,24 +204,61 @@ final class RespOutput {
     /** Hands the written replies to the socket. If the socket is full, they follow when it has drained. */
     void flush() {
         ByteBuf full = out;
-        if (full == null) {
-            return;
-        }
-        encoded.resize(writtenBytes());
-        if (channel.isWritable()) {
-            int bytes = full.readableBytes();
+        if (full != null) {
             out = null;
             writer = null;
+            int bytes = full.readableBytes();
             lastBytes = Math.clamp(bytes, FIRST_BYTES, LAST_MOST_BYTES);
-            movedAtMs = unsentBytes == 0 ? loop.nowMs() : movedAtMs;
-            unsentBytes += bytes;
-            socket.writeMessage(full).onComplete(taken -> onSent(bytes));
+            if (closed || bytes == 0) {
+                full.release();
+                encoded.resize(closed ? 0 : unsentBytes);
+            } else if (backlog.isEmpty() && bytes <= sendableBytes()) {
+                send(full);
+            } else {
+                backlog.add(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(full)));
+                backlogBytes += bytes;
+                full.release();
+                encoded.resize(unsentBytes);
+            }
         }
+        if (!backlog.isEmpty()) {
+            sendBacklog();
+        }
+    }
+
+    private void sendBacklog() {
+        for (int room = sendableBytes(); room > 0 && !backlog.isEmpty(); room = sendableBytes()) {
+            ByteBuf first = backlog.element();
+            int bytes = Math.min(room, first.readableBytes());
+            ByteBuf piece = channel.alloc().directBuffer(bytes).writeBytes(first, bytes);
+            backlogBytes -= bytes;
+            if (!first.isReadable()) {
+                backlog.remove();
+            }
+            send(piece);
+        }
+        awaited |= !backlog.isEmpty();
+        chargeKept();
+    }
+
+    private int sendableBytes() {
+        if (!channel.isWritable()) {
+            return 0;
+        }
+        return budget.replies().hasSpare() ? Integer.MAX_VALUE : unsentBytes == 0 ? TIGHT_BYTES / 2 : 0;
+    }
+
+    private void send(ByteBuf piece) {
+        int bytes = piece.readableBytes();
+        movedAtMs = unsentBytes == 0 ? loop.nowMs() : movedAtMs;
+        unsentBytes += bytes;
+        encoded.resize(unsentBytes);
+        socket.writeMessage(piece).onComplete(taken -> onSent(bytes));
     }
 
     /** Whether all written replies have been handed to the socket. */
     boolean isFlushed() {
-        return out == null;
+        return out == null && backlog.isEmpty();
     }
 
     /** Whether replies wait for the socket to take them. */
@@ -191,6 +276,8 @@ final class RespOutput {
         out = null;
         writer = null;
         closed = true;
+        backlog.clear();
+        backlogBytes = 0;
         encoded.release();
         kept.release();
         if (unsent != null) {
@@ -201,7 +288,7 @@ final class RespOutput {
     private void onSent(int bytes) {
         unsentBytes -= bytes;
         movedAtMs = unsentBytes == 0 ? movedAtMs : loop.nowMs();
-        encoded.resize(closed ? 0 : writtenBytes());
+        encoded.resize(closed ? 0 : writtenBytes() - backlogBytes);
         if (awaited) {
             awaited = false;
             sent.run();
@@ -210,7 +297,8 @@ final class RespOutput {
 
     /** Rounds down, so that the usual small replies do not touch a counter that all event loops share. */
     private void chargeKept() {
-        kept.resize(closed ? 0 : keptBytes - keptBytes % Budget.CONNECTION_BYTES);
+        long bytes = keptBytes + backlogBytes;
+        kept.resize(closed ? 0 : bytes - bytes % Budget.CONNECTION_BYTES);
     }
 
     private boolean exceedsLimit(long bytes) {
@@ -221,6 +309,6 @@ final class RespOutput {
 
     private long writtenBytes() {
         ByteBuf open = out;
-        return (open == null ? 0 : open.readableBytes()) + unsentBytes;
+        return (open == null ? 0 : open.readableBytes()) + unsentBytes + backlogBytes;
     }
 }

@@ -180,7 +180,7 @@ public final class Transaction {
             holding.release();
             Reply reply = manner.reply(this::shaped, answer);
             steps.forEach(step -> output.arrived(reply.sizeBytes() / steps.size()));
-            boolean fits = output.mayKeep(reply.sizeBytes());
+            boolean fits = output.mayKeep(reply.sizeBytes(), program);
             pending.set(fits ? reply : manner.reply(this::shaped, RespOutput.noRoomFor(program)));
             connection.session().noteIfSlow(user, "exec", null, startNs, System.nanoTime());
         });
@@ -195,7 +195,7 @@ public final class Transaction {
             Set<Key> keys = watches ? all.keys() : program.keys();
             ClientRequest request = options.request(all.bucket(), part.key(), program, timeoutMs);
             connection.pipeline().submitProgram(all.bucket(), request, keys, this::send, answer -> {
-                boolean fits = parts.all().size() == 1 || holding.tryResize(holding.bytes() + Parts.heapBytes(answer));
+                boolean fits = parts.all().size() == 1 || holding.tryResize(holding.bytes() + answer.heapBytes());
                 parts.onReply(part, fits ? answer : RespOutput.noRoomFor(program));
             });
         }

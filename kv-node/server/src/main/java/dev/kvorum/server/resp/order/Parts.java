@@ -7,7 +7,6 @@ import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.ReplySink;
-import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.value.Unit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,20 +75,6 @@ public final class Parts {
         if (++answered == byUnit.size()) {
             sink.reply(whole());
         }
-    }
-
-    /** About the memory that a part's reply takes while it waits for the others. */
-    public static long heapBytes(ClientReply reply) {
-        return switch (reply) {
-            case ClientReply.Ran ran ->
-                ran.steps().stream().mapToLong(Parts::heapBytes).sum();
-            case ClientReply.Answered it -> Reply.of(it.answer()).sizeBytes();
-            case ClientReply.Value it -> it.object().valueBytes();
-            case ClientReply.ConditionFailed it -> it.object().valueBytes();
-            case ClientReply.Written it ->
-                it.result().previous() == null ? 0 : it.result().previous().value().length;
-            case ClientReply.Failed _ -> 0;
-        };
     }
 
     private Part partOf(Key key) {

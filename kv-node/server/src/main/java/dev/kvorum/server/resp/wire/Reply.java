@@ -26,19 +26,7 @@ public interface Reply {
     }
 
     static Reply of(Answer answer) {
-        return new Sized(Math.clamp(heapBytes(answer), 0, Integer.MAX_VALUE), out -> out.answer(answer));
-    }
-
-    private static long heapBytes(Answer answer) {
-        List<Answer> elements = answer instanceof Answer.Array it
-                ? it.elements()
-                : answer instanceof Answer.Members it
-                        ? it.elements()
-                        : answer instanceof Answer.Pairs it ? it.elements() : List.of();
-        return 32
-                + (elements.isEmpty()
-                        ? Answer.sizeBytes(answer)
-                        : elements.stream().mapToLong(Reply::heapBytes).sum());
+        return new Sized(Math.clamp(Answer.heapBytes(answer), 0, Integer.MAX_VALUE), out -> out.answer(answer));
     }
 
     static Reply error(String line) {

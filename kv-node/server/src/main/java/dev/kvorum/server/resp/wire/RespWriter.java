@@ -5,8 +5,9 @@ import dev.kvorum.core.redis.Numbers;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Supplier;
 
-/** Writes replies into one buffer, in the protocol version that the connection has chosen. */
+/** Writes replies into buffers, in the protocol version that the connection has chosen. */
 public final class RespWriter {
 
     private static final byte[] NULL_2 = ascii("$-1\r\n");
@@ -16,17 +17,23 @@ public final class RespWriter {
     private static final byte[] ONE = ascii(":1\r\n");
     private static final int CRLF = '\r' << 8 | '\n';
 
-    private final ByteBuf out;
+    /** A long reply goes on in another buffer after this many bytes. */
+    public static final int BUFFER_BYTES = 60 << 10;
+
+    private final Supplier<ByteBuf> next;
     private final RespClient client;
     private final byte[] digits = new byte[24];
+    private ByteBuf out;
 
     /**
      * Creates a writer that appends to {@code out}.
      *
      * @param client asked for the protocol version at each reply, because a {@code HELLO} may change it between two
      *     replies in one buffer
+     * @param next takes the full buffer away, and gives an empty one
      */
-    public RespWriter(ByteBuf out, RespClient client) {
+    public RespWriter(ByteBuf out, RespClient client, Supplier<ByteBuf> next) {
+        this.next = next;
         this.out = out;
         this.client = client;
     }
@@ -49,7 +56,24 @@ public final class RespWriter {
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = bytes[i] == '\r' || bytes[i] == '\n' ? (byte) ' ' : bytes[i];
         }
-        out.writeByte(type).writeBytes(bytes).writeShort(CRLF);
+        out.writeByte(type);
+        content(bytes);
+    }
+
+    private void content(byte[] bytes) {
+        for (int at = 0; at < bytes.length; ) {
+            makeRoom();
+            int length = Math.min(bytes.length - at, BUFFER_BYTES - out.writerIndex());
+            out.writeBytes(bytes, at, length);
+            at += length;
+        }
+        out.writeShort(CRLF);
+    }
+
+    private void makeRoom() {
+        if (out.writerIndex() >= BUFFER_BYTES) {
+            out = next.get();
+        }
     }
 
     public void number(long value) {
@@ -71,7 +95,7 @@ public final class RespWriter {
 
     public void bulk(byte[] bytes) {
         header('$', bytes.length);
-        out.writeBytes(bytes).writeShort(CRLF);
+        content(bytes);
     }
 
     public void bulk(String text) {
@@ -89,13 +113,12 @@ public final class RespWriter {
             return;
         }
         header('=', bytes.length + 4L);
-        out.writeBytes(ascii(format + "   "), 0, 3)
-                .writeByte(':')
-                .writeBytes(bytes)
-                .writeShort(CRLF);
+        out.writeBytes(ascii(format + "   "), 0, 3).writeByte(':');
+        content(bytes);
     }
 
     void answer(Answer answer) {
+        makeRoom();
         boolean isOld = client.version() == 2;
         switch (answer) {
             case Answer.Status(String text) -> simple(text);

@@ -1,0 +1,202 @@
+package dev.kvorum.core.leader;
+
+import static dev.kvorum.core.leader.ReplicatedCallsTest.answer;
+import static dev.kvorum.core.leader.ReplicatedCallsTest.call;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.command.MemoryRedis;
+import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.memory.NodeMemory;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Requests on a home that is short of memory. */
+class RequestMemoryTest {
+
+    private static final String VALUE = "x".repeat(5_000);
+
+    private final FakeMemory memory = new FakeMemory();
+
+    static List<BucketSettings> modes() {
+        return List.of(ThreeLanes.QUORUM, ReplicatedCallsTest.LED);
+    }
+
+    @AfterEach
+    void everythingIsGivenBack() {
+        assertThat(memory.usedBytes).isZero();
+        assertThat(memory.receivedBytes).isZero();
+        assertThat(memory.isOverdrawn).isFalse();
+        assertThat(memory.announced).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void largeReadsTakeTurnsAndLetSmallOnesPass() {
+        var nodes = open(ReplicatedCallsTest.LED);
+        IntStream.range(0, 450).forEach(_ -> answer(nodes, call("RPUSH", "key", VALUE + VALUE)));
+        nodes.run(1_000);
+        memory.maxBytes = 1 << 20;
+        memory.isOverdrawn = true;
+        List<Long> reads = Stream.generate(() -> nodes.submit(0, call("LRANGE", "key", "0", "-1")))
+                .limit(4)
+                .toList();
+        long hurried = nodes.submit(0, call("LRANGE", "key", "0", "-1").withTimeoutMs(15));
+        long small = nodes.submit(0, call("LINDEX", "key", "200"));
+        nodes.run(0);
+        assertThat(nodes.isAnswered(small)).isTrue();
+        assertOverloaded(nodes.reply(hurried));
+        assertThat(reads).noneMatch(nodes::isAnswered);
+        assertThat(memory.usedBytes).isZero();
+        memory.isOverdrawn = false;
+        assertThat(reads).allMatch(read -> Answer.sizeBytes(MemoryRedis.answer(nodes.reply(read))) > 4_500_000);
+    }
+
+    @ParameterizedTest
+    @MethodSource("modes")
+    void writesThatHaveWaitedAreAppliedOnce(BucketSettings mode) {
+        var nodes = open(mode);
+        answer(nodes, call("RPUSH", "key", VALUE));
+        List<Long> pushes = IntStream.range(0, 60)
+                .mapToObj(i -> nodes.submit(i % 3, call("RPUSH", "key", "y")))
+                .toList();
+        assertThat(pushes.stream().map(push -> MemoryRedis.answer(nodes.reply(push))))
+                .containsExactlyInAnyOrderElementsOf(
+                        IntStream.rangeClosed(2, 61).mapToObj(Answer::integer).toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("modes")
+    void whatLoadsOrAnswersMuchIsRefusedWithoutEffectIfNoMemoryComes(BucketSettings mode) {
+        var nodes = open(mode);
+        answer(nodes, call("SADD", "key", "a"));
+        assertRefusedWithoutMemory(nodes, call("SRANDMEMBER", "key", "-1000"));
+        answer(nodes, call("SADD", "key", VALUE.substring(2_000)));
+        assertRefusedWithoutMemory(nodes, ThreeLanes.request(ThreeLanes.KEY, new Operation.Read()));
+        assertRefusedWithoutMemory(nodes, call("SPOP", "key"));
+        assertThat(answer(nodes, call("SCARD", "key"))).isEqualTo(Answer.integer(2));
+    }
+
+    @ParameterizedTest
+    @MethodSource("modes")
+    void aBackedUpLinkHoldsOnlyTheRequestsOfItsNode(BucketSettings mode) {
+        var nodes = open(mode);
+        answer(nodes, call("RPUSH", "key", VALUE));
+        memory.backedUp = ThreeLanes.id(1);
+        long held = nodes.submit(1, call("LPOP", "key"));
+        assertThat(answer(nodes, call("RPUSH", "key", "y"))).isEqualTo(Answer.integer(2));
+        assertThat(nodes.isAnswered(held)).isFalse();
+        memory.backedUp = null;
+        assertThat(MemoryRedis.answer(nodes.reply(held))).isEqualTo(Answer.bulk(VALUE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("modes")
+    void aForwardedValueNeedsMemoryAtTheHome(BucketSettings mode) {
+        var nodes = open(mode);
+        memory.maxBytes = 0;
+        assertOverloaded(nodes.reply(nodes.submit(1, call("RPUSH", "key", VALUE))));
+        assertThat(answer(nodes, call("LLEN", "key"))).isEqualTo(Answer.ZERO);
+    }
+
+    @Test
+    void aValueWaitsForRoomOnTheLinkToItsHome() {
+        var nodes = new ThreeLanes(ThreeLanes.QUORUM);
+        nodes.machine(1).chargeTo(memory);
+        memory.backedUp = ThreeLanes.id(0);
+        long push = nodes.submit(1, call("RPUSH", "key", VALUE));
+        nodes.run(100);
+        assertThat(nodes.isAnswered(push)).isFalse();
+        memory.backedUp = null;
+        assertThat(MemoryRedis.answer(nodes.reply(push))).isEqualTo(Answer.ONE);
+    }
+
+    private ThreeLanes open(BucketSettings mode) {
+        var nodes = new ThreeLanes(mode);
+        nodes.machine(0).chargeTo(memory);
+        return nodes;
+    }
+
+    private void assertRefusedWithoutMemory(ThreeLanes nodes, ClientRequest request) {
+        memory.usedBytes += memory.maxBytes;
+        memory.isOverdrawn = true;
+        assertOverloaded(nodes.reply(nodes.submit(0, request)));
+        memory.usedBytes -= memory.maxBytes;
+        memory.isOverdrawn = false;
+    }
+
+    private static void assertOverloaded(ClientReply reply) {
+        assertThat(reply).isInstanceOfSatisfying(ClientReply.Failed.class, failed -> {
+            assertThat(failed.code()).isEqualTo(ErrorCode.OVERLOADED);
+            assertThat(failed.outcome()).isEqualTo(Outcome.NOT_APPLIED);
+        });
+    }
+
+    private static final class FakeMemory implements NodeMemory {
+        long maxBytes = 50_000;
+        long usedBytes;
+        long receivedBytes;
+        long announced = Long.MAX_VALUE;
+        boolean isOverdrawn;
+
+        @Nullable
+        NodeId backedUp;
+
+        @Override
+        public boolean grow(long fromBytes, long toBytes) {
+            boolean fits = usedBytes + toBytes - fromBytes <= maxBytes;
+            usedBytes += fits ? toBytes - fromBytes : 0;
+            return fits;
+        }
+
+        @Override
+        public void release(long bytes) {
+            usedBytes -= bytes;
+        }
+
+        @Override
+        public boolean takeOverdraft() {
+            boolean wasFree = !isOverdrawn;
+            isOverdrawn = true;
+            return wasFree;
+        }
+
+        @Override
+        public void releaseOverdraft() {
+            isOverdrawn = false;
+        }
+
+        @Override
+        public void announce(long givesUpAtMs) {
+            announced = givesUpAtMs;
+        }
+
+        @Override
+        public boolean isBackedUp(@Nullable NodeId receiver, long bytes) {
+            return receiver != null && receiver.equals(backedUp);
+        }
+
+        @Override
+        public boolean takeReceived(long bytes) {
+            boolean fits = receivedBytes + bytes <= maxBytes;
+            receivedBytes += fits ? bytes : 0;
+            return fits;
+        }
+
+        @Override
+        public void releaseReceived(long bytes) {
+            receivedBytes -= bytes;
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package dev.kvorum.server.memory;
+
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.memory.NodeMemory;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Charges the requests of one lane to the node's {@link Budget}. Used on the lane's event loop. */
+public final class LaneMemory implements NodeMemory {
+
+    /** A request on one plain value stays below this, so a pipeline that fills {@code clients} can still run. */
+    private static final int LARGE_ANSWER_BYTES = 2 << 20;
+
+    /** Probes and votes wait behind these bytes. */
+    private static final int MAX_UNSENT_BYTES = 8 << 20;
+
+    private final Budget budget;
+    private final ToLongFunction<NodeId> unsentBytes;
+    private final AtomicLong urgency;
+
+    /** @param unsentBytes what the link to a node has not sent yet */
+    public LaneMemory(Budget budget, ToLongFunction<NodeId> unsentBytes) {
+        this.budget = budget;
+        this.unsentBytes = unsentBytes;
+        this.urgency = budget.overdraft().addLane();
+    }
+
+    @Override
+    public boolean grow(long fromBytes, long toBytes) {
+        return take(budget.work(), toBytes - fromBytes, toBytes);
+    }
+
+    @Override
+    public void release(long bytes) {
+        budget.work().add(-bytes);
+    }
+
+    @Override
+    public boolean takeOverdraft() {
+        return !budget.work().isOverdrawn() && budget.overdraft().take(urgency.get());
+    }
+
+    @Override
+    public void releaseOverdraft() {
+        budget.overdraft().release();
+    }
+
+    @Override
+    public void announce(long givesUpAtMs) {
+        urgency.set(givesUpAtMs);
+    }
+
+    @Override
+    public boolean isBackedUp(@Nullable NodeId receiver, long bytes) {
+        if (receiver == null) {
+            return bytes > LARGE_ANSWER_BYTES
+                    && budget.clients().usedBytes() > budget.clients().mostBytes() / 16 * 11;
+        }
+        return unsentBytes.applyAsLong(receiver)
+                        > Math.min(MAX_UNSENT_BYTES, budget.peers().mostBytes() / 8)
+                || (bytes > LARGE_ANSWER_BYTES && !budget.peers().hasSpare());
+    }
+
+    @Override
+    public boolean takeReceived(long bytes) {
+        return take(budget.clients(), bytes, bytes);
+    }
+
+    @Override
+    public void releaseReceived(long bytes) {
+        if (bytes > 0) {
+            budget.clients().add(-bytes);
+        }
+    }
+
+    private static boolean take(Allowance part, long moreBytes, long totalBytes) {
+        return totalBytes <= SMALL_BYTES ? part.take(moreBytes) : part.takeSpare(moreBytes);
+    }
+}
