@@ -25,13 +25,12 @@ public final class Value {
     }
 
     public static Value text(String text) {
-        return new Value(
-                "text/plain; charset=utf-8", Checks.whole("the value", text).getBytes(UTF_8));
+        return new Value("text/plain; charset=utf-8", text.getBytes(UTF_8));
     }
 
     /** A JSON document. The node refuses the write if the text is not JSON. */
     public static Value json(String json) {
-        return new Value("application/json", Checks.whole("the value", json).getBytes(UTF_8));
+        return new Value("application/json", json.getBytes(UTF_8));
     }
 
     public String contentType() {

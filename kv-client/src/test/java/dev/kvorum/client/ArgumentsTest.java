@@ -37,12 +37,12 @@ class ArgumentsTest {
     }
 
     @Test
-    void halfASurrogatePairIsNoText() {
+    void halfASurrogatePairIsRefusedInAKeyAndReplacedInAValue() {
         for (String cut : new String[] {"a\ud83d", "\ude00a", "\ud83da", "\ude00\ud83d", "😀\ude00"}) {
             assertThatIllegalArgumentException().isThrownBy(() -> Key.of(cut));
-            assertThatIllegalArgumentException().isThrownBy(() -> Value.text(cut));
-            assertThatIllegalArgumentException().isThrownBy(() -> Value.json('"' + cut + '"'));
         }
+        assertThat(Value.text("a\ud83d").asText()).isEqualTo("a?");
+        assertThat(Value.json("\"\ude00a\"").asText()).isEqualTo("\"?a\"");
         assertThat(Key.of("😀a😀").bytes()).hasSize(9);
     }
 }
