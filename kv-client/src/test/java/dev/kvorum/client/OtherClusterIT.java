@@ -1,10 +1,12 @@
 package dev.kvorum.client;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import java.time.Duration;
 import java.util.List;
@@ -54,21 +56,38 @@ class OtherClusterIT {
 
     @ParameterizedTest
     @CsvSource({"NEW,NEW", "OLD,OLD", "OLD,NEW", "NEW,OLD"})
-    void nothingIsWrittenIntoAnotherCluster(Release first, Release then) {
+    void theClientFollowsItsUriIntoAClusterThatWasBootstrappedAgain(Release first, Release then) {
         KvorumClient client = connectTo(new Node("own", first, List.of("a", "b")));
         client.plain().increment(KEY, 1).await();
+        replaceBy(new Node("next", then, List.of("x", "y")));
+        awaitWrite(client);
+        client.bucket("b").delete("k").await();
+        assertThat(writtenInto).containsExactly("own", "next", "next");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NEW,NEW", "OLD,OLD", "OLD,NEW", "NEW,OLD"})
+    void nothingIsWrittenIntoAnotherClusterAtALearnedAddress(Release first, Release then) {
+        node = new Node("own", first, List.of("a", "b"));
+        NetServer seed = vertx.createNetServer()
+                .connectHandler(this::onSocket)
+                .listen(0, HOST)
+                .await();
+        KvorumClient client =
+                KvorumClient.connect(vertx, "kvorum://" + HOST + ":" + seed.actualPort(), ThreeNodes.PATIENT);
+        client.plain().increment(KEY, 1).await();
+        seed.close().await();
         replaceBy(new Node("other", then, List.of("x", "y")));
-        Awaitility.await()
-                .pollDelay(Duration.ZERO)
-                .untilAsserted(() -> assertThatThrownBy(
-                                client.plain().withTimeout(SHORT).increment(KEY, 1)::await)
-                        .hasMessageContaining("(not_applied)")
-                        .hasMessageContaining("another cluster"));
+        int before = sockets.size();
+        Awaitility.await().pollDelay(Duration.ZERO).untilAsserted(() -> {
+            assertThatThrownBy(client.plain().withTimeout(SHORT).increment(KEY, 1)::await)
+                    .hasMessageContaining("(not_applied)")
+                    .hasMessageContaining("another cluster");
+            assertThat(sockets).hasSizeGreaterThan(before + 4);
+        });
+
         replaceBy(new Node("own", then, List.of("b", "c")));
-        Awaitility.await()
-                .pollDelay(Duration.ZERO)
-                .ignoreExceptions()
-                .until(() -> client.plain().increment(KEY, 1).await() == 1);
+        awaitWrite(client);
         assertThat(writtenInto).containsOnly("own");
     }
 
@@ -100,6 +119,13 @@ class OtherClusterIT {
         assertThat(writtenInto).isEmpty();
         node = new Node("own", Release.NEW, List.of("a"));
         assertThat(client.plain().increment(KEY, 1).await()).isEqualTo(1);
+    }
+
+    private static void awaitWrite(KvorumClient client) {
+        Awaitility.await()
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptions()
+                .until(() -> client.plain().increment(KEY, 1).await() == 1);
     }
 
     private KvorumClient connectTo(Node first) {
@@ -156,7 +182,8 @@ class OtherClusterIT {
                             .formatted(by.cluster(), by.ring().getFirst()));
         } else {
             writtenInto.add(by.cluster());
-            request.response().setStatusCode(204).end();
+            request.response().headers().addAll(Map.of("kvorum-context", "c", "kvorum-replicas", "1", "kvorum-zones", "1", "kvorum-durability", "os", "kvorum-sloppy", "false"));
+request.response().setStatusCode(204).end();
         }
     }
 }

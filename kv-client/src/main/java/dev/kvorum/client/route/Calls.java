@@ -60,6 +60,9 @@ final class Calls {
 
     void tick() {
         long nowMs = clockMs.getAsLong();
+        if (router.followSeeds()) {
+            List.copyOf(open).forEach(Call::onClusterReplaced);
+        }
         router.tick(nowMs);
         for (Call call : List.copyOf(open)) {
             call.tick(nowMs);
@@ -170,6 +173,13 @@ final class Calls {
                 }
             } else if (!attempt.isOver()) {
                 end(reply);
+            }
+        }
+
+        /** The new cluster may hold the effect of an earlier attempt, from a backup, but not its receipt. */
+        void onClusterReplaced() {
+            if (inDoubt) {
+                giveUp(ErrorCode.CONNECTION_LOST, "the cluster was replaced before it had answered");
             }
         }
 

@@ -31,6 +31,9 @@ final class Router {
     static final int PROBE_MS = 1_000;
     static final int PROBE_IN_TROUBLE_MS = 200;
 
+    /** One failed probe proves little, because it may have used a connection that was broken already. */
+    private static final int PROBES_UNTIL_GONE = 2;
+
     private static final Request STATE = Request.Resp.of(Request.Purpose.PROBE, "CLUSTER", "INFO");
 
     private static final Pattern ONE_SLOT = Pattern.compile("kvorum_slot_([a-z0-9-]*):(\\d{1,5})");
@@ -60,6 +63,11 @@ final class Router {
         Health health = Health.UNREACHABLE;
         boolean probing;
         boolean hasCommands;
+        long failedProbes;
+
+        /** Set if this is a seed whose last probe reached another cluster: moves the client there. */
+        @Nullable
+        Runnable join;
 
         /** Why the node's last probe was shut out, if it was. */
         @Nullable
@@ -70,10 +78,45 @@ final class Router {
         }
     }
 
-    private record Question(Request request, Consumer<Reply> receiver) implements Exchange {
+    private final class Question implements Exchange {
+        private final Node node;
+        private final Request request;
+        private final Consumer<String> then;
+        private @Nullable Runnable join;
+
+        Question(Node node, Request request, Consumer<String> then) {
+            this.node = node;
+            this.request = request;
+            this.then = then;
+        }
+
+        @Override
+        public Request request() {
+            return request;
+        }
+
+        @Override
+        public void onOtherCluster(Runnable join) {
+            this.join = seeds.contains(node.address) ? join : null;
+        }
+
         @Override
         public void onReply(Reply reply) {
-            receiver.accept(reply);
+            if (join != null && node.join == null) {
+                // Earlier failures may stem from a network partition that has just ended.
+                nodes.values().forEach(each -> each.failedProbes = 0);
+            }
+            node.join = join;
+            KvorumException failure = reply instanceof Reply.Failed failed ? failed.failure() : null;
+            node.refusal = failure != null && failure.code().shutsOut() ? failure : null;
+            // A node that asks the client to wait, as one does while it starts, is not gone.
+            node.failedProbes = failure == null || failure.retryAfterMs() > 0 ? 0 : node.failedProbes + 1;
+            if (reply instanceof Reply.Bytes answer) {
+                then.accept(answer.text());
+            } else {
+                node.probing = false;
+                becomeUnreachable(node, failure == null ? node.address + " is no node" : failure.detail());
+            }
         }
     }
 
@@ -202,6 +245,33 @@ final class Router {
         nodesThatAre(Health.UNREACHABLE).forEach(this::probe);
     }
 
+    /**
+     * Moves to the cluster that answers at a seed, once no node of the former one answers, as after a restore. Learned
+     * addresses never cause this, because they may have passed to the pods of any cluster.
+     *
+     * @return whether the client has moved
+     */
+    boolean followSeeds() {
+        Runnable join = null;
+        for (Node node : nodes.values()) {
+            if (node.failedProbes < PROBES_UNTIL_GONE) {
+                return false;
+            }
+            join = join == null ? node.join : join;
+        }
+        if (join == null) {
+            return false;
+        }
+        join.run();
+        nodes.clear();
+        seeds.forEach(seed -> nodes.put(seed, new Node(seed)));
+        Arrays.fill(homeOfSlot, null);
+        homes = new Homes(List.of(), List.of());
+        takesIds = false;
+        nextProbeMs = Long.MIN_VALUE;
+        return true;
+    }
+
     /** A node that shuts the client out is not asked more often, since each try costs it a handshake. */
     private boolean isInTrouble() {
         for (Homes.Range range : homes.ranges()) {
@@ -221,22 +291,7 @@ final class Router {
     }
 
     private void ask(Node node, Request request, Consumer<String> then) {
-        network.send(node.address, new Question(request, reply -> {
-            node.refusal = reply instanceof Reply.Failed failed
-                            && failed.failure().code().shutsOut()
-                    ? failed.failure()
-                    : null;
-            if (reply instanceof Reply.Bytes answer) {
-                then.accept(answer.text());
-            } else {
-                node.probing = false;
-                becomeUnreachable(
-                        node,
-                        reply instanceof Reply.Failed failed
-                                ? failed.failure().detail()
-                                : node.address + " is no node");
-            }
-        }));
+        network.send(node.address, new Question(node, request, then));
     }
 
     private void onProbed(Node node, String state, String lines) {

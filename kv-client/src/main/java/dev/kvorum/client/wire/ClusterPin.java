@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers which cluster a client belongs to: that of the first node to answer. Kubernetes gives the address of a
- * deleted pod to other pods, so a known address may lead into another cluster.
+ * deleted pod to other pods, so a known address may lead into another cluster. The router decides when
+ * the client moves to such a cluster.
  *
  * <p>Nodes of release 0.1.0 show no cluster id over RESP. Node ids are random, so such a node is of the same cluster if
  * its ring shares a node with one that was seen before.
@@ -17,7 +18,12 @@ import org.jspecify.annotations.Nullable;
 final class ClusterPin {
 
     private final Set<String> nodeIds = new HashSet<>();
+    private final Runnable onMoved;
     private @Nullable String clusterId;
+
+    ClusterPin(Runnable onMoved) {
+        this.onMoved = onMoved;
+    }
 
     /** Whether the ids can be compared, so that the ring is not needed to judge it. */
     boolean knowsBy(@Nullable String shownId) {
@@ -34,5 +40,12 @@ final class ClusterPin {
             nodeIds.addAll(shownNodeIds);
         }
         return isOwn;
+    }
+
+    void moveTo(@Nullable String shownId, List<String> shownNodeIds) {
+        clusterId = shownId;
+        nodeIds.clear();
+        nodeIds.addAll(shownNodeIds);
+        onMoved.run();
     }
 }

@@ -18,5 +18,12 @@ public interface Exchange {
      */
     default void onSent() {}
 
+    /**
+     * Called before the failure of a request whose node belongs to another cluster.
+     *
+     * @param join makes that cluster the client's own, and closes all connections
+     */
+    default void onOtherCluster(Runnable join) {}
+
     void onReply(Reply reply);
 }

@@ -30,6 +30,7 @@ final class Greeting {
     private State state = State.DUE;
     private Request question;
     private @Nullable String shownId;
+    private @Nullable Runnable join;
 
     /** The login whose answer is awaited. */
     private @Nullable Login login;
@@ -73,6 +74,13 @@ final class Greeting {
     Request takeQuestion() {
         state = State.ASKED;
         return question;
+    }
+
+    /** Tells a waiting request if the node has turned out to belong to another cluster. */
+    void reportOtherCluster(Exchange waiting) {
+        if (join != null) {
+            waiting.onOtherCluster(join);
+        }
     }
 
     void onRequest() {
@@ -132,8 +140,8 @@ final class Greeting {
     private void onState(String lines) {
         Matcher id = CLUSTER_ID.matcher(lines);
         shownId = id.find() ? id.group(1) : null;
-        if (pin.knowsBy(shownId)) {
-            judge(List.of());
+        if (pin.knowsBy(shownId) && pin.admit(shownId, List.of())) {
+            state = State.PASSED;
         } else {
             ask(NODES);
         }
@@ -166,8 +174,9 @@ final class Greeting {
 
     private void judge(List<String> nodeIds) {
         if (!pin.admit(shownId, nodeIds)) {
+            join = () -> pin.moveTo(shownId, nodeIds);
             throw unreachable("this node is of another cluster" + (shownId == null ? "" : " (" + shownId + ")")
-                    + " than the first that answered; to use that one, create a new client");
+                    + " than the client's");
         }
         state = State.PASSED;
     }

@@ -108,6 +108,7 @@ abstract sealed class Link permits RespLink, HttpLink {
         try {
             greeting.onAnswer(reply);
         } catch (KvorumException refusal) {
+            waiting.forEach(greeting::reportOtherCluster);
             String detail = address + ": " + refusal.detail();
             failAll(waiting, new KvorumException(refusal.code(), refusal.outcome(), detail, refusal.retryAfterMs()));
             close(refusal.detail());

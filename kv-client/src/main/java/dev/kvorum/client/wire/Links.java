@@ -22,7 +22,8 @@ public final class Links implements Network {
 
     private final Map<Use, Link> links = new HashMap<>();
     private final List<Former> formers = new ArrayList<>();
-    private final ClusterPin pin = new ClusterPin();
+    private final ClusterPin pin =
+            new ClusterPin(() -> all().forEach(link -> link.close("the client has moved to another cluster")));
     private final Context context;
     private final int httpPort;
     private final int connections;

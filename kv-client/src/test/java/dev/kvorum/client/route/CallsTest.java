@@ -45,6 +45,7 @@ class CallsTest {
     private final Map<Address, String> views = new HashMap<>();
     private final List<Reply> results = new ArrayList<>();
     private long nowMs;
+    private int joins;
     private final Calls calls = new Calls(this::send, List.of(A), () -> nowMs);
 
     private record Attempt(Address node, Exchange exchange) {
@@ -359,6 +360,34 @@ class CallsTest {
         assertThat(results).isEmpty();
     }
 
+    @Test
+    void theClientStaysWithItsClusterWhileOneOfItsNodesAnswers() {
+        states.clear();
+        pass(3 * Router.PROBE_MS);
+        states.putAll(Map.of(A, "foreign", B, "fail"));
+        pass(5 * Router.PROBE_MS);
+        assertThat(joins).isZero();
+
+        states.remove(B);
+        pass(2 * Router.PROBE_MS);
+        assertThat(joins).isOne();
+        assertThat(nodeFor(SLOT_OF_B)).isEqualTo(A);
+    }
+
+    @Test
+    void aWriteInDoubtIsNotRepeatedInAnotherCluster() {
+        allSay(WITH_IDS);
+        Attempt first = begin(increment(1));
+        states.clear();
+        pass(3 * Router.PROBE_MS);
+        first.fail(lost);
+        states.put(A, "foreign");
+        pass(Router.PROBE_MS);
+
+        assertThat(attempts).isEmpty();
+        assertFailed(ErrorCode.CONNECTION_LOST, Outcome.UNKNOWN);
+    }
+
     private static Command increment(int key) {
         return new Command(new Target.HomeOf(SLOT_OF_B), WRITE, () -> WRITE, new Once.Numbered(key));
     }
@@ -406,6 +435,14 @@ class CallsTest {
     private void answer(Attempt probe) {
         String state = states.get(probe.node());
         if ("paused".equals(state)) {
+            return;
+        }
+        if ("foreign".equals(state)) {
+            probe.exchange().onOtherCluster(() -> {
+                joins++;
+                states.put(probe.node(), WITH_IDS);
+            });
+            probe.fail(lost);
             return;
         }
         if (state == null || state.equals("refusing")) {
