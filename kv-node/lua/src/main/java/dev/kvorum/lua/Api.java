@@ -62,6 +62,18 @@ enum Api {
     private static final MethodHandle DOUBLES =
             LINKER.downcallHandle(FunctionDescriptor.of(JAVA_DOUBLE, JAVA_LONG, JAVA_LONG, JAVA_DOUBLE));
 
+    // The JVM adopts the locale of its environment, by which Lua would parse and print numbers, compare strings and
+    // change their case. Java itself has read all that it needs of the locale when it started.
+    static {
+        int allCategories = System.getProperty("os.name").equals("Linux") ? 6 : 0; // LC_ALL
+        invoke(
+                LINKER.defaultLookup().findOrThrow("setlocale"),
+                allCategories,
+                Arena.global().allocateFrom("C").address(),
+                0,
+                0);
+    }
+
     /** Java code that Lua calls. It must not throw. */
     interface Callback {
         long call(long first, long second, long third, long fourth);

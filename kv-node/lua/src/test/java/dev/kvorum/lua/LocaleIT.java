@@ -1,0 +1,49 @@
+package dev.kvorum.lua;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs a script in a Turkish process, which has a decimal comma, its own order and its own capital of i. */
+class LocaleIT {
+
+    private static final String LOCALE = "tr_TR.ISO-8859-9";
+    private static final String SCRIPT = """
+            return table.concat({cjson.encode({3/2}), tostring(tonumber('1.5')), 'x' .. 1/2,
+                string.format('%.1f', 5/2), tostring('B' < 'a'), ('i'):upper():byte()}, ' ')
+            """;
+
+    public static void main(String[] arguments) {
+        System.out.println(
+                System.getProperty("user.language") + " " + new Echo().run(new LuaEngine(Long.MAX_VALUE), SCRIPT));
+    }
+
+    @Test
+    void scriptsIgnoreTheLocaleOfTheHost(@TempDir Path directory) throws Exception {
+        assumeTrue(Files.exists(Path.of("/usr/share/i18n/locales/tr_TR")), "the package locales is not installed");
+        run(new ProcessBuilder("localedef", "-i", "tr_TR", "-f", "ISO-8859-9", directory + "/" + LOCALE));
+        var child = new ProcessBuilder(
+                System.getProperty("java.home") + "/bin/java",
+                "--enable-native-access=ALL-UNNAMED",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                LocaleIT.class.getName());
+        child.environment().putAll(Map.of("LOCPATH", directory.toString(), "LC_ALL", LOCALE));
+
+        assertThat(run(child)).contains("tr \"[1.5] 1.5 x0.5 2.5 true 73\"");
+    }
+
+    private static String run(ProcessBuilder builder) throws Exception {
+        Process process = builder.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        return output;
+    }
+}
