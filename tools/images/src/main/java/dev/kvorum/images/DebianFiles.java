@@ -16,6 +16,8 @@ import java.util.Set;
  */
 final class DebianFiles {
 
+    static final String CA_BUNDLE = "/etc/ssl/certs/ca-certificates.crt";
+
     private static final List<String> PACKAGES =
             List.of("ca-certificates", "libc6", "libgcc-s1", "libjemalloc2", "libstdc++6", "zlib1g");
 
@@ -107,7 +109,7 @@ final class DebianFiles {
             bundle.append(Files.readString(certificate, StandardCharsets.US_ASCII));
         }
         if (!bundle.isEmpty()) {
-            layer.write("/etc/ssl/certs/ca-certificates.crt", bundle.toString());
+            layer.write(CA_BUNDLE, bundle.toString());
         }
     }
 

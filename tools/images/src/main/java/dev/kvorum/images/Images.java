@@ -75,7 +75,7 @@ final class Images {
             system.write("/etc/group", "root:x:0:\n");
             system.write("/etc/passwd", "root:x:0:0:root:/:/none\nkvorum:x:10001:0:Kvorum:/tmp:/none\n");
             Tree java = Tree.fresh(work.resolve("java"));
-            JavaRuntime.into(java);
+            JavaRuntime.into(java, system.at(DebianFiles.CA_BUNDLE));
             base = List.of(system, java);
         }
         return base;
