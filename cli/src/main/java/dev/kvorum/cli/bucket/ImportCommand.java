@@ -63,6 +63,9 @@ public final class ImportCommand extends TransferCommand {
     @Option(names = "--redis-ca", paramLabel = "FILE", description = "The CA of Redis's certificate.")
     String caFile = "";
 
+    @Option(names = "--redis-server-name", paramLabel = "NAME", description = "The name in Redis's certificates.")
+    String serverName = "";
+
     @Option(names = "--redis-certificate", paramLabel = "FILE", description = "A client certificate for Redis.")
     String certificateFile = "";
 
@@ -79,7 +82,7 @@ public final class ImportCommand extends TransferCommand {
                 throw new MisuseException("--ignore is for files");
             }
             fromRedis(tally);
-        } else if (mustBeCluster || !(passwordFile + caFile + certificateFile + keyFile).isEmpty()) {
+        } else if (mustBeCluster || !(passwordFile + caFile + serverName + certificateFile + keyFile).isEmpty()) {
             throw new MisuseException("--cluster and --redis-… need --from " + ADDRESS);
         } else {
             fromFile(tally);
@@ -121,14 +124,14 @@ public final class ImportCommand extends TransferCommand {
                 .orElseThrow(() -> new MisuseException(
                         "the address of a Redis is " + ADDRESS + ". Other users can see arguments, so give a password"
                                 + " in REDISCLI_AUTH or --redis-password-file"));
-        if (!address.isTls() && !(caFile + certificateFile).isEmpty()) {
+        if (!address.isTls() && !(caFile + serverName + certificateFile).isEmpty()) {
             throw new MisuseException("certificates need TLS: begin the address with rediss://");
         } else if (certificateFile.isEmpty() != keyFile.isEmpty()) {
             throw new MisuseException("--redis-certificate and --redis-key go together");
         }
         String password = passwordFile.isEmpty() ? terminal().streams().variable("REDISCLI_AUTH") : text(passwordFile);
         Tls tls = new Tls(text(caFile), "", text(certificateFile), text(keyFile));
-        return new RedisSource(address, password, address.isTls() ? tls.context() : null);
+        return new RedisSource(address, password, address.isTls() ? tls.context() : null, serverName);
     }
 
     private static String text(String file) {

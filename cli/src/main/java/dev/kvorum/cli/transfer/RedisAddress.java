@@ -42,7 +42,12 @@ public record RedisAddress(String scheme, String user, String host, int port, in
         return new RedisAddress(scheme, user, otherHost.isEmpty() ? host : otherHost, otherPort, database);
     }
 
-    Socket dial(@Nullable SSLContext trust) throws IOException {
+    boolean isNumeric() {
+        return host.contains(":") || host.matches("[\\d.]+");
+    }
+
+    /** Connects, and with TLS verifies that the certificate covers {@code name}. */
+    Socket dial(@Nullable SSLContext trust, String name) throws IOException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getByName(host), port);
         Socket plain = new Socket();
         plain.connect(address, CONNECT_MOST_MS);
@@ -50,7 +55,7 @@ public record RedisAddress(String scheme, String user, String host, int port, in
             return plain;
         }
         plain.setSoTimeout(CONNECT_MOST_MS);
-        SSLSocket secure = (SSLSocket) trust.getSocketFactory().createSocket(plain, host, port, true);
+        SSLSocket secure = (SSLSocket) trust.getSocketFactory().createSocket(plain, name, port, true);
         SSLParameters parameters = secure.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         secure.setSSLParameters(parameters);

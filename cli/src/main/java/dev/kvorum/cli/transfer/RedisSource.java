@@ -2,6 +2,8 @@ package dev.kvorum.cli.transfer;
 
 import dev.kvorum.cli.pairs.PairSink;
 import dev.kvorum.cli.pairs.Texts;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /** A running Redis, or all masters of the Redis Cluster to which it belongs. It is only read. */
@@ -18,13 +21,19 @@ public final class RedisSource implements AutoCloseable {
     private final RedisAddress seed;
     private final String password;
     private final @Nullable SSLContext trust;
+    private final String serverName;
     private final Map<RedisAddress, Session> sessions = new LinkedHashMap<>();
 
-    /** The password may be empty. Without {@code trust}, connections are plain. */
-    public RedisSource(RedisAddress seed, String password, @Nullable SSLContext trust) {
+    /**
+     * The password may be empty. Without {@code trust}, connections are plain.
+     *
+     * @param serverName what the certificates of all nodes must cover; empty for each node's own host
+     */
+    public RedisSource(RedisAddress seed, String password, @Nullable SSLContext trust, String serverName) {
         this.seed = seed;
         this.password = password;
         this.trust = trust;
+        this.serverName = serverName;
     }
 
     public boolean isCluster() {
@@ -41,16 +50,13 @@ public final class RedisSource implements AutoCloseable {
         for (long next = start.count(); next < masters.size(); next++) {
             long index = next;
             Session master = masters.get((int) index);
-            boolean isOld = master.attempt(List.of(Words.of("PEXPIRETIME", "kvorum")))
-                    .error()
-                    .orElse("")
-                    .startsWith("ERR unknown command");
-            new Walk(master, isOld ? Walk.Dialect.REDIS_BEFORE_7 : Walk.Dialect.REDIS, sink)
+            Walk.Dialect dialect = dialect(master);
+            new Walk(master, dialect, sink)
                     .from(
                             index == start.count() ? start.mark() : Walk.START,
                             "",
                             cursor -> reached.accept(new Bookmark.Place(index, cursor)));
-            tellWhatStays(master.ask("INFO", "keyspace"), sink);
+            tellWhatStays(master.ask("INFO", "keyspace"), dialect, sink);
             reached.accept(new Bookmark.Place(index + 1, Walk.START));
         }
         if (!identity().equals(before)) {
@@ -71,10 +77,26 @@ public final class RedisSource implements AutoCloseable {
         return session(seed).ask("TIME").timeMs();
     }
 
-    private void tellWhatStays(Reply keyspace, PairSink sink) {
+    private Walk.Dialect dialect(Session master) {
+        if (hasExpiringFields(master.ask("INFO", "keyspace"))) {
+            return Walk.Dialect.REDIS_WITH_EXPIRING_FIELDS;
+        }
+        boolean isOld = master.attempt(List.of(Words.of("PEXPIRETIME", "kvorum")))
+                .error()
+                .orElse("")
+                .startsWith("ERR unknown command");
+        return isOld ? Walk.Dialect.REDIS_BEFORE_7 : Walk.Dialect.REDIS;
+    }
+
+    /** The first name is that of Redis, the second that of Valkey. */
+    private boolean hasExpiringFields(Reply keyspace) {
+        return keyspace.line("db" + seed.database()).matches(".*(subexpiry|keys_with_volatile_items)=[1-9].*");
+    }
+
+    private void tellWhatStays(Reply keyspace, Walk.Dialect walked, PairSink sink) {
         String own = "db" + seed.database();
-        if (keyspace.line(own).matches(".*subexpiry=[1-9].*")) {
-            sink.problem("some fields of hashes have expiries of their own, and are copied without them");
+        if (walked != Walk.Dialect.REDIS_WITH_EXPIRING_FIELDS && hasExpiringFields(keyspace)) {
+            sink.problem("some fields of hashes got expiries meanwhile, and may be copied without them");
         }
         Pattern.compile("(?m)^db(\\d+)")
                 .matcher(keyspace.text())
@@ -112,9 +134,21 @@ public final class RedisSource implements AutoCloseable {
                 node,
                 _ -> new Session(
                         "Redis at " + node.host() + ":" + node.port(),
-                        () -> node.dial(trust),
+                        () -> dial(node),
                         Words.login(node.user(), password),
                         node.database() == 0 ? List.of() : List.of(Words.of("SELECT", node.database()))));
+    }
+
+    /** Many clusters announce IP addresses, while their certificates hold only the name that clients are given. */
+    private Socket dial(RedisAddress node) throws IOException {
+        try {
+            return node.dial(trust, serverName.isEmpty() ? node.host() : serverName);
+        } catch (SSLHandshakeException refused) {
+            if (serverName.isEmpty() && node.isNumeric() && !seed.isNumeric()) {
+                return node.dial(trust, seed.host());
+            }
+            throw new IOException(refused.getMessage() + "; check --redis-ca and --redis-server-name", refused);
+        }
     }
 
     @Override

@@ -65,7 +65,8 @@ final class Servers {
         NodeId id = Objects.requireNonNull(node.process().identity()).id();
         var nodes = List.of(new RingNode(id, "n", "z", 1, HOST, new Ports(8080, 6379, 7600, 7601, 9600)));
         var buckets = Stream.concat(
-                        Stream.of("default", "first", "second", "resumed").map(BucketSettings::named),
+                        Stream.of("default", "first", "second", "resumed", "siblings")
+                                .map(BucketSettings::named),
                         Stream.of("led", "led-copy").map(BucketSettings::led))
                 .toList();
         node.process()

@@ -14,6 +14,10 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,7 +99,7 @@ class TransferIT {
                 Session led = Servers.bucket("led");
                 Session copy = Servers.bucket("led-copy");
                 RedisSource source =
-                        new RedisSource(RedisAddress.parse(REDIS + "/1").orElseThrow(), Servers.PASSWORD, null)) {
+                        new RedisSource(RedisAddress.parse(REDIS + "/1").orElseThrow(), Servers.PASSWORD, null, "")) {
             fillWithCollections(redis);
             new Import(led, "led", null, tally()).from(source);
             load("led-copy", exported(led, PairFormat.CSV));
@@ -170,6 +174,37 @@ class TransferIT {
         Run refused = run("import", "--from", REDIS.replace("//", "//:hunter2@"));
         assertThat(refused.code()).isEqualTo(2);
         assertThat(refused.err()).contains("REDISCLI_AUTH").doesNotContain("hunter2");
+    }
+
+    @Test
+    void anExportNamesEachKeyOfWhichItOmitsASibling() throws Exception {
+        try (Session bucket = Servers.bucket("siblings");
+                HttpClient http = HttpClient.newHttpClient()) {
+            // Each key names its concurrent writes, the newest last.
+            List<String> keys = List.of("list", "list-list", "text-list", "list-text", "text-text", "list-delete");
+            for (String key : keys) {
+                String context = bucket.ask("KV.GET", key).field("context").text();
+                for (String write : key.split("-", -1)) {
+                    switch (write) {
+                        case "text" -> bucket.ask("KV.PUT", key, "v", "CONTEXT", context);
+                        case "delete" -> bucket.ask("KV.DEL", key, "CONTEXT", context);
+                        default -> http.send(putOfList(key, context), HttpResponse.BodyHandlers.discarding());
+                    }
+                }
+            }
+
+            assertThat(exported(bucket, PairFormat.JSONL)).hasLineCount(5);
+            assertThat(messages)
+                    .map(message -> message.split("\"", -1)[1])
+                    .containsExactlyInAnyOrderElementsOf(keys.subList(1, keys.size()));
+        }
+    }
+
+    private static HttpRequest putOfList(String key, String context) {
+        return HttpRequest.newBuilder(URI.create("http://" + Servers.HOST + ":8080/v1/buckets/siblings/keys/" + key))
+                .headers("Kvorum-Kind", "list", "Kvorum-Context", context)
+                .PUT(HttpRequest.BodyPublishers.ofString("[\"a\"]"))
+                .build();
     }
 
     private static Run run(String... arguments) {

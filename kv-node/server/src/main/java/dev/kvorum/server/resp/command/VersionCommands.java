@@ -38,9 +38,12 @@ final class VersionCommands {
         @Override
         public Reply of(ClientReply answer) {
             ClientReply.Value read = (ClientReply.Value) answer;
-            return target.values(read).stream().allMatch(KeyShape::isText)
+            List<Sibling> values = target.values(read);
+            // The command's export reads this number.
+            String siblings = values.size() > 1 ? "; it has " + values.size() + " siblings" : "";
+            return values.stream().allMatch(KeyShape::isText)
                     ? found(target, read)
-                    : Reply.error(ErrorLines.WRONG_TYPE);
+                    : Reply.error(ErrorLines.WRONG_TYPE + siblings);
         }
 
         @Override
