@@ -39,9 +39,9 @@ public final class Keyring {
     private volatile BackupFiles backupFiles = BackupFiles.NONE;
     private volatile @Nullable String backupProblem;
 
-    private Keyring(@Nullable Path directory, SslProvider provider) {
+    private Keyring(@Nullable Path directory, TlsContexts contexts) {
         this.directory = directory;
-        this.contexts = new TlsContexts(provider);
+        this.contexts = contexts;
     }
 
     /**
@@ -52,9 +52,11 @@ public final class Keyring {
     public static Keyring open(Map<String, String> environment) {
         String directory = environment.get(DIRECTORY);
         if (directory == null) {
-            return new Keyring(null, SslProvider.JDK);
+            return new Keyring(null, TlsContexts.JDK);
         }
-        var keyring = new Keyring(Path.of(directory), provider(environment.getOrDefault(PROVIDER, "boringssl")));
+        SslProvider provider = provider(environment.getOrDefault(PROVIDER, "boringssl"));
+        var contexts = new TlsContexts(provider, environment.containsKey(PROVIDER) ? provider : SslProvider.JDK);
+        var keyring = new Keyring(Path.of(directory), contexts);
         try {
             keyring.load(Path.of(directory));
         } catch (InvalidKeys invalid) {

@@ -46,7 +46,7 @@ public final class LoadedKeys {
     private void addDoors(TlsContexts contexts) throws SSLException {
         Credential shown = keys.doors();
         if (shown != null) {
-            TlsContexts fit = contexts.fitFor("tls.crt", shown);
+            TlsContexts fit = contexts.trusting(keys.clientCas()).fitFor("tls.crt", shown);
             for (DoorKind kind : DoorKind.values()) {
                 if (kind != DoorKind.ADMIN || keys.peers().isEmpty()) {
                     doors.put(kind, fit.door(kind, shown, keys.clientCas()));
@@ -61,7 +61,9 @@ public final class LoadedKeys {
             TlsContexts fit = contexts.fitFor("peer-" + number + ".crt", peer.getValue());
             peers.put(number, new PeerKey(number, peer.getValue(), fit));
             if (number == shownNumber()) {
-                doors.put(DoorKind.ADMIN, fit.door(DoorKind.ADMIN, peer.getValue(), keys.clientCas()));
+                doors.put(
+                        DoorKind.ADMIN,
+                        fit.trusting(keys.clientCas()).door(DoorKind.ADMIN, peer.getValue(), keys.clientCas()));
             }
         }
     }

@@ -22,8 +22,13 @@ import javax.net.ssl.SSLException;
  * Builds Netty's TLS contexts. Its methods block.
  *
  * <p>A context is never released, because connections outlive it in the keyring. The garbage collector frees it.
+ *
+ * @param forClientCertificates the provider of ports that ask for client certificates. BoringSSL asks only for RSA,
+ *     P-256 and P-384, which Netty cannot change, and a client with another key silently sends no certificate
  */
-record TlsContexts(SslProvider provider) {
+record TlsContexts(SslProvider provider, SslProvider forClientCertificates) {
+
+    static final TlsContexts JDK = new TlsContexts(SslProvider.JDK, SslProvider.JDK);
 
     private static final String TLS_1_3 = "TLSv1.3";
     private static final int SESSIONS = 1_024;
@@ -40,6 +45,11 @@ record TlsContexts(SslProvider provider) {
             "h2",
             "http/1.1");
 
+    /** The contexts for ports that accept the client certificates of these CAs. */
+    TlsContexts trusting(List<X509Certificate> clientCas) {
+        return clientCas.isEmpty() ? this : new TlsContexts(forClientCertificates, forClientCertificates);
+    }
+
     /**
      * The contexts that can show this credential: these, or else those of the JDK. The handshake that finds this out
      * also loads the classes, for which the first connection would hold up its event loop.
@@ -52,7 +62,7 @@ record TlsContexts(SslProvider provider) {
             if (provider == SslProvider.JDK) {
                 throw new InvalidKeys(file + " cannot be used for TLS: " + unfit.getMessage());
             }
-            return new TlsContexts(SslProvider.JDK).fitFor(file, shown);
+            return JDK.fitFor(file, shown);
         }
     }
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,5 +102,17 @@ class KeyringIT {
         LoadedKeys anew = keys.open("boringssl").now();
         assertThat(anew.accepts(lost.usedName())).isFalse();
         assertThat(anew.verified(lost.signed(new byte[1]))).isEmpty();
+    }
+
+    @Test
+    void byDefaultOnlyAClientCaBringsTheJdk() throws Exception {
+        Map<String, String> variables = Map.of("KV_NODE_KEYS", keys.path().toString());
+        LoadedKeys with = Keyring.open(variables).now();
+        Files.delete(keys.path().resolve("client-ca.crt"));
+        LoadedKeys without = Keyring.open(variables).now();
+        for (DoorKind kind : DoorKind.values()) {
+            assertThat(with.door(kind)).isNotInstanceOf(OpenSslContext.class);
+            assertThat(without.door(kind)).isInstanceOf(OpenSslContext.class);
+        }
     }
 }

@@ -10,11 +10,21 @@ import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.keyring.KeysDirectory;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Map;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RespCertificatesIT {
 
@@ -26,7 +36,8 @@ class RespCertificatesIT {
     private final int port;
 
     RespCertificatesIT(@TempDir Path directory) {
-        var config = DoorFixture.config(new KeysDirectory(directory).write(0, 0).variables("boringssl"));
+        var config = DoorFixture.config(Map.of(
+                "KV_NODE_KEYS", new KeysDirectory(directory).write(0, 0).path().toString()));
         var door = new RespDoor(
                 fixture.vertx, config.doors(), fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
         port = fixture.on(() -> door.listen("127.0.0.1", 0));
@@ -64,6 +75,27 @@ class RespCertificatesIT {
 
             assertThat(socket.readUntilGone()).isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Ed25519,255", "Ed448,448", "EC,384", "EC,521", "RSA,2048"})
+    void everyUsualKindOfKeyLogsIn(String algorithm, int bits) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+        generator.initialize(bits);
+        KeyPair pair = generator.generateKeyPair();
+        X509Certificate like = SHOP.leaf();
+        var signed = new JcaX509v3CertificateBuilder(
+                        KeysDirectory.CA.leaf(),
+                        like.getSerialNumber(),
+                        like.getNotBefore(),
+                        like.getNotAfter(),
+                        like.getSubjectX500Principal(),
+                        pair.getPublic())
+                .copyAndAddExtension(Extension.subjectAlternativeName, false, like)
+                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(KeysDirectory.CA.key()));
+        var own = new Credential(pair.getPrivate(), List.of(new JcaX509CertificateConverter().getCertificate(signed)));
+
+        assertThat(talk(own, WHO)).contains("shop");
     }
 
     private String talk(@Nullable Credential own, String sent) throws Exception {
