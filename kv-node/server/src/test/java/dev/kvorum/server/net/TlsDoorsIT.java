@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -126,7 +127,7 @@ class TlsDoorsIT {
                 assertThat(ask(plain(port), command)).contains("127.0.0.1").doesNotContain("localhost");
             }
         }
-        assertThat(ask(connect(client, resp), "CLUSTER SLOTS\r\nGET foo")).contains("-MOVED 12182 localhost:6379");
+
         assertThat(ask(over(plain(endpoint)), "CLUSTER NODES")).contains(" kv.example:" + endpoint);
     }
 
@@ -217,6 +218,22 @@ class TlsDoorsIT {
         try (RawSocket deaf = new RawSocket(connect(client, port))) {
             deaf.send("?");
             assertThat(isOpenAfterClose.get(30, TimeUnit.SECONDS)).isFalse();
+        }
+    }
+
+    @Test
+    void aRedirectGivesANameOverTls() throws Exception {
+        fixture.node.giveLastNode("localhost", new Ports(8080, 6379, 7600, 7601, 9600));
+        fixture.node.placeOn(0, 1, 2);
+        try (RawSocket socket = new RawSocket(connect(client, resp))) {
+            socket.send("CLUSTER SLOTS\r\n");
+            IntStream.range(0, 200)
+                    .mapToObj(number -> "key-" + number)
+                    .filter(key -> fixture.node.ring().shardOf(key.getBytes(StandardCharsets.UTF_8)) % 3 == 0)
+                    .forEach(key -> socket.send("GET " + key + "\r\n"));
+            socket.send("PING\r\n").readThrough(PONG);
+            fixture.node.placeOn(2);
+            assertThat(socket.send("GET foo\r\nQUIT\r\n").readAll()).contains("-MOVED 12182 localhost:6379");
         }
     }
 

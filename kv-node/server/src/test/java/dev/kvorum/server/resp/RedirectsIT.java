@@ -28,8 +28,8 @@ class RedirectsIT extends RespTalk {
     }
 
     @Test
-    void aClientThatAskedForTheSlotsIsRedirectedOnlyByANodeWithoutShards() {
-        socket.send("CLUSTER SLOTS\r\nPING\r\n").readThrough("+PONG\r\n");
+    void aClientThatRoutesByTheSlotsIsRedirectedOnlyByANodeWithoutShards() {
+        routeByMap();
         says("GET foo", FORWARDED);
         node.placeOn(1, 2);
         says("GET foo", MOVED);
@@ -47,7 +47,7 @@ class RedirectsIT extends RespTalk {
     @Test
     void aBucketWithOneSlotRedirectsByTheSlotThatTheClientComputes() {
         var bucket = BucketSettings.led("default").with(new BucketTraits(true, false, 10_240, false));
-        socket.send("CLUSTER SLOTS\r\nPING\r\n").readThrough("+PONG\r\n");
+        routeByMap();
         node.defaultBucket(bucket);
         says("LPOP foo", FORWARDED);
         node.placeOn(1, 2);
@@ -93,7 +93,7 @@ class RedirectsIT extends RespTalk {
 
     @Test
     void aLeavingNodeKeepsAClusterClientUntilItIsRedirected() {
-        socket.send("CLUSTER SLOTS\r\nPING\r\n").readThrough("+PONG\r\n");
+        routeByMap();
         try (RawSocket plain = new RawSocket(port)) {
             plain.send("PING\r\n").readThrough("+PONG\r\n");
             node.placeOn(1, 2);
@@ -102,6 +102,19 @@ class RedirectsIT extends RespTalk {
         }
         assertThat(socket.isSilentFor(300)).isTrue();
         assertThat(socket.send("GET foo\r\n").readAll()).isEqualTo(MOVED);
+    }
+
+    @Test
+    void askingForTheSlotsDoesNotMakeAClusterClient() {
+        socket.send("CLUSTER SLOTS\r\nCLUSTER SHARDS\r\nPING\r\n").readThrough("+PONG\r\n");
+        read(shard -> shard == 0);
+        node.placeOn(1, 2);
+        says("GET foo", FORWARDED);
+    }
+
+    private void routeByMap() {
+        socket.send("CLUSTER SLOTS\r\nPING\r\n").readThrough("+PONG\r\n");
+        read(shard -> shard % 3 == 0);
     }
 
     private void read(IntPredicate ofShard) {

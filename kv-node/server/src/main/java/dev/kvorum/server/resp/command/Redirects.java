@@ -39,8 +39,8 @@ public final class Redirects {
         RespClient client = connection.client();
         Routing routing = client.routing();
         // Kvorum's Java client routes by the map too, but knows no MOVED. Unlike the others, it does not introduce
-        // itself.
-        boolean isWatched = routing.isUndecided() && client.isIntroduced();
+        // itself or ask for the slots.
+        boolean isWatched = routing.isUndecided() && (client.isIntroduced() || routing.hasAskedForSlots());
         if (client.isAtEndpoint() || !(isWatched || (routing.isByMap() && holdsNoShard()))) {
             return false;
         }

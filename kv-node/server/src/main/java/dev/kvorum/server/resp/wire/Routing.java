@@ -4,9 +4,9 @@ import java.util.BitSet;
 import java.util.function.DoubleSupplier;
 
 /**
- * The evidence that one connection belongs to a cluster client, which understands {@code MOVED}. Asking for the slots
- * is evidence enough. But most cluster clients ask on a connection of its own, and often at another node. Their other
- * connections show it by their keys: these all have this node as their home, more often than chance allows.
+ * The evidence that one connection belongs to a cluster client, which understands {@code MOVED}. Its keys all have
+ * this node as their home, more often than chance allows. Asking for the slots is not enough, because health checks and
+ * tools do that on plain connections.
  */
 public final class Routing {
 
@@ -14,11 +14,16 @@ public final class Routing {
 
     private final BitSet ranges = new BitSet(0);
     private double chance = 1;
+    private boolean hasAskedForSlots;
     private boolean hasStrayed;
     private boolean isRedirected;
 
     public void onAskedForSlots() {
-        chance = 0;
+        hasAskedForSlots = true;
+    }
+
+    public boolean hasAskedForSlots() {
+        return hasAskedForSlots;
     }
 
     /**
