@@ -1,6 +1,5 @@
 package dev.kvorum.client;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -182,8 +182,20 @@ class OtherClusterIT {
                             .formatted(by.cluster(), by.ring().getFirst()));
         } else {
             writtenInto.add(by.cluster());
-            request.response().headers().addAll(Map.of("kvorum-context", "c", "kvorum-replicas", "1", "kvorum-zones", "1", "kvorum-durability", "os", "kvorum-sloppy", "false"));
-request.response().setStatusCode(204).end();
+            request.response()
+                    .headers()
+                    .addAll(Map.of(
+                            "kvorum-context",
+                            "c",
+                            "kvorum-replicas",
+                            "1",
+                            "kvorum-zones",
+                            "1",
+                            "kvorum-durability",
+                            "os",
+                            "kvorum-sloppy",
+                            "false"));
+            request.response().setStatusCode(204).end();
         }
     }
 }

@@ -28,16 +28,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Imports from a fake Redis Cluster of one node, which announces its address and has only names in its certificate. */
 class RedisSourceIT {
 
-    
-
     private final Map<String, String> replies = new ConcurrentHashMap<>();
     private final ServerSocket server;
     private final Path caFile;
 
     RedisSourceIT(@TempDir Path directory) throws IOException {
         Credential ca = Issuer.ca("tests", Instant.now());
-Credential shown = Issuer.signed(ca, List.of("localhost", "cache.example"), Instant.now(), Duration.ofDays(1));
-caFile = Files.writeString(directory.resolve("ca.crt"), ca.chainPem());
+        Credential shown = Issuer.signed(ca, List.of("localhost", "cache.example"), Instant.now(), Duration.ofDays(1));
+        caFile = Files.writeString(directory.resolve("ca.crt"), ca.chainPem());
         server = new Tls(ca.chainPem(), "", shown.chainPem(), shown.keyPem())
                 .context()
                 .getServerSocketFactory()

@@ -4,6 +4,7 @@ import dev.kvorum.core.access.AdminRole;
 import dev.kvorum.core.access.User;
 import dev.kvorum.server.access.Verdict;
 import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.web.Entrance;
 import dev.kvorum.server.web.Principal;
 import dev.kvorum.server.web.Refused;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Lets the holder of the token, and users with a role, use the admin API. A node without a token lets in everybody
  * else too, but only as long as its policy allows anonymous clients.
  */
-record AdminAccess(AdminToken token) {
+record AdminAccess(AdminToken token, DoorSettings config) {
 
     private static final String CHALLENGE = "Bearer realm=\"kvorum-admin\"";
 
@@ -27,7 +28,7 @@ record AdminAccess(AdminToken token) {
     /** Throws {@link Refused} unless the request's principal is among the callers. Returns its user, if any. */
     @Nullable
     User check(HttpServerRequest request, Visitor visitor, Route.Caller callers, String action) {
-        Entrance entrance = new Entrance(request, visitor, action, CHALLENGE);
+        Entrance entrance = new Entrance(request, visitor, action, CHALLENGE, config.now());
         return switch (callers) {
             case ANYONE -> {
                 closeUnlessAdmitted(request, visitor);
@@ -83,12 +84,12 @@ record AdminAccess(AdminToken token) {
 
     private static Principal withoutToken(Entrance entrance) {
         Verdict verdict = entrance.logIn();
-        // A node knows no users before it is founded, and a script that founds it may send a token anyway.
-        boolean isOpen = verdict == Verdict.STARTING && entrance.visitor().withoutPassword() == Verdict.ADMITTED;
+
         if (verdict == Verdict.LOGIN_NEEDED) {
             throw entrance.loginNeeded("log in as a user with an admin role, or start this node with adminTokenFile");
         }
-        return entrance.admit(isOpen ? Verdict.ADMITTED : verdict);
+        // A node knows no users before it is founded, and a script that founds it may send a token anyway.
+        return entrance.admitOrPresume(verdict);
     }
 
     /** A change goes on when its client disconnects, so that is logged too. */

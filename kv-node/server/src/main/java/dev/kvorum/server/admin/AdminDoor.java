@@ -74,7 +74,7 @@ public final class AdminDoor {
                 new BackupRequests(vertx, view, node.authority(), config.doors().keyring(), node.backups()),
                 null);
         Router router = new Router(
-                handlers, new AdminAccess(new AdminToken(config.admin().adminTokenFile())));
+                handlers, new AdminAccess(new AdminToken(config.admin().adminTokenFile()), config.doors()));
         var door = new WebServer.Door(view.access().adminVisitors(), router::handle);
         this.server =
                 new WebServer(vertx, config.doors(), Budget.of(OWN_BYTES, OWN_BYTES), RequestMeter.unseen(), door);

@@ -1,6 +1,10 @@
 package dev.kvorum.server.config;
 
 import dev.kvorum.core.overload.GateConfig;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +48,13 @@ import org.jspecify.annotations.Nullable;
  * @param durability when a replica may acknowledge a write, unless the request chooses: {@code fsync} once it is on
  *     disk, {@code os} once the operating system has it. {@code os} answers faster, but loses acknowledged writes when
  *     all hosts of a write quorum lose power at once.
+ * @param scanScope what {@code SCAN} lists on {@code respPort}. With {@code cluster}, a client that walks all nodes
+ *     gets each key once from every node. With {@code node}, it gets each key once, but can miss keys while homes move,
+ *     and a plain client sees only one node's keys. The single endpoint and buckets with {@code oneSlot} always list
+ *     the cluster.
+ * @param allowedOrigins the web origins whose pages may send a {@code POST} that is not JSON, separated by commas, such
+ *     as {@code https://shop.example}. This covers the admin port too. With {@code *}, any page can write to a node
+ *     that its visitor's browser reaches. No CORS headers are sent, so the page cannot read the answer.
  */
 public record DoorConfig(
         @Setting(byDefault = "2000", unit = "ms", least = 1, most = 600_000, live = true)
@@ -87,14 +98,46 @@ public record DoorConfig(
         long requestQueueBytes,
 
         @Setting(otherwise = "what the cluster was founded with", live = true) @Nullable
-        String durability) {
+        String durability,
+
+        @Setting(byDefault = "cluster") String scanScope,
+
+        @Setting(otherwise = "none") @Nullable String allowedOrigins) {
 
     private static final int HTTP_IDLE_MS = 600_000;
+    private static final Pattern ORIGIN =
+            Pattern.compile("\\*|null|[a-z][a-z0-9+.-]*://([\\w.-]+|\\[[0-9a-f:]+])(:\\d{1,5})?");
 
     public DoorConfig {
         if (durability != null && !durability.equals("fsync") && !durability.equals("os")) {
             throw new InvalidConfiguration("durability is \"" + durability + "\"; use fsync or os");
         }
+        if (!scanScope.equals("cluster") && !scanScope.equals("node")) {
+            throw new InvalidConfiguration("scanScope is \"" + scanScope + "\"; use cluster or node");
+        }
+        if (allowedOrigins != null) {
+            allowedOrigins = Stream.of(allowedOrigins.split(",", -1))
+                    .map(DoorConfig::origin)
+                    .collect(Collectors.joining(","));
+        }
+    }
+
+    /** An origin as browsers write it: in lower case, without the default port and without a slash at its end. */
+    private static String origin(String given) {
+        String origin = given.strip().toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+        if (!ORIGIN.matcher(origin).matches()) {
+            throw new InvalidConfiguration("allowedOrigins has \"" + given + "\"; use scheme://host[:port], or *");
+        }
+        return origin.replaceFirst("^(http:.*):80$|^(https:.*):443$", "$1$2");
+    }
+
+    public boolean allowsOrigin(String origin) {
+        return allowedOrigins != null
+                && Stream.of(allowedOrigins.split(",", -1)).anyMatch(each -> each.equals("*") || each.equals(origin));
+    }
+
+    public boolean scansOnlyNode() {
+        return scanScope.equals("node");
     }
 
     /** After how long an idle HTTP connection is closed. */

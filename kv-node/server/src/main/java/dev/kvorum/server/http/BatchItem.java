@@ -38,7 +38,7 @@ record BatchItem(Target target, Operation operation, Options options) {
         if (route != HttpRoute.GET_KEY) {
             Condition condition = condition(fields, permit, key);
             operation = route == HttpRoute.PUT_KEY ? put(fields, target, condition) : new Operation.Delete(condition);
-            options = options.withId(permit.principal().user(), fields.utf8("idempotencyKey"));
+            options = options.withIdOf(permit.principal(), fields.utf8("idempotencyKey"));
         }
         fields.end("a " + op);
         return new BatchItem(target, operation, options);

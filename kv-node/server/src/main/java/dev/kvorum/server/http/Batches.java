@@ -34,8 +34,8 @@ record Batches(Requests requests, RequestMeter meter, DoorSettings config) {
         CurrentRing.Bucket bucket = permit.anyPart();
         ValueText.Form form = ValueText.Form.of(query);
         KeyHeaders.refuseInBatch(request);
-        Options options = KeyQuery.of(query, permit.founded(), bucket)
-                .withId(permit.principal().user(), KeyHeaders.id(request));
+        Options options =
+                KeyQuery.of(query, permit.founded(), bucket).withIdOf(permit.principal(), KeyHeaders.id(request));
         Head head = new Head(permit, form, options, permit.principal().visitor().account());
         BodyReader.read(
                 request, BODY_MOST_BYTES, body -> onBody(request, head, body), refused -> refuse(request, refused));

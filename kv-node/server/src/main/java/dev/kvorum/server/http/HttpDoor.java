@@ -27,7 +27,7 @@ public final class HttpDoor {
      */
     public HttpDoor(Vertx vertx, DoorSettings config, Requests requests, NodeView node, RequestMeter meter) {
         HttpRequests handler = new HttpRequests(requests, node, meter, config);
-        var door = new WebServer.Door(node.access().visitors("http"), handler::handle);
+        var door = new WebServer.Door(node.access().visitors("http"), handler::handle, HttpRequests::refuse);
         this.watches = handler.watches;
         this.server = new WebServer(vertx, config, config.budget(), meter, door);
     }

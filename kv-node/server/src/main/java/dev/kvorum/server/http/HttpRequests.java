@@ -37,6 +37,7 @@ final class HttpRequests {
     final Watches watches;
 
     private final NodeView node;
+    private final DoorSettings config;
     private final KeyRequests data;
     private final PlainApi plain;
     private final Batches batches;
@@ -45,6 +46,7 @@ final class HttpRequests {
 
     HttpRequests(Requests requests, NodeView node, RequestMeter meter, DoorSettings config) {
         this.node = node;
+        this.config = config;
         this.watches = new Watches(node, config);
         this.requests = requests;
         this.meter = meter;
@@ -59,9 +61,10 @@ final class HttpRequests {
         int question = uri.indexOf('?');
         String path = question < 0 ? uri : uri.substring(0, question);
         HttpRoute route = HttpRoute.of(request.method(), path);
-        var entrance = new Entrance(request, visitor, route == null ? Entrance.NO_ROUTE : route.action(), CHALLENGE);
+        var entrance = new Entrance(
+                request, visitor, route == null ? Entrance.NO_ROUTE : route.action(), CHALLENGE, config.now());
         entrance.requireTls();
-        Principal principal = entrance.admit(entrance.logIn());
+        Principal principal = entrance.admitOrPresume(entrance.logIn());
         Query query = Query.of(question < 0 ? null : uri.substring(question + 1));
         if (route == null) {
             String allowed = HttpRoute.allowedAt(path);
@@ -93,6 +96,17 @@ final class HttpRequests {
         }
     }
 
+    /** Answers a request that this class or the server has refused. */
+    static void refuse(HttpServerRequest request, Problem problem) {
+        boolean isWatch =
+                HttpRoute.of(request.method(), originForm(request.uri()).split("\\?", 2)[0]) == HttpRoute.WATCH;
+        if (isWatch) {
+            Watches.refuse(request, problem);
+        } else {
+            Answers.problem(request, problem);
+        }
+    }
+
     private Permit inNamedBucket(Principal principal, HttpRoute route, String path) {
         int start = HttpRoute.BEFORE_BUCKET.length();
         byte[] name = Percent.segment(path.substring(start, path.indexOf('/', start)), "the bucket");
@@ -100,7 +114,7 @@ final class HttpRequests {
     }
 
     private Permit inDefaultBucket(Principal principal, HttpRoute route) {
-        User user = principal.user();
+        User user = principal.knownUser();
         String name = user == null ? Bootstrap.DEFAULT_BUCKET : user.rights().defaultBucket();
         return new Permit(principal, route, founded(), name);
     }

@@ -48,7 +48,7 @@ final class KeyRequests {
         KeyHeaders headers = KeyHeaders.of(request, target);
         Options asked = KeyQuery.of(query, permit.founded(), target.bucket())
                 .withContext(headers.context())
-                .withId(permit.principal().user(), KeyHeaders.id(request));
+                .withIdOf(permit.principal(), KeyHeaders.id(request));
         if (asked.id() != null && headers.tags().size() > 1) {
             throw Refused.badRequest("with an Idempotency-Key, If-Match may list only one ETag");
         }

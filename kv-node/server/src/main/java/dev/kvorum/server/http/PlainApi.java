@@ -64,7 +64,7 @@ final class PlainApi {
     void put(HttpServerRequest request, Permit permit, Query query) {
         // Below this feature level the header was always ignored here, and clients that send it must go on working.
         byte[] id = permit.founded().has(Feature.LEADERS) ? KeyHeaders.id(request) : null;
-        Options options = KeyQuery.explained(query).withId(permit.principal().user(), id);
+        Options options = KeyQuery.explained(query).withIdOf(permit.principal(), id);
         query.end();
         // The key is in the body, which is not read for a user who may write none.
         int pairBytes = permit.part(new byte[0]).bucket().maxPairBytes();

@@ -7,6 +7,7 @@ import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.ContextToken;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.web.Principal;
 import dev.kvorum.server.web.Refused;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,11 @@ public record Options(
             throw Refused.badRequest("give one idempotency key, of 1 to " + RequestId.MOST_BYTES + " bytes");
         }
         return new Options(chosen, context, given, explain);
+    }
+
+    /** Refuses a key whose user is not known, because a retry as an anonymous request would count twice. */
+    public Options withIdOf(Principal principal, byte @Nullable [] text) {
+        return text == null ? this : withId(principal.knownUser(), text);
     }
 
     public Options explained() {

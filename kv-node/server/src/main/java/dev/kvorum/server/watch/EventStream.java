@@ -50,7 +50,7 @@ final class EventStream {
 
     /** The last header keeps nginx from holding events back. */
     static HttpServerResponse withHeaders(HttpServerResponse response) {
-        return response.putHeader("Content-Type", "text/event-stream")
+        return response.putHeader("Content-Type", Events.CONTENT_TYPE)
                 .putHeader("Cache-Control", "no-store")
                 .putHeader("X-Accel-Buffering", "no");
     }

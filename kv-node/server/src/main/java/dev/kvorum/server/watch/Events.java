@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects server-sent events for one write to the client. */
 final class Events {
+    static final String CONTENT_TYPE = "text/event-stream";
+
     private final Buffer text = Buffer.buffer();
 
     Buffer text() {
@@ -44,6 +46,10 @@ final class Events {
     /** The empty id makes a browser forget its cursor. */
     void reset() {
         add("reset", "", JsonText.utf8("{}"));
+    }
+
+    void retry(int afterMs) {
+        text.appendString("retry: " + afterMs + "\n");
     }
 
     void error(Problem problem) {

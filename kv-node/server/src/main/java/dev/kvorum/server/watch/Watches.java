@@ -8,14 +8,21 @@ import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.value.ValueText;
+import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.Refused;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import java.util.Locale;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The open watches of one event loop. Runs on its thread; only {@link #leave} may be called from others. */
 public final class Watches {
+    private static final int MIN_RETRY_MS = 1_000;
+
     final NodeView node;
     final DoorSettings config;
     private int open;
@@ -50,6 +57,32 @@ public final class Watches {
         } else {
             new EventStream(this, request, wish).begin();
         }
+    }
+
+    /**
+     * Answers a watch that cannot begin. An {@code EventSource} never reconnects after a status other than 200, so it
+     * gets a temporary refusal as a stream that ends with the error.
+     */
+    public static void refuse(HttpServerRequest request, Problem problem) {
+        boolean isTemporary = problem.status() == 503 || problem.status() == 429;
+        boolean wantsEvents = request.method().equals(HttpMethod.GET)
+                && request.headers().getAll(HttpHeaders.ACCEPT).stream()
+                        .anyMatch(types -> types.toLowerCase(Locale.ROOT).contains(Events.CONTENT_TYPE));
+        if (!isTemporary || !wantsEvents) {
+            Answers.problem(request, problem);
+            return;
+        }
+        Events events = new Events();
+        // The random part keeps clients that were refused together from returning together.
+        events.retry(Math.max(MIN_RETRY_MS, problem.retryAfterMs())
+                + ThreadLocalRandom.current().nextInt(MIN_RETRY_MS));
+        events.error(problem);
+        EventStream.withHeaders(request.response());
+        if (request.version() == HttpVersion.HTTP_1_1) {
+            // A new connection may reach another node.
+            request.response().putHeader("Connection", "close");
+        }
+        Answers.send(request, 200, Events.CONTENT_TYPE, events.text().getBytes());
     }
 
     /** Ends all watches at their next tick, so that their clients resume on other nodes. */

@@ -4,6 +4,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.server.access.Verdict;
 import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.json.Problem;
 import io.vertx.core.http.HttpServerRequest;
 
@@ -14,7 +15,7 @@ import io.vertx.core.http.HttpServerRequest;
  * @param action what the audit log calls the request; never holds a key
  * @param challenge the header {@code WWW-Authenticate} of a 401
  */
-public record Entrance(HttpServerRequest request, Visitor visitor, String action, String challenge) {
+public record Entrance(HttpServerRequest request, Visitor visitor, String action, String challenge, DoorConfig config) {
 
     /** The action of a request that fits no route. Its path stays out of the log, because it may hold a key. */
     public static final String NO_ROUTE = "unknown route";
@@ -34,9 +35,9 @@ public record Entrance(HttpServerRequest request, Visitor visitor, String action
             return visitor.withoutPassword();
         }
         Verdict verdict = credentials.logIn(visitor);
-        if (verdict == Verdict.ADMITTED && credentials.isBasic()) {
+        if ((verdict == Verdict.ADMITTED || verdict == Verdict.STARTING) && credentials.isBasic()) {
             // A browser that once was given the password adds it to the requests of any web page.
-            HeaderRules.checkOrigin(request);
+            HeaderRules.checkOrigin(request, config);
         }
         return verdict;
     }
@@ -49,14 +50,27 @@ public record Entrance(HttpServerRequest request, Visitor visitor, String action
             case LOGIN_NEEDED ->
                 throw loginNeeded("send a user's password as Authorization: Basic or Bearer, or show its certificate");
             case WRONG -> throw failedLogin("the user or the password is wrong");
-            case STARTING ->
-                throw new Refused(new Problem(
-                        503,
-                        ErrorCode.STARTING.word(),
-                        "this node does not know the cluster's users yet",
-                        Outcome.NOT_APPLIED,
-                        STARTING_RETRY_MS));
+            case STARTING -> throw starting();
         };
+    }
+
+    /**
+     * Like {@link #admit}, but a node that does not know the users yet serves the request as an anonymous one where the
+     * policy allows those. Gateways send credentials of their own, and the authority may have no leader for long.
+     */
+    public Principal admitOrPresume(Verdict verdict) {
+        return verdict == Verdict.STARTING && visitor.withoutPassword() == Verdict.ADMITTED && visitor.user() == null
+                ? new Principal(visitor, null, null, action, true)
+                : admit(verdict);
+    }
+
+    static Refused starting() {
+        return new Refused(new Problem(
+                503,
+                ErrorCode.STARTING.word(),
+                "this node does not know the cluster's users yet",
+                Outcome.NOT_APPLIED,
+                STARTING_RETRY_MS));
     }
 
     public Refused loginNeeded(String detail) {
@@ -79,7 +93,7 @@ public record Entrance(HttpServerRequest request, Visitor visitor, String action
             String detail = "user " + visitor.name() + " has used up its requestsPerSecondPerNode";
             throw audited(new Problem(429, "rate_limited", detail, Outcome.NOT_APPLIED, waitMs));
         }
-        return new Principal(visitor, visitor.name(), visitor.user(), action);
+        return new Principal(visitor, visitor.name(), visitor.user(), action, false);
     }
 
     private Refused audited(Problem problem) {

@@ -1,6 +1,7 @@
 package dev.kvorum.server.web;
 
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.json.Problem;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
@@ -19,7 +20,7 @@ final class HeaderRules {
     private HeaderRules() {}
 
     /** Throws {@link Refused} if the request breaks a rule. */
-    static void check(HttpServerRequest request) {
+    static void check(HttpServerRequest request, DoorConfig config) {
         if (request.version() == HttpVersion.HTTP_1_1) {
             checkHost(request.headers().getAll(HttpHeaders.HOST));
         }
@@ -27,16 +28,19 @@ final class HeaderRules {
             checkCodings(request);
         }
         if (!request.headers().contains(HttpHeaders.AUTHORIZATION)) {
-            checkOrigin(request);
+            checkOrigin(request, config);
         }
     }
 
-    static void checkOrigin(HttpServerRequest request) {
-        if (request.method().equals(HttpMethod.POST) && isSentUnasked(request)) {
+    static void checkOrigin(HttpServerRequest request, DoorConfig config) {
+        if (request.method().equals(HttpMethod.POST)
+                && isSentUnasked(request)
+                && !config.allowsOrigin(request.getHeader(HttpHeaders.ORIGIN))) {
             throw new Refused(Problem.of(
                     403,
                     ErrorCode.BAD_REQUEST.word(),
-                    "a POST from a web page of another origin must have Content-Type: application/json"));
+                    "a POST from a web page of another origin must have Content-Type: application/json,"
+                            + " unless the setting allowedOrigins names that origin"));
         }
     }
 

@@ -11,9 +11,18 @@ import org.jspecify.annotations.Nullable;
  * @param name null if the request is anonymous
  * @param user null for the admin token and for anonymous requests, which no rights limit
  * @param action what the audit log calls the request
+ * @param isPresumed whether it counts as anonymous only because the node cannot check its credentials yet
  */
 public record Principal(
-        Visitor visitor, @Nullable String name, @Nullable User user, String action) {
+        Visitor visitor, @Nullable String name, @Nullable User user, String action, boolean isPresumed) {
+
+    /** The user, where the request's effect depends on it. Throws {@link Refused} if it is not known. */
+    public @Nullable User knownUser() {
+        if (isPresumed) {
+            throw Entrance.starting();
+        }
+        return user;
+    }
 
     public void audit(String outcome) {
         visitor.auditAs(name, action, null, outcome);

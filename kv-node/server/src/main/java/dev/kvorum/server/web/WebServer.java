@@ -52,8 +52,17 @@ public final class WebServer {
      * What the server serves.
      *
      * @param handler answers a request, or throws {@link Refused} before any answer has begun
+     * @param refusals answers a refused request
      */
-    public record Door(Visitors visitors, BiConsumer<HttpServerRequest, Visitor> handler) {}
+    public record Door(
+            Visitors visitors,
+            BiConsumer<HttpServerRequest, Visitor> handler,
+            BiConsumer<HttpServerRequest, Problem> refusals) {
+
+        public Door(Visitors visitors, BiConsumer<HttpServerRequest, Visitor> handler) {
+            this(visitors, handler, Answers::problem);
+        }
+    }
 
     /**
      * Creates the server, without listening yet.
@@ -184,7 +193,7 @@ public final class WebServer {
                 request.response().endHandler(sent -> request.connection().close());
                 throw new Refused(Problem.of(503, ErrorCode.OVERLOADED.word(), whyRefused() + "; try another node"));
             }
-            HeaderRules.check(request);
+            HeaderRules.check(request, config.now());
             door.handler().accept(request, peer.visitor());
         } catch (Refused refused) {
             refuse(request, peer, refused);
@@ -209,7 +218,7 @@ public final class WebServer {
                     Visitor.FAILURE_DELAY_MS,
                     new Guard(request).handler(timer -> answerFailedLogin(request, peer, refused.problem())));
         } else {
-            Answers.problem(request, refused.problem());
+            door.refusals().accept(request, refused.problem());
         }
     }
 

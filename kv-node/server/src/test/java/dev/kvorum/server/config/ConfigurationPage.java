@@ -29,7 +29,7 @@ final class ConfigurationPage {
             | variable | meaning |
             |---|---|
             | `KV_NODE_KEYS` | the [keys directory](../operating/security.md). Without it, nothing uses TLS |
-            | `KV_NODE_TLS` | `boringssl`, the default, or the slower `jdk`, which is also the fallback |
+            | `KV_NODE_TLS` | `boringssl` or the slower `jdk`, which is the fallback, and the default with a client CA |
 
             The directory is read every second. Files that cannot be used stop a start; later they leave the former
             keys in force. A node starts with an expired `tls.crt`, but does not take one in place of a valid one.

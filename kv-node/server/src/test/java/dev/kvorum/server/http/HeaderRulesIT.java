@@ -1,8 +1,13 @@
 package dev.kvorum.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.server.door.RawSocket;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the headers that change what a request means: each is refused where ignoring it would do harm. */
@@ -66,6 +71,29 @@ class HeaderRulesIT extends HttpTalk {
         assertThat(post("Origin", other, "Sec-Fetch-Site", "same-origin")).isEqualTo(200);
         assertThat(post("Origin", "http://127.0.0.1:" + port)).isEqualTo(200);
         assertThat(post("Content-Type", "text/plain")).isEqualTo(200);
+    }
+
+    @Test
+    void aSettingAllowsOtherOrigins() {
+        int listed = opened(Map.of("KVORUM_ALLOWED_ORIGINS", "http://[::1]:3000, https://Pages.example:443/"));
+        assertThat(postFrom("https://pages.example", listed)).isEqualTo(200);
+        assertThat(postFrom("http://[::1]:3000", listed)).isEqualTo(200);
+        for (String other : List.of("http://pages.example", "https://pages.example.org", "http://[::1]", "null")) {
+            assertThat(postFrom(other, listed)).as(other).isEqualTo(403);
+        }
+        assertThat(postFrom("null", opened(Map.of("KVORUM_ALLOWED_ORIGINS", "*"))))
+                .isEqualTo(200);
+        for (String wrong : List.of("pages.example", "https://*.example", "https://pages.example/app")) {
+            assertThatThrownBy(() -> opened(Map.of("KVORUM_ALLOWED_ORIGINS", wrong)))
+                    .hasMessageContaining("allowedOrigins has");
+        }
+    }
+
+    private int postFrom(String origin, int at) {
+        var post = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + at + "/api/v1/put"))
+                .header("Origin", origin)
+                .POST(HttpRequest.BodyPublishers.ofString(PLAIN));
+        return send(client, post.build()).statusCode();
     }
 
     private int put(String... headers) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.access.AdminRole;
 import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.access.Users;
+import dev.kvorum.keys.Policy;
 import dev.kvorum.server.door.AuditLines;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.WebUsers;
@@ -55,9 +56,26 @@ class HttpLoginsIT extends HttpTalk {
     }
 
     @Test
-    void credentialsAreIgnoredOnlyWhereTheNodeKnowsThatThereAreNoUsers() {
+    void aNodeThatDoesNotKnowTheUsersIgnoresCredentialsUnlessTheyChangeTheEffect() {
+        String batch = "/v1/buckets/default/batch";
+        String delete = "{\"operations\":[{\"op\":\"delete\",\"key\":\"k\"%s}]}";
         fixture.node.users(null);
+        assertProblem(get(KEY, bearer("shop")), 404, "not_found", "");
+        assertThat(get("/v1/ring", "Authorization", "Negotiate abc").statusCode())
+                .isEqualTo(200);
+        assertThat(send(client, request("POST", batch, delete.formatted(""), bearer("shop")))
+                        .statusCode())
+                .isEqualTo(200);
+        for (var ofUser : List.of(
+                request("GET", "/api/v1/getValue?key=k", "", bearer("shop")),
+                request("POST", "/api/v1/put", "{\"key\":\"k\",\"value\":1}", bearer("shop")),
+                request("PUT", KEY, "v", "Authorization", "Bearer any", "Idempotency-Key", "1"),
+                request("POST", batch, delete.formatted(",\"idempotencyKey\":\"1\""), bearer("shop")))) {
+            assertProblem(send(client, ofUser), 503, "starting", "");
+        }
+        fixture.node.policy(WebUsers.NO_ANONYMOUS);
         assertProblem(get(KEY, bearer("shop")), 503, "starting", "");
+        fixture.node.policy(Policy.OPEN);
         assertProblem(get(KEY), 404, "not_found", "");
         fixture.node.users(Users.NONE);
         assertProblem(get(KEY, bearer("shop")), 404, "not_found", "");

@@ -21,6 +21,7 @@ import dev.kvorum.server.json.JsonText;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -137,5 +138,36 @@ class HttpWatchIT extends HttpTalk {
                 slow.until("put");
             }
         }
+    }
+
+    @Test
+    void anEventSourceIsToldToReconnectAfterATemporaryRefusal() throws Exception {
+        String[] accept = {"Accept", "text/event-stream"};
+        for (String connections : List.of("1", "2")) {
+            String url = url(opened(Map.of("KVORUM_CONNECTIONS", connections)), "key=k");
+            try (EventReader only = new EventReader(HttpClient.Version.HTTP_1_1, url)) {
+                only.until("progress");
+                assertReconnects(
+                        send(
+                                client,
+                                HttpRequest.newBuilder(URI.create(url))
+                                        .headers(accept)
+                                        .build()),
+                        "overloaded");
+            }
+        }
+        assertProblem(get(WATCH + "key=", accept), 400, "bad_request", "");
+
+        fixture.node.becomeUnfounded();
+        assertReconnects(get(WATCH + "key=k", accept), "starting");
+        assertProblem(get(WATCH + "key=k"), 503, "starting", "");
+        assertProblem(get(WATCH + "key=k", "Accept", "*/*"), 503, "starting", "");
+        assertProblem(get("/v1/buckets/default/keys/watch", accept), 503, "starting", "");
+    }
+
+    private static void assertReconnects(HttpResponse<String> answer, String code) {
+        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(header(answer, "Content-Type")).isEqualTo("text/event-stream");
+        assertThat(answer.body()).matches("retry: 1\\d{3}\nevent: error\ndata: .*\"code\":\"" + code + "\".*\n\n");
     }
 }

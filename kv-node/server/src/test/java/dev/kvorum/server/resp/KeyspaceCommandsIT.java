@@ -1,8 +1,14 @@
 package dev.kvorum.server.resp;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.server.door.DoorFixture;
+import dev.kvorum.server.door.RawSocket;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class KeyspaceCommandsIT extends RespTalk {
@@ -40,5 +46,32 @@ class KeyspaceCommandsIT extends RespTalk {
         says("DBSIZE", "-BUSY overloaded because\r\n");
         fixture.node.becomeUnfounded();
         says("DBSIZE", "-LOADING starting waits for the bootstrap document\r\n");
+    }
+
+    @Test
+    void aSettingLimitsScansToTheNodeExceptAtTheSingleEndpoint() {
+        fixture.node.keys().become(List.of("a", "b", "c"));
+        var config = DoorFixture.config(Map.of("KVORUM_SCAN_SCOPE", "node"));
+        var other = new RespDoor(
+                fixture.vertx, config.doors(), fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
+        int own = fixture.on(() -> other.listen("127.0.0.1", 0));
+        int endpoint = fixture.on(() -> other.listenAsEndpoint("127.0.0.1", 0, config));
+
+        // The fake lists the node's keys as they were given, and those of the cluster by slot.
+        assertThat(scan(own, 0)).containsSubsequence("a", "b", "c");
+        assertThat(scan(own, 2)).contains("c").doesNotContain("a", "b");
+        assertThat(scan(endpoint, 0)).containsSubsequence("b", "c", "a");
+        assertThat(scan(own, 1L << 52)).as("a walk of the cluster goes on").containsSubsequence("b", "c", "a");
+        assertThatThrownBy(() -> DoorFixture.config(Map.of("KVORUM_SCAN_SCOPE", "home")))
+                .hasMessageContaining("use cluster or node");
+    }
+
+    private static List<String> scan(int at, long cursor) {
+        try (RawSocket client = new RawSocket(at)) {
+            return client.send("SCAN " + cursor + "\r\nQUIT\r\n")
+                    .readAll()
+                    .lines()
+                    .toList();
+        }
     }
 }

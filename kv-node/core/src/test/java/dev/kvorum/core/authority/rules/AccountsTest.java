@@ -144,4 +144,11 @@ class AccountsTest {
         }
         assertThat(cluster.refusal(put(new User("more", rights, null, "c")))).isEqualTo(RefusalCode.TOO_MANY_USERS);
     }
+
+    @Test
+    void aRestartedProcessExpectsNoUsersBelowTheirFeatureLevel() {
+        Cluster updated = Cluster.running(3);
+        IntStream.range(0, 3).forEach(node -> update(updated, node));
+        assertThat(updated.state.usersKnownTo(Cluster.id(0), process(0, 3))).isEqualTo(Users.NONE);
+    }
 }

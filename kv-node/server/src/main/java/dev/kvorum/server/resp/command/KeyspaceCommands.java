@@ -31,10 +31,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Commands that list or count keys. {@code SCAN} covers the whole cluster, because a node cannot know which other nodes
- * its client will ask (decision 0011). Counts cover the whole cluster at the single endpoint, and elsewhere the node's
- * home slots, because cluster clients add them up. A bucket with one slot is counted whole everywhere, because it is
- * meant for plain clients.
+ * Commands that list or count keys. By default {@code SCAN} covers the whole cluster, because a node cannot know which
+ * other nodes its client will ask (decision 0011). Counts cover the whole cluster at the single endpoint, and elsewhere
+ * the node's home slots, because cluster clients add them up. A bucket with one slot is counted whole everywhere,
+ * because it is meant for plain clients.
  */
 final class KeyspaceCommands {
 
@@ -126,10 +126,16 @@ final class KeyspaceCommands {
         RespClient client = connection.client();
         long cursor = cursor(arguments.text(1), client);
         ScanOptions options = ScanOptions.of(arguments);
+        boolean isOfNode = connection.loop().config().scansOnlyNode()
+                && !client.isAtEndpoint()
+                && !ScanCursor.isOne(cursor)
+                && !keys.bucket(connection).oneSlot();
         boolean isOnTrial = cursor == 0
                 ? !client.isAtEndpoint() && HomeWalkers.mayBeOne(client, options)
                 : HomeWalkers.isTrial(cursor) && HomeWalkers.hasChecked(client, cursor);
-        if (isOnTrial && HomeWalkers.isLast(cursor)) {
+        if (isOfNode) {
+            scanHome(connection, HomeWalkers.isTrial(cursor) ? HomeKeys.START : cursor, options);
+        } else if (isOnTrial && HomeWalkers.isLast(cursor)) {
             scanHome(connection, HomeKeys.START, options);
         } else if (isOnTrial) {
             connection.reply(page(HomeWalkers.next(client, cursor), List.of()));
