@@ -10,23 +10,32 @@ import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.keys.backup.AccessKey;
 import dev.kvorum.keys.backup.Place;
 import dev.kvorum.keys.backup.StoreSettings;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An S3 server on loopback that is full, slow, overloaded, dying, or none at all. */
 class BadServerIT {
+    private static final AccessKey KEY = new AccessKey("id", "made-up", null);
 
     private final HttpServer server =
             HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
@@ -99,6 +108,93 @@ class BadServerIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "400, XMinioAdminBucketQuotaExceeded, STORE_FULL",
+        "403, QuotaExceeded, STORE_FULL",
+        "400, ExpiredToken, STORE_DENIED"
+    })
+    void aLargeUploadThatIsRefusedEarlyKeepsItsCause(int status, String word, Code code) throws IOException {
+        try (var early = new ServerSocket(0, 0, server.getAddress().getAddress());
+                BackupStore store = store(early.getLocalPort(), KEY, Duration.ofMinutes(1))) {
+            Thread.ofVirtual()
+                    .start(() -> refuseAfterTheHeaders(early, status, "<Error><Code>" + word + "</Code></Error>"));
+
+            assertThatThrownBy(() -> store.put("file", 16 << 20, () -> new ByteArrayInputStream(new byte[16 << 20])))
+                    .hasFieldOrPropertyWithValue("code", code)
+                    .hasMessageContaining(word);
+        }
+    }
+
+    /** Like a server written in Go, it reads only a small body before it closes the connection. */
+    private static void refuseAfterTheHeaders(ServerSocket listener, int status, String body) {
+        while (!listener.isClosed()) {
+            try (Socket socket = listener.accept()) {
+                var in =
+                        new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
+                long length = in.lines()
+                        .takeWhile(line -> !line.isEmpty())
+                        .filter(line -> line.startsWith("Content-Length: "))
+                        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                        .sum();
+                var _ = in.skip(length < 256 << 10 ? length : 0);
+                String answer = "HTTP/1.1 " + status + " No\r\nConnection: close\r\nContent-Length: " + body.length()
+                        + "\r\n\r\n" + body;
+                socket.getOutputStream().write(answer.getBytes(StandardCharsets.UTF_8));
+            } catch (IOException closed) {
+                // The client has hung up, or the test has ended.
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "503, ServiceUnavailable, STORE_UNAVAILABLE",
+        "400, IDPCommunicationError, STORE_UNAVAILABLE",
+        "403, AccessDenied, STORE_DENIED"
+    })
+    void aFailingWorkloadIdentityIsNamedAndNoOtherIsTried(int status, String word, Code code, @TempDir Path directory)
+            throws IOException {
+        server.createContext(
+                "/",
+                call -> answer(
+                        call, status, "<ErrorResponse><Error><Code>" + word + "</Code></Error></ErrorResponse>"));
+        server.createContext(
+                "/other",
+                call -> answer(
+                        call,
+                        200,
+                        "{\"AccessKeyId\":\"other\",\"SecretAccessKey\":\"made-up\","
+                                + "\"Token\":\"made-up\",\"Expiration\":\"2999-01-01T00:00:00Z\"}"));
+        server.createContext("/bucket", call -> answer(call, 200, ""));
+        int port = server.getAddress().getPort();
+        Map<String, String> pod = Map.of(
+                "aws.disableEc2Metadata",
+                "true",
+                "aws.configFile",
+                directory.resolve("none").toString(),
+                "aws.sharedCredentialsFile",
+                directory.resolve("none").toString(),
+                "aws.region",
+                "test",
+                "aws.roleArn",
+                "arn:aws:iam::1:role/made-up",
+                "aws.webIdentityTokenFile",
+                Files.writeString(directory.resolve("token"), "made-up").toString(),
+                "aws.endpointUrlSts",
+                "http://127.0.0.1:" + port,
+                "aws.containerCredentialsFullUri",
+                "http://127.0.0.1:" + port + "/other");
+        pod.forEach(System::setProperty);
+        try (BackupStore store = store(port, null, Duration.ofMinutes(1))) {
+            assertThatThrownBy(() -> store.delete("file"))
+                    .hasFieldOrPropertyWithValue("code", code)
+                    .hasMessageContainingAll("STS", word);
+        } finally {
+            pod.keySet().forEach(System::clearProperty);
+        }
+    }
+
     private void answer(HttpExchange call, int status, String body) throws IOException {
         try (call) {
             received.add(new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
@@ -114,8 +210,12 @@ class BadServerIT {
     }
 
     private BackupStore store(Duration patience) {
-        String endpoint = "http://127.0.0.1:" + server.getAddress().getPort();
-        var place = new Place.S3("bucket", "test", endpoint, true, new AccessKey("id", "made-up", null), List.of());
+        return store(server.getAddress().getPort(), KEY, patience);
+    }
+
+    private static BackupStore store(int port, @Nullable AccessKey key, Duration patience) {
+        String endpoint = "http://127.0.0.1:" + port;
+        var place = new Place.S3("bucket", "test", endpoint, true, key, List.of());
         return BackupStore.open(new StoreSettings(place, "", new TreeMap<>()), Map.of(), patience);
     }
 }

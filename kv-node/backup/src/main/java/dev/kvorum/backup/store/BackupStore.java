@@ -38,7 +38,8 @@ public interface BackupStore extends AutoCloseable {
      */
     static BackupStore open(StoreSettings settings, Map<String, String> environment, Duration patience) {
         return switch (settings.place()) {
-            case Place.Directory(String path) -> DirectoryStore.open(path, settings.prefix(), environment);
+            case Place.Directory(String path) ->
+                new TimedStore(DirectoryStore.open(path, settings.prefix(), environment), patience.multipliedBy(2));
             case Place.S3 s3 -> S3Store.open(s3, settings.prefix(), patience);
         };
     }

@@ -158,8 +158,12 @@ final class DirectoryStore implements BackupStore {
     private static BackupFailure failure(String verb, Path file, Exception failure) {
         String why = failure.toString();
         Code code = Code.STORE_UNAVAILABLE;
-        if (failure instanceof AccessDeniedException || why.contains("Read-only file system")) {
+        if (failure instanceof AccessDeniedException
+                || why.contains("Read-only file system")
+                || why.contains("not permitted")) {
             code = Code.STORE_DENIED;
+            why += "; let the node's user, 10001 in the image, read and write the volume."
+                    + " Kubernetes usually applies no fsGroup to a ReadWriteMany volume";
         } else if (why.contains("No space left") || why.contains("uota exceeded")) {
             code = Code.STORE_FULL;
         }

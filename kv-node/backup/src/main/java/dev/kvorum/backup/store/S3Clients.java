@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -51,7 +50,7 @@ final class S3Clients {
 
     private static AwsCredentialsProvider credentials(@Nullable AccessKey key) {
         if (key == null) {
-            return DefaultCredentialsProvider.builder().build();
+            return WorkloadIdentity.ofThisProcess();
         }
         return StaticCredentialsProvider.create(
                 key.sessionToken() == null

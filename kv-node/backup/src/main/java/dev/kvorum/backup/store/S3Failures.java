@@ -2,7 +2,9 @@ package dev.kvorum.backup.store;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.nio.file.FileSystemException;
 import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ import java.util.stream.Stream;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
+import software.amazon.awssdk.core.exception.SdkServiceException;
 
 /** Names the cause of a failed call to S3. Of an answer it quotes only the code, since its text may hold a token. */
 final class S3Failures {
@@ -24,15 +27,50 @@ final class S3Failures {
             Code code = ofAnswer(answer.statusCode(), word);
             return told(code, work, ("it answers " + answer.statusCode() + " " + word).strip());
         }
-        List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(10)
-                .toList();
+        List<Throwable> causes = causes(failure);
+        if (causes.getLast() instanceof BackupFailure ofIdentity) {
+            return new BackupFailure(ofIdentity.code(), "cannot " + work + ": " + ofIdentity.message());
+        }
         Code code = causes.stream()
                 .map(S3Failures::ofCause)
                 .filter(each -> each != Code.STORE_UNAVAILABLE)
                 .findFirst()
                 .orElse(Code.STORE_UNAVAILABLE);
         return told(code, work, causes.getLast().toString());
+    }
+
+    /** The failure of the service that gives a pod its credentials. */
+    static BackupFailure ofIdentity(String source, Exception failure) {
+        String lack = source + " gives no credentials; check ";
+        List<Throwable> causes = causes(failure);
+        for (Throwable cause : causes) {
+            if (cause instanceof SdkServiceException answer) {
+                String word = answer instanceof AwsServiceException named ? word(named) : "";
+                String detail = (" (it answers " + answer.statusCode() + " " + word).stripTrailing() + ")";
+                return answer.statusCode() >= 500
+                                || answer.isThrottlingException()
+                                || word.equals("IDPCommunicationError")
+                        ? new BackupFailure(Code.STORE_UNAVAILABLE, lack + "its health" + detail)
+                        : new BackupFailure(Code.STORE_DENIED, lack + "the role and its trust policy" + detail);
+            }
+        }
+        Throwable root = causes.getLast();
+        return root instanceof IOException && !(root instanceof FileSystemException)
+                ? new BackupFailure(Code.STORE_UNAVAILABLE, lack + "that the nodes may reach it (" + root + ")")
+                : new BackupFailure(Code.STORE_MISCONFIGURED, lack + "the pod's role and token file (" + root + ")");
+    }
+
+    /** Whether the store has refused a request, and only the missing error code could tell why. */
+    static boolean isUnexplained(Exception failure) {
+        return failure instanceof AwsServiceException answer
+                && (answer.statusCode() == 400 || answer.statusCode() == 403)
+                && word(answer).isEmpty();
+    }
+
+    private static List<Throwable> causes(Exception failure) {
+        return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(10)
+                .toList();
     }
 
     private static String word(AwsServiceException answer) {

@@ -4,6 +4,7 @@ import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.node.scan.Listing;
 import dev.kvorum.keys.backup.Place;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,6 +28,9 @@ import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
 /** A store in an S3 bucket. It uses only what all compatible servers have: no conditional PUT, no bulk delete. */
 final class S3Store implements BackupStore {
+
+    /** From this size on, the SDK lets the server refuse an upload before its body is sent. */
+    private static final int EXPECT_BYTES = 1 << 20;
 
     private final S3Client client;
     private final String bucket;
@@ -65,12 +69,31 @@ final class S3Store implements BackupStore {
                     request,
                     RequestBody.fromContentProvider(() -> reopen(body, opened), sizeBytes, "application/octet-stream"));
         } catch (RuntimeException failure) {
-            throw failure("write", name, failure);
+            throw sizeBytes >= EXPECT_BYTES && S3Failures.isUnexplained(failure)
+                    ? explained(name, sizeBytes)
+                    : failure("write", name, failure);
         } finally {
             for (InputStream each : opened) {
                 each.close();
             }
         }
+    }
+
+    /**
+     * Java's URL connection drops the body of an early refusal, so a file of one byte asks for the error code. Sending
+     * the large body at once would not help: servers hang up on it, and then even the status is lost.
+     */
+    private BackupFailure explained(String name, long sizeBytes) throws IOException {
+        try {
+            put(name + ".probe", 1, () -> new ByteArrayInputStream(new byte[1]));
+        } catch (BackupFailure refused) {
+            return refused;
+        }
+        // The probe is deleted with the other files of attempts that did not count.
+        return new BackupFailure(
+                BackupFailure.Code.STORE_FULL,
+                "cannot write s3://" + bucket + "/" + prefix + name + ": the store takes one byte, but not " + sizeBytes
+                        + "; check its quota and size limits");
     }
 
     private static InputStream reopen(Body body, List<InputStream> opened) {

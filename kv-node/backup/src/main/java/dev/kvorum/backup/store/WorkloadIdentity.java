@@ -1,0 +1,51 @@
+package dev.kvorum.backup.store;
+
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
+import software.amazon.awssdk.core.SdkSystemSetting;
+import software.amazon.awssdk.utils.SdkAutoCloseable;
+
+/**
+ * The one source of credentials that the pod was given. The SDK's default chain would skip it during an outage, sign
+ * with the host's instance role from then on, and bury the cause among those of all other sources.
+ */
+record WorkloadIdentity(String source, AwsCredentialsProvider provider)
+        implements AwsCredentialsProvider, SdkAutoCloseable {
+    static AwsCredentialsProvider ofThisProcess() {
+        boolean hasKey = isSet(SdkSystemSetting.AWS_ACCESS_KEY_ID) && isSet(SdkSystemSetting.AWS_SECRET_ACCESS_KEY);
+        if (!hasKey && isSet(SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE)) {
+            return new WorkloadIdentity("STS", WebIdentityTokenFileCredentialsProvider.create());
+        }
+        if (!hasKey
+                && (isSet(SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_FULL_URI)
+                        || isSet(SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI))) {
+            return new WorkloadIdentity(
+                    "the Pod Identity agent",
+                    ContainerCredentialsProvider.builder().build());
+        }
+        return DefaultCredentialsProvider.builder().build();
+    }
+
+    private static boolean isSet(SdkSystemSetting setting) {
+        return setting.getStringValue().filter(text -> !text.isBlank()).isPresent();
+    }
+
+    @Override
+    public AwsCredentials resolveCredentials() {
+        try {
+            return provider.resolveCredentials();
+        } catch (RuntimeException failure) {
+            throw S3Failures.ofIdentity(source, failure);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (provider instanceof SdkAutoCloseable open) {
+            open.close();
+        }
+    }
+}
