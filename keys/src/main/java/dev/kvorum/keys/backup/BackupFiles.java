@@ -112,7 +112,11 @@ public final class BackupFiles {
             }
         });
         Place place = directory.isPresent() ? new Place.Directory(directory.get()) : s3(use, fields);
-        return new StoreSettings(place, fields.text("prefix").orElse(""), keys);
+        return new StoreSettings(
+                place,
+                fields.text("prefix").orElse(""),
+                keys,
+                fields.text("clusterName").orElse(""));
     }
 
     private Place s3(String use, Fields fields) {
@@ -153,7 +157,8 @@ public final class BackupFiles {
             case Place.Directory(String path) -> new Fields().put("directory", path);
             case Place.S3 s3 -> putS3(use, s3);
         };
-        return fields.put("prefix", store.prefix());
+        return fields.put("prefix", store.prefix())
+                .put("clusterName", store.clusterName().isEmpty() ? null : store.clusterName());
     }
 
     private Fields putS3(String use, Place.S3 s3) {

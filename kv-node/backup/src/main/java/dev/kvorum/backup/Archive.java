@@ -40,11 +40,13 @@ public final class Archive implements AutoCloseable {
     private final BackupStore store;
     private final Carrier carrier;
     private final Transfers transfers;
+    private final String clusterName;
 
-    Archive(BackupStore store, Map<String, EncryptionKey> keys, Transfers transfers) {
+    Archive(BackupStore store, Map<String, EncryptionKey> keys, Transfers transfers, String clusterName) {
         this.store = store;
         this.carrier = new Carrier(store, keys);
         this.transfers = transfers;
+        this.clusterName = clusterName;
     }
 
     /**
@@ -54,7 +56,8 @@ public final class Archive implements AutoCloseable {
      * @param transfers of the storage on whose volume files wait
      */
     public static Archive open(StoreSettings settings, Map<String, String> environment, Transfers transfers) {
-        return new Archive(BackupStore.open(settings, environment, PATIENCE), settings.keys(), transfers);
+        return new Archive(
+                BackupStore.open(settings, environment, PATIENCE), settings.keys(), transfers, settings.clusterName());
     }
 
     /** Names the key that encrypts new files; empty if none does. */
@@ -65,16 +68,38 @@ public final class Archive implements AutoCloseable {
     /** Reads the manifests of all clusters. What is not named like a backup is ignored. */
     public Catalogue catalogue() {
         List<BackupRef> refs = store.list("").directories().stream()
-                .flatMap(directory -> BackupRef.clusterOf(directory).stream()
-                        .flatMap(cluster -> store.list(directory + "/").directories().stream()
-                                .filter(BackupRef::isId)
-                                .map(id -> new BackupRef(cluster, id))))
+                .flatMap(directory -> refs(directory).stream())
                 .toList();
         List<Catalogue> found = each(refs, this::entry);
         return new Catalogue(
                 found.stream().flatMap(one -> one.backups().stream()).toList(),
                 found.stream().flatMap(one -> one.unreadable().stream()).toList(),
                 found.stream().flatMap(one -> one.remains().stream()).toList());
+    }
+
+    /** The newest readable backup of each other cluster. Unlike {@link #catalogue}, it reads few manifests. */
+    public List<Summary> newestBeside(String clusterId) {
+        return store.list("").directories().stream()
+                .filter(directory -> !BackupRef.clusterOf(directory).equals(Optional.of(clusterId)))
+                .flatMap(
+                        directory -> refs(directory).reversed().stream()
+                                .flatMap(ref -> entry(ref).backups().stream())
+                                .findFirst()
+                                .stream())
+                .toList();
+    }
+
+    private List<BackupRef> refs(String directory) {
+        return BackupRef.clusterOf(directory).stream()
+                .flatMap(cluster -> store.list(directory + "/").directories().stream()
+                        .filter(BackupRef::isId)
+                        .map(id -> new BackupRef(cluster, id)))
+                .toList();
+    }
+
+    /** The name of the cluster that has opened the store; may be empty. */
+    public String clusterName() {
+        return clusterName;
     }
 
     private Catalogue entry(BackupRef ref) {
@@ -147,8 +172,8 @@ public final class Archive implements AutoCloseable {
         Manifest manifest;
         try {
             manifest = find(ref)
-                    .orElseGet(() ->
-                            new Manifest(heading, buckets, each(attempts.entrySet(), each -> note(ref, each))));
+                    .orElseGet(() -> new Manifest(
+                            heading, buckets, each(attempts.entrySet(), each -> note(ref, each)), clusterName));
         } catch (BackupFailure failure) {
             // A former leader may have finished meanwhile, and deleted the notes.
             manifest = find(ref).orElseThrow(() -> failure);

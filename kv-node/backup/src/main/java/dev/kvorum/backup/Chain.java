@@ -21,7 +21,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * A backup with all that it builds on, opened to read any slots of it or to build on it. For one thread at a time. Keep
@@ -84,9 +86,10 @@ public final class Chain implements AutoCloseable {
         }
     }
 
-    /** Fills and finishes an import of these slots. The caller ingests or closes it. */
-    public Contents readInto(SlotRange slots, SlotImport target, Pacing pacing) {
-        Contents contents = read(slots, (key, object) -> require(target.add(key, object)), pacing);
+    /** Fills and finishes an import of these slots, under the keys that are given. The caller ingests or closes it. */
+    public Contents readInto(SlotRange slots, SlotImport target, Function<Key, Optional<Key>> keys, Pacing pacing) {
+        Contents contents = read(
+                slots, (key, object) -> keys.apply(key).ifPresent(kept -> require(target.add(kept, object))), pacing);
         require(target.finishObjects());
         return contents;
     }

@@ -31,6 +31,7 @@ final class ManifestJson {
             writeHeading(manifest.heading(), out);
             writeList("buckets", manifest.buckets(), ManifestJson::writeBucket, out);
             writeList("ranges", manifest.ranges(), ManifestJson::writeRange, out);
+            out.writeStringField("clusterName", manifest.clusterName());
         });
     }
 
@@ -42,7 +43,8 @@ final class ManifestJson {
         return new Manifest(
                 readHeading(in),
                 in.list("buckets", ManifestJson::readBucket),
-                in.list("ranges", ManifestJson::readRange));
+                in.list("ranges", ManifestJson::readRange),
+                in.lastText("clusterName"));
     }
 
     private static void writeHeading(Heading heading, JsonGenerator out) throws IOException {

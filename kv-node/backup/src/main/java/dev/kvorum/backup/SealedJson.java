@@ -116,14 +116,26 @@ final class SealedJson {
 
     /** Goes to the value of this field, past any that a newer writer has added. */
     JsonParser at(String field) throws IOException {
+        if (!seek(field)) {
+            throw new IOException("it lacks the field " + field);
+        }
+        return parser;
+    }
+
+    /** The document's last known field; empty if an older writer has left it out. */
+    String lastText(String field) throws IOException {
+        return seek(field) ? parser.getText() : "";
+    }
+
+    private boolean seek(String field) throws IOException {
         for (String next = parser.nextFieldName(); next != null; next = parser.nextFieldName()) {
             parser.nextToken();
             if (next.equals(field)) {
-                return parser;
+                return true;
             }
             parser.skipChildren();
         }
-        throw new IOException("it lacks the field " + field);
+        return false;
     }
 
     String text(String field) throws IOException {

@@ -25,6 +25,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -90,7 +92,8 @@ class ArchiveIT {
         try (var target = new Replica(directory.resolve("target"));
                 Chain chain = plain.chain(increment)) {
             SlotImport into = target.storage.transfers().begin(SlotRange.ALL);
-            assertThat(chain.readInto(SlotRange.ALL, into, Replica.FREELY).keys())
+            assertThat(chain.readInto(SlotRange.ALL, into, Optional::of, Replica.FREELY)
+                            .keys())
                     .isEqualTo(70_000);
             assertThat(into.ingest()).isEqualTo(new ImportStep.Done());
             List<SlotRange> parts = SlotRange.ALL.split(64);
@@ -153,7 +156,7 @@ class ArchiveIT {
         var newer = new Heading(replica.heading(null).ref(), "", 1, 0, null, List.of(), Feature.KNOWN_LEVEL + 1, false);
         plain.complete(newer, Replica.BUCKETS, replica.upload(plain, newer, 1));
 
-        assertFails(() -> plain.catalogue().find("latest"), Code.NEWER_FORMAT, file(".json"));
+        assertFails(() -> plain.catalogue().latestFor("", OptionalLong.empty()), Code.NEWER_FORMAT, file(".json"));
         assertThat(plain.catalogue().expired("a/b", Long.MAX_VALUE, 0)).isEmpty();
     }
 

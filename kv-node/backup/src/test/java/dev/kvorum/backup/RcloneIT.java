@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -90,14 +91,18 @@ class RcloneIT {
                 var archive = new Archive(
                         store("backups", "made-up", trusted),
                         Replica.keys("current", "1"),
-                        replica.storage.transfers())) {
+                        replica.storage.transfers(),
+                        "")) {
             assertThat(archive.catalogue().isEmpty()).isTrue();
             replica.put(IntStream.range(0, 2_000), 100);
             BackupRef full = replica.backUp(archive, null, 2);
             replica.put(IntStream.range(0, 20), 0);
             BackupRef increment = replica.backUp(archive, full, 1);
 
-            replica.assertIsIn(archive, archive.catalogue().find("latest").ref(), 4);
+            replica.assertIsIn(
+                    archive,
+                    archive.catalogue().latestFor("", OptionalLong.empty()).ref(),
+                    4);
 
             archive.delete(List.of(increment, full));
             assertThat(archive.catalogue().isEmpty()).isTrue();

@@ -1,8 +1,8 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.AuthorityControl;
+import dev.kvorum.server.door.BackupView;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
@@ -42,8 +42,7 @@ public final class AdminDoor {
      * @param view queried anew for each request, because the node's ids and the ring are unknown while it starts
      * @param backups lists the backup store
      */
-    public record Node(
-            NodeView view, ClusterControl control, AuthorityControl authority, Supplier<Future<Catalogue>> backups) {
+    public record Node(NodeView view, ClusterControl control, AuthorityControl authority, BackupView backups) {
 
         private List<Reading> figures(Metrics metrics, Budget budget) {
             List<Reading> figures = new ArrayList<>(AuthorityReadings.of(authority.authority()));

@@ -6,7 +6,7 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupRef;
-import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
@@ -16,6 +16,7 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.keys.InvalidKeys;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.AuthorityView;
+import dev.kvorum.server.door.BackupView;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.json.JobJson;
 import dev.kvorum.server.json.Problem;
@@ -29,11 +30,9 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** The admin requests about backups and their jobs. Only those that show or delete a backup wait for the store. */
-record BackupRequests(
-        Vertx vertx, NodeView node, AuthorityControl authority, Keyring keyring, Supplier<Future<Catalogue>> listing) {
+record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Keyring keyring, BackupView store) {
     private static final int BODY_MOST_BYTES = 16 << 10;
 
     void take(HttpServerRequest request) {
@@ -73,7 +72,7 @@ record BackupRequests(
     }
 
     void jobs(HttpServerRequest request) {
-        Answers.json(request, JobJson.of(state().jobs(), node.clusterMs()));
+        Answers.json(request, JobJson.of(state().jobs(), store.survey(), node.clusterMs()));
     }
 
     void job(HttpServerRequest request, String id) {
@@ -92,9 +91,11 @@ record BackupRequests(
         if (unstored.isPresent()) {
             Answers.json(request, shown(unstored.get()));
         } else {
+            var lineage = new Lineage(state().charter().clusterId(), store.origin());
             RingRequests.answer(
                     request,
-                    shelf().map(shelf -> JobJson.of(shelf.usable().find(id))).recover(BackupRequests::refusal));
+                    shelf().map(shelf -> JobJson.of(lineage.find(shelf.usable(), id)))
+                            .recover(BackupRequests::refusal));
         }
     }
 
@@ -153,7 +154,7 @@ record BackupRequests(
     private Future<Shelf> shelf() {
         AuthorityState before = state();
         requireStore();
-        return listing.get().map(listed -> new Shelf(before, listed)).recover(BackupRequests::refusal);
+        return store.list().map(listed -> new Shelf(before, listed)).recover(BackupRequests::refusal);
     }
 
     private void requireStore() {

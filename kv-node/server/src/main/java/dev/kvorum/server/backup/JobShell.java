@@ -2,6 +2,8 @@ package dev.kvorum.server.backup;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.Lineage;
+import dev.kvorum.core.backup.catalogue.Survey;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.consensus.Role;
@@ -10,10 +12,12 @@ import dev.kvorum.core.node.backup.JobConfig;
 import dev.kvorum.core.node.backup.JobEffect;
 import dev.kvorum.core.node.backup.JobInput;
 import dev.kvorum.core.node.backup.JobRunner;
+import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.control.OwnCluster;
 import dev.kvorum.server.door.AuthorityControl.Decision;
 import dev.kvorum.server.door.AuthorityView;
+import dev.kvorum.server.door.BackupView;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.keyring.Keyring;
@@ -30,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Drives this node's {@link JobRunner}. Methods are for the control loop, unless they say otherwise. */
-public final class JobShell {
+public final class JobShell implements BackupView {
     private static final Logger LOG = LoggerFactory.getLogger(JobShell.class);
     private static final int TICK_MS = 100;
 
@@ -38,6 +42,7 @@ public final class JobShell {
     private final NodeView node;
     private final OwnCluster cluster;
     private final StoreThreads threads;
+    private final Surveys surveys;
     private @Nullable JobRunner machine;
     private Jobs seen = Jobs.NONE;
 
@@ -46,6 +51,7 @@ public final class JobShell {
         this.node = work.node();
         this.cluster = cluster;
         this.threads = new StoreThreads(context, keyring, work);
+        this.surveys = new Surveys(keyring, threads, work);
     }
 
     /** Called once the node has a ring. */
@@ -57,9 +63,21 @@ public final class JobShell {
         });
     }
 
-    /** Lists the store. Fails with a {@link BackupFailure}. */
+    @Override
     public Future<Catalogue> list() {
         return threads.list();
+    }
+
+    @Override
+    public Bootstrap.@Nullable Origin origin() {
+        return cluster.origin();
+    }
+
+    @Override
+    public Survey survey() {
+        var state = cluster.authority().state();
+        return surveys.latest(
+                new Lineage(state.charter().clusterId(), origin()), state.jobs().ended());
     }
 
     private void observe() {
@@ -74,7 +92,7 @@ public final class JobShell {
                 .filter(Job::hasEnded)
                 .forEach(JobShell::log);
         threads.follow(seen.current().map(Job::id).orElse(""));
-        JobInput.Policy policy = threads.policy(cluster.ancestors());
+        JobInput.Policy policy = threads.policy(origin());
         step(new JobInput.Observed(
                 view.state(), view.role() == Role.LEADER, alive(), node::home, node.clusterMs(), policy));
     }

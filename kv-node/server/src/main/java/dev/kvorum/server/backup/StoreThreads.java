@@ -6,6 +6,7 @@ import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.node.backup.JobEffect;
 import dev.kvorum.core.node.backup.JobInput;
+import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.keys.InvalidKeys;
 import dev.kvorum.keys.backup.BackupFiles;
 import dev.kvorum.keys.backup.BackupSettings;
@@ -82,9 +83,9 @@ final class StoreThreads {
         }
     }
 
-    JobInput.Policy policy(List<String> ancestors) {
-        return settings.map(known -> new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, ancestors))
-                .orElseGet(() -> new JobInput.Policy(0, BackupSettings.FOR_EVER_MS, "", ancestors));
+    JobInput.Policy policy(Bootstrap.@Nullable Origin origin) {
+        return settings.map(known -> new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, origin))
+                .orElseGet(() -> new JobInput.Policy(0, BackupSettings.FOR_EVER_MS, "", origin));
     }
 
     /** Fails with a {@link BackupFailure}. */
@@ -136,7 +137,7 @@ final class StoreThreads {
         return listing;
     }
 
-    private <T> Future<T> call(Supplier<T> blocking) {
+    <T> Future<T> call(Supplier<T> blocking) {
         if (threads.isShutdown()) {
             return Future.failedFuture(new BackupFailure(Code.CANCELLED, "this node is stopping"));
         }

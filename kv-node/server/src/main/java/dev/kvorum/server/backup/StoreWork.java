@@ -98,7 +98,7 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
         JobOrder.Selection keys = task.selection();
         if (keys == null) {
             Contents checked = chain.read(task.slots(), (key, object) -> {}, errand);
-            return new JobInput.RangeRead(task.task(), checked.keys(), checked.bytes(), 0);
+            return new JobInput.RangeRead(task.task(), checked.keys(), checked.bytes(), 0, 0);
         }
         var existing = keys.overwrites() ? Rewrite.Existing.OVERWRITE : Rewrite.Existing.KEEP;
         byte[] prefix = keys.prefix().getBytes(StandardCharsets.UTF_8);
@@ -107,7 +107,7 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
         if (tally.unfit() > 0) {
             LOG.warn("{} keys do not fit bucket {}, such as {}", tally.unfit(), keys.into(), tally.examples());
         }
-        return new JobInput.RangeRead(task.task(), tally.written(), errand.bytes(), tally.unfit());
+        return new JobInput.RangeRead(task.task(), tally.written(), errand.bytes(), tally.unfit(), tally.kept());
     }
 
     private void submit(ClientRequest request, ReplySink sink) {

@@ -155,12 +155,11 @@ public final class OwnCluster implements AuthorityControl {
         return all;
     }
 
-    /** The ids of the clusters from whose backups this one descends, oldest first. */
-    public List<String> ancestors() {
+    /** The backup from which the cluster was bootstrapped; null if it began empty. */
+    public Bootstrap.@Nullable Origin origin() {
         return Optional.ofNullable(enrolment)
                 .map(begun -> begun.document().origin())
-                .map(Bootstrap.Origin::lineage)
-                .orElse(List.of());
+                .orElse(null);
     }
 
     @Override

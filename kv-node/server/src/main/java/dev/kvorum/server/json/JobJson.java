@@ -4,6 +4,7 @@ import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.catalogue.Heading;
 import dev.kvorum.core.backup.catalogue.Summary;
+import dev.kvorum.core.backup.catalogue.Survey;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.Job.Phase;
 import dev.kvorum.core.backup.job.JobOrder;
@@ -79,13 +80,21 @@ public final class JobJson {
         return fields.has(name) ? fields.text(name) : absent;
     }
 
-    public static byte[] of(Jobs jobs, long clusterMs) {
+    public static byte[] of(Jobs jobs, Survey survey, long clusterMs) {
         JsonText json = new JsonText().beginObject().name("jobs").beginArray();
         jobs.all().forEach(job -> write(job, clusterMs, json));
         json.endArray();
         write(jobs.lastCompleted().orElse(null), clusterMs, json.name("lastCompleted"));
         write(jobs.lastRehearsal().orElse(null), clusterMs, json.name("lastRehearsal"));
         write(jobs.lastRehearsed().orElse(null), clusterMs, json.name("lastRehearsed"));
+        if (survey.others() != null) {
+            json.name("otherClusters").beginArray();
+            survey.others().forEach(each -> write(each, json));
+            json.endArray();
+        }
+        if (survey.isAwaited()) {
+            json.name("surveying").raw("true");
+        }
         return json.endObject().toBytes();
     }
 
@@ -131,7 +140,12 @@ public final class JobJson {
         json.field("ranges", tally.ranges()).field("rangesDone", tally.rangesDone());
         json.field("keys", tally.keys()).field("bytes", tally.bytes());
         json.name("secondsLeft").raw(atLeast(0, job.secondsLeft(clusterMs).orElse(-1)));
-        return write(job.setback(), json.name("cause")).endObject();
+        boolean isCompleted = job.phase() == Phase.COMPLETED;
+        if (isCompleted && !job.setback().isNone()) {
+            json.field("note", job.setback().message());
+        }
+        return write(isCompleted ? Setback.NONE : job.setback(), json.name("cause"))
+                .endObject();
     }
 
     private static JsonText write(Setback why, JsonText json) {
@@ -147,7 +161,8 @@ public final class JobJson {
         Heading heading = backup.heading();
         json.beginObject()
                 .field("id", backup.ref().id())
-                .field("clusterId", backup.ref().clusterId());
+                .field("clusterId", backup.ref().clusterId())
+                .field("clusterName", backup.clusterName().isEmpty() ? null : backup.clusterName());
         json.field("name", heading.name()).field("phase", (heading.partial() ? Phase.PARTIAL : Phase.COMPLETED).word());
         json.field("parent", heading.parent()).field("beganAtMs", heading.beganMs());
         return json.field("keys", backup.contents().keys())

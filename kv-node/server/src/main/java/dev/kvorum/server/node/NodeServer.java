@@ -77,7 +77,7 @@ public final class NodeServer {
         this.contexts = Contexts.create(vertx, sockets, loops);
         this.process = new NodeProcess(vertx, config, contexts, halt);
         this.adminDoor = new AdminDoor(
-                vertx, config, new AdminDoor.Node(process, process, process.ownCluster(), process.jobs::list), metrics);
+                vertx, config, new AdminDoor.Node(process, process, process.ownCluster(), process.jobs), metrics);
         if (!Epoll.isAvailable()) {
             LOG.info("no native transport on this machine: {}", String.valueOf(Epoll.unavailabilityCause()));
         }

@@ -90,7 +90,7 @@ public final class Loader implements RestoreControl {
     public void search(String name, BackupChoice choice) {
         begin(new Work(choice, new Status(name, Phase.SEARCHING, null, 0, 0, null)), _ -> {
             try (Archive archive = open()) {
-                Bootstrap.Origin found = choice.in(archive.catalogue())
+                Bootstrap.Origin found = choice.in(archive.catalogue(), archive.clusterName())
                         .map(archive::manifest)
                         .map(Share::originOf)
                         .orElse(null);

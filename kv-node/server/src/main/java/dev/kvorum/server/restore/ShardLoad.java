@@ -55,7 +55,7 @@ final class ShardLoad {
             for (int part = 0; part < THREADS; part++) {
                 List<SlotRange> own =
                         missing.subList(missing.size() * part / THREADS, missing.size() * (part + 1) / THREADS);
-                threads.execute(() -> load(archive, own));
+                threads.execute(() -> load(archive, manifest, own));
             }
         }
         if (done < shards) {
@@ -64,11 +64,13 @@ final class ShardLoad {
         loaded.complete(share, manifest);
     }
 
-    private void load(Archive archive, List<SlotRange> own) {
+    private void load(Archive archive, Manifest manifest, List<SlotRange> own) {
+        var keys = share.renumbering(manifest);
         try (Chain chain = archive.chain(share.backup())) {
             for (SlotRange slots : own) {
                 try (SlotImport shard = storage.transfers().begin(slots)) {
-                    var read = chain.readInto(slots, shard, _ -> failure.get() == null && isWanted.getAsBoolean());
+                    var read =
+                            chain.readInto(slots, shard, keys, _ -> failure.get() == null && isWanted.getAsBoolean());
                     loaded.ingest(shard);
                     onLoaded(read.keys());
                 }

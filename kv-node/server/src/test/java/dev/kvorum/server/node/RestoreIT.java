@@ -52,12 +52,14 @@ class RestoreIT {
     static void backUp() throws Exception {
         var keys = new KeysDirectory(directory.resolve("keys")).write(0, 0, 1);
         Files.writeString(
-                keys.path().resolve("backup.yaml"), "directory: " + Files.createDirectory(directory.resolve("store")));
+                keys.path().resolve("backup.yaml"),
+                "clusterName: prod/demo\ndirectory: " + Files.createDirectory(directory.resolve("store")));
         variables = Map.of("KV_NODE_KEYS", keys.path().toString(), "KVORUM_REQUEST_TIMEOUT_MS", "10000");
         source = new LoopbackNodes(directory.resolve("source"), variables, 1);
         source.found(
                 0, BootstrapJson.read(document(source, "first", 4).toBuffer().getBytes()));
         source.awaitLinked();
+        declare(BucketSettings.named("typo"));
         declare(WIDE);
         declare(CARTS);
         awaitLeaders(source);
@@ -104,6 +106,13 @@ class RestoreIT {
                     await(admin, 0, "search", new JsonObject(), "found").getJsonObject("origin");
             JsonObject document =
                     document(nodes, "second", 8).put("origin", origin.put("restoredAtMs", System.currentTimeMillis()));
+            JsonObject lacking = document.copy();
+            lacking.put(
+                    "buckets",
+                    document.getJsonArray("buckets").stream()
+                            .filter(bucket -> !bucket.toString().contains("carts"))
+                            .toList());
+            await(admin, 1, "load", JsonObject.of("founding", lacking), "needs the bucket carts");
             load(admin, 1, document.copy().put("shards", 16).put("factor", 1));
             loadThroughDamageAndRestart(nodes, admin, document);
             for (int node = 0; node < 3; node++) {
@@ -115,8 +124,16 @@ class RestoreIT {
                             .statusCode())
                     .isEqualTo(404);
             assertRestored(nodes);
+            backUpBesideTheSource(admin);
             loseAVolume(nodes, admin, document);
         }
+    }
+
+    @Test
+    void aRestoreThatWritesNothingSaysWhy() {
+        assertThat(restore("'bucket':'default','prefix':'misspelt'").getString("note"))
+                .contains("no key", "misspelt");
+        assertThat(restore("'bucket':'default','prefix':'k'").getString("note")).contains(KEYS + " keys exist");
     }
 
     /** The second piece is damaged at first, and afterwards the first one, which must not be needed again. */
@@ -148,6 +165,21 @@ class RestoreIT {
         assertThat(objects(nodes, 1)).isEqualTo(objects(nodes, 0)).isEqualTo(objects(nodes, 2));
     }
 
+    private static void backUpBesideTheSource(Administrator copy) {
+        String job = "jobs/" + copy.ask(0, "POST", "backups", "{}").getString("id");
+        awaitTrue(job + " ends", () -> copy.get(0, job).getValue("endedAtMs") != null);
+        awaitTrue(
+                "an ancestor is no other cluster",
+                () -> copy.get(0, "jobs").encode().contains("\"otherClusters\":[]"));
+        try (var admin = new Administrator(source)) {
+            JsonObject latest = admin.get(0, "backups/latest");
+            assertThat(latest.getMap()).containsEntry("clusterId", "first").containsEntry("clusterName", "prod/demo");
+            assertThat(job("backups/latest/rehearsals", "{}").getString("backup"))
+                    .isEqualTo(latest.getString("id"));
+            awaitTrue("the copy is noticed", () -> admin.get(0, "jobs").encode().contains("\"clusterId\":\"second\""));
+        }
+    }
+
     private static void loseAVolume(LoopbackNodes nodes, Administrator admin, JsonObject document) throws Exception {
         assertThat(admin.code(
                         0,
@@ -164,7 +196,9 @@ class RestoreIT {
         nodes.awaitEndAndRestart(2);
         nodes.awaitState(2, NodeStanding.State.READY);
         assertThat(objects(nodes, 2)).isEqualTo(objects(nodes, 0));
-        assertThat(nodes.server(2).process().ownCluster().ancestors()).containsExactly("first");
+        assertThat(Objects.requireNonNull(nodes.server(2).process().ownCluster().origin())
+                        .lineage())
+                .containsExactly("first");
     }
 
     private static int objects(LoopbackNodes nodes, int node) {
@@ -212,7 +246,7 @@ class RestoreIT {
         NodeProcess node = source.server(0).process();
         awaitTrue(
                 "all features are on",
-                () -> Objects.requireNonNull(node.founded()).has(Feature.BACKUPS));
+                () -> Objects.requireNonNull(node.founded()).has(Feature.RESTORE_NOTES));
         LoopbackNodes.await(node.ownCluster().decide(0, new Command.DeclareBucket(bucket)));
         awaitTrue(
                 "it has the bucket",

@@ -52,7 +52,7 @@ public final class Backups {
         checker = new BackupChecker(archive, cuts);
         config = new JobConfig(
                 dice.of(1, 3, 8), 20, dice.of(200, 1_000), 1_000, dice.of(300, 2_000), dice.of(3_000, 8_000));
-        policy = new JobInput.Policy(dice.of(1_000, 4_000, 1 << 30), dice.of(0, 2_000, 1 << 30), "", List.of());
+        policy = new JobInput.Policy(dice.of(1_000, 4_000, 1 << 30), dice.of(0, 2_000, 1 << 30), "", null);
         failurePerMille = dice.of(0, 0, 10, 50);
         slowPerMille = dice.of(0, 0, 5, 30);
     }

@@ -124,7 +124,7 @@ final class JobShell implements Leading.Listener {
 
     private JobInput read(JobEffect.ReadRange order) {
         return new JobInput.RangeRead(
-                order.task(), archive.restore(order.backup(), order.slots()).size(), 0, 0);
+                order.task(), archive.restore(order.backup(), order.slots()).size(), 0, 0, 0);
     }
 
     /** One request for each manifest, and one for the other files, so that a crash can come in between. */

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -43,18 +44,18 @@ public record Catalogue(List<Summary> backups, List<Unreadable> unreadable, List
 
     /** The part that belongs to one cluster. */
     public Catalogue of(String clusterId) {
-        Predicate<BackupRef> own = ref -> ref.clusterId().equals(clusterId);
+        return only(ref -> ref.clusterId().equals(clusterId));
+    }
+
+    Catalogue only(Predicate<BackupRef> own) {
         return new Catalogue(
                 backups.stream().filter(each -> own.test(each.ref())).toList(),
                 unreadable.stream().filter(each -> own.test(each.ref())).toList(),
                 remains.stream().filter(own).toList());
     }
 
-    /** The backup with this id, or the {@link #LATEST} completed one. Throws {@link BackupFailure}. */
+    /** The backup with this id. Throws {@link BackupFailure}. */
     public Summary find(String id) {
-        if (id.equals(LATEST)) {
-            return newest(Long.MAX_VALUE, any -> true, "");
-        }
         refuseUnreadable(id::equals);
         return backups.stream()
                 .filter(each -> each.ref().id().equals(id))
@@ -62,38 +63,33 @@ public record Catalogue(List<Summary> backups, List<Unreadable> unreadable, List
                 .orElseThrow(() -> new BackupFailure(Code.NO_BACKUP, "the store has no backup " + id));
     }
 
-    /** The newest completed backup that began before this time of day. Throws {@link BackupFailure}. */
-    public Summary before(long wallMs) {
-        String lastId = BackupRef.idAt(wallMs - 1, -1);
-        return newest(wallMs, id -> id.compareTo(lastId) <= 0, " from before " + Instant.ofEpochMilli(wallMs));
+    /**
+     * The latest backup for a new cluster of this name, see {@link Succession}. Throws {@link BackupFailure}.
+     *
+     * @param beforeMs only backups count that began before this time of day
+     */
+    public Summary latestFor(String clusterName, OptionalLong beforeMs) {
+        return requireLatest(new Succession(this, clusterName).choose(newestOfEach(beforeMs)), beforeMs, "");
     }
 
-    private Summary newest(long beforeMs, Predicate<String> isEarlyId, String when) {
+    /** The newest completed backup of each cluster that began before this time. */
+    List<Summary> newestOfEach(OptionalLong beforeMs) {
         var newest = new TreeMap<String, Summary>();
         completed()
-                .filter(each -> each.heading().beganMs() < beforeMs)
+                .filter(each -> each.heading().beganMs() < beforeMs.orElse(Long.MAX_VALUE))
                 .forEach(each -> newest.put(each.ref().clusterId(), each));
-        newest.values().forEach(one -> newest.values().forEach(other -> requireKin(one.heading(), other.heading())));
-        Optional<Summary> found = newest.values().stream()
-                .max(Comparator.comparingLong(each -> each.heading().beganMs()));
-        // Otherwise a damaged manifest would silently bring older data back. Ids tell only the second.
-        String firstId =
-                found.map(each -> BackupRef.idAt(each.heading().beganMs(), 0)).orElse("");
-        refuseUnreadable(isEarlyId.and(id -> id.compareTo(firstId) >= 0));
-        return found.orElseThrow(() -> new BackupFailure(Code.NO_BACKUP, "the store has no completed backup" + when));
+        return List.copyOf(newest.values());
     }
 
-    private static void requireKin(Heading one, Heading other) {
-        String first = one.ref().clusterId();
-        String second = other.ref().clusterId();
-        if (!first.equals(second)
-                && !one.ancestors().contains(second)
-                && !other.ancestors().contains(first)) {
-            throw new BackupFailure(
-                    Code.UNRELATED_CLUSTERS,
-                    "the backups " + one.ref() + " and " + other.ref()
-                            + " are of clusters that do not descend from one another; name a backup by its id");
-        }
+    /** Fails if a later manifest is damaged, which would silently bring older data back. Ids tell only the second. */
+    Summary requireLatest(Optional<Summary> found, OptionalLong beforeMs, String ifNone) {
+        String firstId =
+                found.map(each -> BackupRef.idAt(each.heading().beganMs(), 0)).orElse("");
+        refuseUnreadable(id -> id.compareTo(firstId) >= 0
+                && (beforeMs.isEmpty() || id.compareTo(BackupRef.idAt(beforeMs.getAsLong() - 1, -1)) <= 0));
+        String when = beforeMs.isEmpty() ? "" : " from before " + Instant.ofEpochMilli(beforeMs.getAsLong());
+        return found.orElseThrow(
+                () -> new BackupFailure(Code.NO_BACKUP, "the store has no completed backup" + when + ifNone));
     }
 
     private void refuseUnreadable(Predicate<String> ids) {

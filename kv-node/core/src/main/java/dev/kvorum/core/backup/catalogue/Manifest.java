@@ -11,9 +11,9 @@ import java.util.List;
  *
  * @param buckets by number
  * @param ranges they cover each slot once, and are kept in order
+ * @param clusterName what people call the cluster; empty if it has no name. Its successor may have the same
  */
-public record Manifest(Heading heading, List<BucketSettings> buckets, List<StoredRange> ranges) {
-
+public record Manifest(Heading heading, List<BucketSettings> buckets, List<StoredRange> ranges, String clusterName) {
     public Manifest {
         buckets = List.copyOf(buckets);
         ranges = ranges.stream()
@@ -27,11 +27,16 @@ public record Manifest(Heading heading, List<BucketSettings> buckets, List<Store
         Checks.require(next == Slots.COUNT, "the end of the ranges", next, "they must cover all slots");
     }
 
+    public Manifest(Heading heading, List<BucketSettings> buckets, List<StoredRange> ranges) {
+        this(heading, buckets, ranges, "");
+    }
+
     public Summary summary() {
         return new Summary(
                 heading,
                 ranges.stream().map(StoredRange::contents).reduce(Contents.NONE, Contents::plus),
                 ranges.stream().mapToLong(StoredRange::storedBytes).sum(),
-                ranges.stream().map(StoredRange::keyId).distinct().toList());
+                ranges.stream().map(StoredRange::keyId).distinct().toList(),
+                clusterName);
     }
 }

@@ -8,9 +8,15 @@ import java.util.List;
  * @param storedBytes of its own files, without those of its parents
  * @param keyIds each {@link StoredRange#keyId} once
  */
-public record Summary(Heading heading, Contents contents, long storedBytes, List<String> keyIds) {
+public record Summary(Heading heading, Contents contents, long storedBytes, List<String> keyIds, String clusterName) {
 
     public BackupRef ref() {
         return heading.ref();
+    }
+
+    /** Names the backup and its cluster for a person who must choose. */
+    String description() {
+        return ref().id() + " of " + (clusterName.isEmpty() ? ref().clusterId() : clusterName) + " (" + contents.keys()
+                + " keys)";
     }
 }

@@ -103,7 +103,7 @@ final class JobsDraft {
             end(job, job.ended(Phase.PARTIAL, whyPartial(job, flaws), close.atMs()));
         } else {
             needsFull &= job.kind() != Kind.BACKUP || !job.subject().parent().isEmpty();
-            end(job, job.ended(Phase.COMPLETED, Setback.NONE, close.atMs()));
+            end(job, job.ended(Phase.COMPLETED, whyUnwritten(job), close.atMs()));
         }
         if (job.kind() == Kind.DELETION) {
             condemned.remove(job.subject().ref().id());
@@ -112,6 +112,25 @@ final class JobsDraft {
         if (all.stream().noneMatch(other -> other.is(Kind.RESTORE, Phase.WAITING))) {
             close.expired().forEach(this::condemn);
         }
+    }
+
+    private Setback whyUnwritten(Job job) {
+        JobOrder.Selection keys = job.order().selection();
+        if (keys == null || reports.isEmpty() || reports.values().stream().anyMatch(report -> report.attempt() == 0)) {
+            return Setback.NONE;
+        }
+        long kept = reports.values().stream()
+                .mapToLong(report -> report.attempt() - 1)
+                .sum();
+        if (kept > 0) {
+            return new Setback(Setback.KEYS_KEPT, kept + " keys exist already, and were kept");
+        }
+        String prefix = keys.prefix().isEmpty() ? "" : " with the prefix " + keys.prefix();
+        return job.tally().keys() > 0
+                ? Setback.NONE
+                : new Setback(
+                        Setback.NONE_MATCHED,
+                        "the backup has no key" + prefix + " in bucket " + keys.bucket() + ", or all have expired");
     }
 
     private static Setback whyPartial(Job job, long flaws) {

@@ -7,7 +7,7 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.stream.Stream;
 
 /**
- * What holds a job up, or why it has not completed.
+ * What holds a job up, why it has not completed, or why a completed restore has not written keys.
  *
  * @param code one of the constants, or the word of a {@link Code}
  */
@@ -19,6 +19,8 @@ public record Setback(String code, String message) {
     public static final String BACKUP_NEEDED = "backup_needed";
     public static final String BUCKET_UNKNOWN = "bucket_unknown";
     public static final String KEYS_UNFIT = "keys_unfit";
+    public static final String KEYS_KEPT = "keys_kept";
+    public static final String NONE_MATCHED = "none_matched";
 
     public static Setback of(BackupFailure failure) {
         return new Setback(failure.code().word(), failure.message());

@@ -31,11 +31,12 @@ public record BackupChoice(String backup, OptionalLong beforeMs, IfNone ifNone) 
      * The chosen backup; empty if the cluster begins without data. Otherwise throws a {@code BackupFailure}. Whoever
      * names an id knows that there is a backup, so an empty store is then the wrong one.
      */
-    public Optional<BackupRef> in(Catalogue catalogue) {
+    public Optional<BackupRef> in(Catalogue catalogue, String clusterName) {
         if (ifNone == IfNone.EMPTY && catalogue.isEmpty() && backup.equals(Catalogue.LATEST)) {
             return Optional.empty();
         }
-        Summary found = beforeMs.isPresent() ? catalogue.before(beforeMs.getAsLong()) : catalogue.find(backup);
+        Summary found =
+                backup.equals(Catalogue.LATEST) ? catalogue.latestFor(clusterName, beforeMs) : catalogue.find(backup);
         return Optional.of(found.ref());
     }
 }

@@ -10,6 +10,7 @@ import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Bootstrap.Origin;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
@@ -20,6 +21,8 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** What one of the first nodes of a cluster must load from the backup before it accepts the bootstrap document. */
@@ -61,7 +64,11 @@ public final class Share {
 
     /** Equal for documents whose shards have the same content. A shard that was loaded for one serves the other. */
     public String content() {
-        return backup() + " in " + ring.shards() + " shards";
+        return backup() + " in " + ring.shards() + " shards, for "
+                + document.buckets().stream()
+                        .filter(asked -> origin.buckets().contains(asked.name()))
+                        .map(Share::need)
+                        .toList();
     }
 
     /** The slots of each of this node's shards, ascending. */
@@ -86,7 +93,7 @@ public final class Share {
         return ring.entry(shard).replicas().contains(self);
     }
 
-    /** Throws {@link BackupFailure} unless the new cluster can serve what the backup holds. */
+    /** Throws {@link BackupFailure} unless this build can read the backup, and the document describes it. */
     public void requireFit(Manifest manifest) {
         int level = manifest.heading().featureLevel();
         if (level > Feature.KNOWN_LEVEL) {
@@ -98,14 +105,37 @@ public final class Share {
             throw new BackupFailure(
                     Code.BUCKETS_DIFFER, "origin has other buckets or ancestors than " + backup().manifest());
         }
-        List<String> needs = manifest.buckets().stream()
-                .filter(stored -> document.buckets().stream().noneMatch(asked -> canHold(asked, stored)))
-                .map(Share::need)
-                .toList();
-        if (!needs.isEmpty()) {
+    }
+
+    /**
+     * Gives a key of the backup the number that its bucket has in the new cluster; the order of keys stays. A manifest
+     * does not say which buckets are empty, so only a client's key in a bucket that the document lacks throws {@link
+     * BackupFailure}. The hidden keys of such a bucket are left out.
+     */
+    public Function<Key, Optional<Key>> renumbering(Manifest manifest) {
+        List<BucketSettings> stored = manifest.buckets();
+        int[] numbers = stored.stream().mapToInt(this::numberFor).toArray();
+        return key -> {
+            int former = key.baseBucket();
+            if (numbers[former] >= 0) {
+                return Optional.of(
+                        numbers[former] == former
+                                ? key
+                                : new Key(key.bucket() - former + numbers[former], key.bytes()));
+            }
+            if (key.isHidden()) {
+                return Optional.empty();
+            }
             throw new BackupFailure(
-                    Code.BUCKETS_DIFFER, backup().manifest() + " needs the bucket " + String.join("; ", needs));
-        }
+                    Code.BUCKETS_DIFFER, backup().manifest() + " needs the bucket " + need(stored.get(former)));
+        };
+    }
+
+    private int numberFor(BucketSettings stored) {
+        return IntStream.range(0, document.buckets().size())
+                .filter(number -> canHold(document.buckets().get(number), stored))
+                .findFirst()
+                .orElse(-1);
     }
 
     private static boolean canHold(BucketSettings asked, BucketSettings stored) {

@@ -7,10 +7,11 @@ import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutResult;
+import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** What a {@link JobRunner} hears. Each {@link JobEffect.Task} gets one {@link Result}, also if it was abandoned. */
 public sealed interface JobInput {
@@ -35,9 +36,9 @@ public sealed interface JobInput {
      * What the leader needs to know besides the authority's state.
      *
      * @param keyId of the key that encrypts; empty if none does
-     * @param ancestors the clusters from whose backups this one descends
+     * @param origin the backup from which the cluster was bootstrapped, if any
      */
-    record Policy(long fullEveryMs, long keepMs, String keyId, List<String> ancestors) {}
+    record Policy(long fullEveryMs, long keepMs, String keyId, Bootstrap.@Nullable Origin origin) {}
 
     /** The task of a range still runs, and has handled so many bytes. */
     record Advanced(long task, long bytes) implements JobInput {}
@@ -62,8 +63,8 @@ public sealed interface JobInput {
     /** The lane has given no cut of the range. */
     record NotCut(long task, CutResult.Refused why) implements Result {}
 
-    /** The range is rehearsed or restored, except for {@code unfit} keys. */
-    record RangeRead(long task, long keys, long bytes, long unfit) implements Result {}
+    /** The range is rehearsed or restored, except for {@code unfit} keys and those that were {@code kept}. */
+    record RangeRead(long task, long keys, long bytes, long unfit, long kept) implements Result {}
 
     /** The authority has not answered the command. */
     record Unanswered(long task) implements Result {}

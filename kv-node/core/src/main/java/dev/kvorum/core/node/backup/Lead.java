@@ -5,6 +5,7 @@ import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.catalogue.Heading;
+import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.catalogue.Summary;
@@ -52,6 +53,11 @@ final class Lead {
 
     private Job job() {
         return assignment.job();
+    }
+
+    private Lineage lineage() {
+        return new Lineage(
+                desk.state().charter().clusterId(), desk.seen().policy().origin());
     }
 
     void advance() {
@@ -125,7 +131,7 @@ final class Lead {
 
     private void openReading(long basis, Shelf shelf) {
         try {
-            BackupRef ref = shelf.resolve(job().order()).ref();
+            BackupRef ref = shelf.resolve(job().order(), lineage()).ref();
             run(
                     number -> new JobEffect.CheckChain(number, ref),
                     JobInput.Checked.class,
@@ -193,7 +199,7 @@ final class Lead {
                 backup.sequence(),
                 job().beganAtMs(),
                 backup.parent().isEmpty() ? null : backup.parent(),
-                desk.seen().policy().ancestors(),
+                lineage().ancestors(),
                 desk.state().featureLevel(),
                 desk.jobs().flaws() > 0);
         return new JobEffect.WriteManifest(number, heading, desk.state().buckets(), attempts);

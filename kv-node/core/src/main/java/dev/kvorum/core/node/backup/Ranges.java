@@ -9,6 +9,7 @@ import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutOrder.Extent;
 import dev.kvorum.core.lane.cut.CutResult;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -149,8 +150,13 @@ final class Ranges {
                         stored.storedBytes(),
                         extent == Extent.WHOLE ? 0 : 1,
                         stored.attempt()));
-            case JobInput.RangeRead(var _, long keys, long bytes, long unfit) ->
-                onDone(new RangeReport(range, keys, bytes, unfit, 0));
+            case JobInput.RangeRead(var _, long keys, long bytes, long unfit, long kept) ->
+                onDone(new RangeReport(
+                        range,
+                        keys,
+                        bytes,
+                        unfit,
+                        desk.state().features().contains(Feature.RESTORE_NOTES) ? kept + 1 : 0));
             case JobInput.NotCut(var _, var why) -> onRefused(range, why);
             case JobInput.Failed(var _, var failure) -> onFailed(range, failure);
             case JobInput.Done _, JobInput.Unanswered _, JobInput.Listed _, JobInput.Checked _ ->

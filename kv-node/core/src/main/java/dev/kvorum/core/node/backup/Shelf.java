@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.catalogue.Summary;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobOrder;
@@ -12,6 +13,7 @@ import dev.kvorum.core.backup.job.Setback;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -45,8 +47,10 @@ public final class Shelf {
     }
 
     /** The backup that a rehearsal or restore reads. Throws {@link BackupFailure}. */
-    Summary resolve(JobOrder order) {
-        return order.beforeMs() == JobOrder.ANY_TIME ? usable.find(order.backup()) : usable.before(order.beforeMs());
+    Summary resolve(JobOrder order, Lineage lineage) {
+        return order.beforeMs() == JobOrder.ANY_TIME
+                ? lineage.find(usable, order.backup())
+                : lineage.latest(usable, OptionalLong.of(order.beforeMs()));
     }
 
     /** What a backup builds on; empty if it is full. */

@@ -3,11 +3,16 @@ package dev.kvorum.core.backup.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.core.ring.Bootstrap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Which backup is restored, built on and deleted. A backup is known here by the second at which it began. */
+/**
+ * Which backup is restored, built on and deleted. A backup is known here by the second at which it began, and the
+ * cluster with the id {@code prod-1} has the name {@code prod}.
+ */
 class CatalogueTest {
 
     private final List<Summary> backups = new ArrayList<>();
@@ -18,7 +23,7 @@ class CatalogueTest {
         Summary whole = add("a", 1, 0);
         Summary partial = add(new Heading(ref("a", 2), "", 9, 2_000, null, List.of(), 11, true));
 
-        assertThat(catalogue().find("latest")).isEqualTo(whole);
+        assertThat(latestFor("")).isEqualTo(whole);
         assertThat(catalogue().parent("a", 3_000, 10_000, "")).contains(whole);
         assertThat(catalogue().find(partial.ref().id())).isEqualTo(partial);
         assertThat(catalogue().expired("a", 99_000, 1)).containsExactly(partial.ref());
@@ -29,18 +34,19 @@ class CatalogueTest {
         add("a", 31_536_000, 0);
         assertThat(catalogue().parent("a", 5_000, 10_000, "")).isEmpty();
 
-        assertThat(add("a", 5, 0)).isEqualTo(catalogue().find("latest"));
+        assertThat(add("a", 5, 0)).isEqualTo(latestFor(""));
     }
 
     @Test
     void latestFollowsDescentAndRefusesStrangers() {
         Summary first = add("a", 1, 0);
-        assertThat(add("b", 2, 0, "a")).isEqualTo(catalogue().find("latest"));
+        assertThat(add("b", 2, 0, "a")).isEqualTo(latestFor(""));
         add("empty", 3, 0);
 
-        assertThatThrownBy(() -> catalogue().find("latest")).hasMessageContaining("do not descend");
-        assertThat(catalogue().before(2_000)).isEqualTo(first);
-        assertThatThrownBy(() -> catalogue().before(1_000)).hasMessageContaining("no completed backup");
+        assertThatThrownBy(() -> latestFor("")).hasMessageContaining("several clusters");
+        assertThat(catalogue().latestFor("", OptionalLong.of(2_000))).isEqualTo(first);
+        assertThatThrownBy(() -> catalogue().latestFor("", OptionalLong.of(1_000)))
+                .hasMessageContaining("no completed backup");
     }
 
     @Test
@@ -49,9 +55,9 @@ class CatalogueTest {
         assertThat(catalogue().isEmpty()).isFalse();
         Summary older = add("a", 1, 0);
 
-        assertThatThrownBy(() -> catalogue().find("latest")).hasMessage("flipped");
-        assertThat(catalogue().before(2_000)).isEqualTo(older);
-        assertThat(add("a", 3, 0)).isEqualTo(catalogue().find("latest"));
+        assertThatThrownBy(() -> latestFor("")).hasMessage("flipped");
+        assertThat(catalogue().latestFor("", OptionalLong.of(2_000))).isEqualTo(older);
+        assertThat(add("a", 3, 0)).isEqualTo(latestFor(""));
         assertThat(catalogue().expired("a", 99_000, 1)).isEmpty();
     }
 
@@ -88,6 +94,71 @@ class CatalogueTest {
         assertThat(BackupRef.clusterOf("lost+found")).isEmpty();
     }
 
+    @Test
+    void aRunningClusterTakesItsOwnBackupsThenThoseOfItsAncestorsUpToTheFork() {
+        Summary oldest = add("a", 1, 0);
+        Summary origin = add("b", 2, 0, "a");
+        Summary afterTheFork = add("b", 9, 0, "a");
+        add("another", 5, 0);
+        unreadable.add(new Catalogue.Unreadable(ref("another", 10), BackupFailure.Code.FILE_DAMAGED, "flipped"));
+        var line = new Lineage(
+                "c", new Bootstrap.Origin(List.of("a", "b"), origin.ref().id(), List.of(), 3_000));
+        assertThat(line.find(catalogue(), "latest")).isEqualTo(origin);
+
+        Summary own = add("c", 5, 0, "a", "b");
+        add("copy", 6, 0, "a", "b", "c");
+
+        assertThat(line.find(catalogue(), "latest")).isEqualTo(own);
+        assertThat(line.find(catalogue(), own.ref().id())).isEqualTo(own);
+        assertThat(line.find(catalogue(), afterTheFork.ref().id())).isEqualTo(afterTheFork);
+        assertThat(line.latest(catalogue(), OptionalLong.of(7_000))).isEqualTo(own);
+        assertThat(line.latest(catalogue(), OptionalLong.of(2_000))).isEqualTo(oldest);
+        assertThatThrownBy(() -> new Lineage("new", null).find(catalogue(), "latest"))
+                .hasMessageContainingAll("name its id", own.ref().id());
+    }
+
+    @Test
+    void aNewClusterNeverTakesACopyForItsPredecessor() {
+        add("prod-1", 1, 0);
+        add("staging-1", 2, 0, "prod-1");
+        assertThatThrownBy(() -> latestFor("prod")).hasMessageContainingAll("of prod", "of staging");
+
+        Summary production = add("prod-1", 3, 0);
+        Summary staging = add("staging-1", 4, 0, "prod-1");
+
+        assertThat(latestFor("prod")).isEqualTo(production);
+        assertThat(latestFor("staging")).isEqualTo(staging);
+        assertThatThrownBy(() -> latestFor("rescue")).hasMessageContaining("several clusters");
+    }
+
+    @Test
+    void clustersWithoutNamesThatRanSideBySideNeedAnId() {
+        add("a", 1, 0);
+        add("b", 2, 0, "a");
+        add("a", 3, 0);
+
+        assertThatThrownBy(() -> latestFor("prod")).hasMessageContaining("several clusters");
+    }
+
+    @Test
+    void aClusterThatBeganEmptyByMistakeHidesNoData() {
+        Summary real = add("prod-1", 1, 0);
+        add("prod-blank", 2, 0);
+        assertThat(latestFor("prod")).isEqualTo(real);
+
+        add("prod-2", 3, 0);
+        assertThatThrownBy(() -> latestFor("prod"))
+                .hasMessageContaining(real.ref().id());
+        assertThat(add("prod-3", 4, 0, "prod-1")).isEqualTo(latestFor("prod"));
+
+        add("stranger-blank", 5, 0);
+        assertThatThrownBy(() -> latestFor("stranger")).hasMessageContaining("several clusters");
+    }
+
+    private Summary latestFor(String name) {
+        return catalogue().latestFor(name, OptionalLong.empty());
+    }
+
     private Catalogue catalogue() {
         return new Catalogue(backups.reversed(), unreadable, List.of());
     }
@@ -105,7 +176,12 @@ class CatalogueTest {
     }
 
     private Summary add(Heading heading) {
-        backups.add(new Summary(heading, Contents.NONE, 0, List.of("")));
+        backups.add(new Summary(
+                heading,
+                new Contents(heading.ref().clusterId().endsWith("-blank") ? 0 : 1, 0, 0, 0),
+                0,
+                List.of(""),
+                heading.ref().clusterId().replaceFirst("-?[^-]*$", "")));
         return backups.getLast();
     }
 

@@ -14,6 +14,7 @@ import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -35,6 +36,7 @@ class ShareTest {
     private static final NodeId SELF = NodeId.parse("ab".repeat(20));
     private static final BucketSettings DEFAULT = BucketSettings.named("default");
     private static final BucketSettings CARTS = BucketSettings.led("carts");
+    private static final byte[] NAME = {'k'};
     private static final Manifest MANIFEST = manifest(Feature.KNOWN_LEVEL);
 
     @Test
@@ -62,7 +64,8 @@ class ShareTest {
     @Test
     void otherBucketsANewerLevelAndTooLittleRoomAreRefused() {
         for (Bootstrap unfit : List.of(document(DEFAULT), document(DEFAULT, BucketSettings.named("carts")))) {
-            assertThatThrownBy(() -> new Share(unfit, SELF).requireFit(MANIFEST))
+            assertThatThrownBy(
+                            () -> new Share(unfit, SELF).renumbering(MANIFEST).apply(new Key(1, NAME)))
                     .hasMessageContaining("needs the bucket carts with mode leader");
         }
         var share = new Share(document(CARTS, DEFAULT), SELF);
@@ -79,10 +82,24 @@ class ShareTest {
         var early = new BackupChoice("latest", OptionalLong.of(1), BackupChoice.IfNone.EMPTY);
         var named = new BackupChoice(MANIFEST.heading().ref().id(), OptionalLong.empty(), BackupChoice.IfNone.EMPTY);
 
-        assertThat(early.in(none)).isEmpty();
-        assertThatThrownBy(() -> named.in(none)).isInstanceOf(BackupFailure.class);
-        assertThatThrownBy(() -> early.in(new Catalogue(List.of(MANIFEST.summary()), List.of(), List.of())))
+        assertThat(early.in(none, "")).isEmpty();
+        assertThatThrownBy(() -> named.in(none, "")).isInstanceOf(BackupFailure.class);
+        assertThatThrownBy(() -> early.in(new Catalogue(List.of(MANIFEST.summary()), List.of(), List.of()), ""))
                 .isInstanceOf(BackupFailure.class);
+    }
+
+    @Test
+    void anEmptyBucketMayBeLeftOutAndTheOthersMoveUp() {
+        var stored = new Manifest(
+                MANIFEST.heading(), List.of(DEFAULT, BucketSettings.named("typo"), CARTS), MANIFEST.ranges());
+        var share = new Share(document(CARTS, DEFAULT).from(Share.originOf(stored)), SELF);
+        share.requireFit(stored);
+        var keys = share.renumbering(stored);
+
+        assertThat(keys.apply(new Key(2, NAME))).contains(new Key(1, NAME));
+        assertThat(keys.apply(new Key(2, NAME).hidden(NAME))).contains(new Key(1, NAME).hidden(NAME));
+        assertThat(keys.apply(new Key(1, NAME).hidden(NAME))).as("a receipt").isEmpty();
+        assertThat(share.content()).isNotEqualTo(new Share(document(DEFAULT), SELF).content());
     }
 
     private static Bootstrap document(BucketSettings... buckets) {

@@ -9,6 +9,9 @@ import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Heading;
+import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.Job.Phase;
 import dev.kvorum.core.backup.job.JobChange;
@@ -22,6 +25,7 @@ import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.node.backup.Runners.Fault;
 import dev.kvorum.core.ring.BucketSettings;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -254,6 +258,21 @@ class JobRunnerTest {
         nodes.fault = lack;
         nodes.pass(20);
         assertThat(nodes.job(id).phase()).isEqualTo(Phase.RUNNING);
+    }
+
+    @Test
+    void latestIsNeverTheBackupOfACopyOrAStranger() {
+        String own = nodes.run(backup("a")).id();
+        for (List<String> ancestors : List.of(List.of(Cluster.ID), List.<String>of())) {
+            var ref = new BackupRef("other-" + ancestors.size(), BackupRef.idAt(nodes.nowMs, 0));
+            Manifest like = Objects.requireNonNull(nodes.manifests.get(own));
+            var heading = new Heading(ref, "", 1, nodes.nowMs, null, ancestors, 11, false);
+            nodes.manifests.put(ref.id(), new Manifest(heading, like.buckets(), like.ranges()));
+
+            Job rehearsal = nodes.run(JobOrder.of(JobOrder.Kind.REHEARSAL, ref.clusterId(), "latest"));
+
+            assertThat(rehearsal.subject().ref().id()).isEqualTo(own);
+        }
     }
 
     private String stuckAtShardZero() {

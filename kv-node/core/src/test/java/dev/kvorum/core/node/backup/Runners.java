@@ -116,7 +116,7 @@ final class Runners {
 
     /** Each second has one tick. The first node that is alive leads. */
     void pass(int seconds) {
-        var policy = new JobInput.Policy(3_600_000, keepMs, "", List.of());
+        var policy = new JobInput.Policy(3_600_000, keepMs, "", null);
         for (int second = 0; second < seconds; second++) {
             nowMs += 1_000;
             for (NodeId node : alive) {
@@ -151,7 +151,7 @@ final class Runners {
             case JobEffect.WriteManifest write ->
                 manifests.put(write.heading().ref().id(), manifest(write));
             case JobEffect.Delete(var _, var refs) -> refs.forEach(this::delete);
-            case JobEffect.ReadRange read -> result = new JobInput.RangeRead(read.task(), 1, 1, 0);
+            case JobEffect.ReadRange read -> result = new JobInput.RangeRead(read.task(), 1, 1, 0, 0);
             case JobEffect.TakeRange(long id, var backup, var cut) -> {
                 sources.put(cut.shard(), node);
                 directories.add(backup.ref().id());

@@ -1,0 +1,60 @@
+package dev.kvorum.core.backup.catalogue;
+
+import dev.kvorum.core.ring.Bootstrap;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The backups that hold the past of a running cluster: its own, and those that its ancestors took before it was
+ * bootstrapped. An ancestor that still runs has gone its own way since.
+ *
+ * @param origin null if the cluster began empty
+ */
+public record Lineage(String clusterId, Bootstrap.@Nullable Origin origin) {
+    /** The clusters from whose backups this one descends, oldest first. */
+    public List<String> ancestors() {
+        return origin == null ? List.of() : origin.lineage();
+    }
+
+    public boolean includes(BackupRef ref) {
+        if (origin == null || !origin.lineage().contains(ref.clusterId())) {
+            return ref.clusterId().equals(clusterId);
+        }
+        // The ancestor's clock may have been ahead of the time of the restore.
+        return ref.id().compareTo(origin.backup()) <= 0
+                || ref.id().compareTo(BackupRef.idAt(origin.restoredAtMs(), 0)) < 0;
+    }
+
+    /** The backup with this id, of any cluster, or the latest of this lineage. Throws {@link BackupFailure}. */
+    public Summary find(Catalogue all, String id) {
+        if (id.equals(Catalogue.LATEST)) {
+            return latest(all, OptionalLong.empty());
+        }
+        // Clusters with the same schedule draw the same id now and then.
+        Catalogue own = all.only(ref -> includes(ref) && ref.id().equals(id));
+        return (own.isEmpty() ? all : own).find(id);
+    }
+
+    /** The cluster's newest completed backup, or else that of its nearest ancestor. Throws {@link BackupFailure}. */
+    public Summary latest(Catalogue all, OptionalLong beforeMs) {
+        Catalogue line = all.only(this::includes);
+        Optional<Summary> found =
+                line.newestOfEach(beforeMs).stream().min(Comparator.comparingInt(this::generationsBack));
+        List<String> others = all.only(ref -> !includes(ref)).newestOfEach(beforeMs).stream()
+                .map(Summary::description)
+                .toList();
+        return line.requireLatest(
+                found,
+                beforeMs,
+                others.isEmpty()
+                        ? ""
+                        : " of this cluster; to use that of another, name its id: " + String.join(", ", others));
+    }
+
+    private int generationsBack(Summary backup) {
+        return ancestors().reversed().indexOf(backup.ref().clusterId()) + 1;
+    }
+}
