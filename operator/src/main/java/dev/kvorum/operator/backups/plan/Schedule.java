@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The times that five fields of cron name, in UTC. */
@@ -20,6 +22,10 @@ final class Schedule {
     /** By this much the clocks of two operators may differ without causing a backup. */
     private static final Duration SKEW = Duration.ofMinutes(5);
 
+    private static final List<Integer> FIRST = List.of(0, 0, 1, 1, 0);
+    private static final List<Integer> LAST = List.of(59, 23, 31, 12, 7);
+    private static final Pattern STEP = Pattern.compile("([*]|\\w+)(?:-\\w+)?/(\\d+)");
+
     private final ExecutionTime times;
 
     private Schedule(ExecutionTime times) {
@@ -29,11 +35,28 @@ final class Schedule {
     /** Empty if the text is no schedule, or names no time, as with the 30th of February. */
     static Optional<Schedule> read(String text, Instant now) {
         try {
-            ExecutionTime times = ExecutionTime.forCron(PARSER.parse(text));
+            ExecutionTime times = ExecutionTime.forCron(PARSER.parse(normalized(text)));
             return times.nextExecution(now.atZone(ZoneOffset.UTC)).map(_ -> new Schedule(times));
         } catch (RuntimeException invalid) {
             return Optional.empty();
         }
+    }
+
+    /** Rewrites what CronJobs take and cron-utils refuses: ranges from SUN, and steps beyond a field's last value. */
+    private static String normalized(String text) {
+        String[] fields = text.strip()
+                .replaceAll("(?i)sun-sun", "0-0")
+                .replaceAll("(?i)sun-", "0-")
+                .split(" +", -1);
+        for (int i = 0; i < fields.length; i++) {
+            int first = FIRST.get(i);
+            int span = LAST.get(i) - first;
+            fields[i] = STEP.matcher(fields[i])
+                    .replaceAll(step -> Long.parseLong(step.group(2)) > span
+                            ? step.group(1).replace("*", Integer.toString(first))
+                            : "$0");
+        }
+        return String.join(" ", fields);
     }
 
     Instant after(Instant time) {
