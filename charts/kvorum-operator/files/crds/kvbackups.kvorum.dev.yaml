@@ -50,11 +50,15 @@ spec:
             description: "What is asked for. Only people and their tools write it."
             properties:
               cluster:
-                description: "The KVCluster, in the same namespace."
+                description: "The KVCluster, in the same namespace: {name: demo} as\
+                  \ in a KVUser, or just demo."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
-                type: "string"
+                x-kubernetes-preserve-unknown-fields: true
+                maxProperties: 1
+                required:
+                - "name"
               full:
                 default: false
                 description: "Whether the backup is full even if an incremental one\

@@ -69,11 +69,15 @@ spec:
                 pattern: "^[a-z0-9-]+$"
                 type: "string"
               cluster:
-                description: "The KVCluster, in the same namespace."
+                description: "The KVCluster, in the same namespace: {name: demo} as\
+                  \ in a KVUser, or just demo."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
-                type: "string"
+                x-kubernetes-preserve-unknown-fields: true
+                maxProperties: 1
+                required:
+                - "name"
               existing:
                 default: "Keep"
                 description: "Keep writes only absent keys. Overwrite writes all."

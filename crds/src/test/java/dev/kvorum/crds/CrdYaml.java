@@ -65,6 +65,7 @@ final class CrdYaml {
         JsonNode crd = definition(kind.type());
         var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
         schema.put("description", kind.description());
+        takeReferenceToo((ObjectNode) schema.at("/properties/spec/properties/cluster"));
         keyList((ObjectNode) schema.at("/properties/status/properties/conditions"), "type");
         return yaml(crd, kind.columns());
     }
@@ -160,6 +161,20 @@ final class CrdYaml {
      */
     private static void takeNamesAndReferences(ObjectNode list) {
         list.putObject("items").put("x-kubernetes-preserve-unknown-fields", true);
+    }
+
+    /**
+     * Lets a name also be {@code {name: …}}. Without a type, each limit applies to the values that it fits. A namespace
+     * is refused, because ignoring it would restore into another cluster than the one meant.
+     */
+    private static void takeReferenceToo(ObjectNode name) {
+        if (name.path("type").asText().equals("string")) {
+            name.remove("type");
+            name.put("x-kubernetes-preserve-unknown-fields", true)
+                    .put("maxProperties", 1)
+                    .putArray("required")
+                    .add("name");
+        }
     }
 
     private static void orderColumns(ObjectNode version, List<String> order) {

@@ -152,7 +152,7 @@ final class ReferencePages {
         if (field.has("additionalProperties")) {
             return "map";
         }
-        return field.path("type").asText("number or string");
+        return field.path("type").asText(field.has("required") ? "object or string" : "number or string");
     }
 
     private static String allowed(Map.Entry<String, JsonNode> property, JsonNode parent) {
@@ -180,7 +180,9 @@ final class ReferencePages {
         range(limits, field, "minimum", "maximum", "");
         range(limits, field, "minLength", "maxLength", " characters");
         range(limits, field, "minItems", "maxItems", " items");
-        range(limits, field, "minProperties", "maxProperties", " entries");
+        if (field.has("type")) {
+            range(limits, field, "minProperties", "maxProperties", " entries");
+        }
         return limits;
     }
 

@@ -98,7 +98,7 @@ public record StandCluster(Agent user, String namespace, String name) {
     public void wish(String resource, String yaml) {
         ObjectNode wish = Json.parseDocuments(yaml).getFirst();
         wish.withObject("/metadata").put("namespace", namespace);
-        wish.withObject("/spec").put("cluster", name);
+        wish.withObject("/spec/cluster").put("name", name);
         user.create(resource, wish);
     }
 

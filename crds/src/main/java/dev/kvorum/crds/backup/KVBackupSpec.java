@@ -1,6 +1,8 @@
 package dev.kvorum.crds.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.kvorum.crds.names.NameOrReference;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -11,7 +13,8 @@ import java.util.Objects;
 /** Asks for one backup. */
 @ValidationRule(value = "self == oldSelf", message = "spec cannot change; make another KVBackup")
 public record KVBackupSpec(
-        @JsonPropertyDescription("The KVCluster, in the same namespace.")
+        @JsonPropertyDescription("The KVCluster, in the same namespace: {name: demo} as in a KVUser, or just demo.")
+        @JsonDeserialize(using = NameOrReference.class)
         @Required
         @Size(min = 1, max = 63)
         @Pattern(BackupRules.NAME)

@@ -3,6 +3,8 @@ package dev.kvorum.crds.backup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import dev.kvorum.crds.names.NameOrReference;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -16,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(value = "self == oldSelf", message = "spec cannot change; make another KVRestore")
 @ValidationRule(value = BackupRules.BEFORE_RULE, message = BackupRules.BEFORE_AN_ID)
 public record KVRestoreSpec(
-        @JsonPropertyDescription("The KVCluster, in the same namespace.")
+        @JsonPropertyDescription("The KVCluster, in the same namespace: {name: demo} as in a KVUser, or just demo.")
+        @JsonDeserialize(using = NameOrReference.class)
         @Required
         @Size(min = 1, max = 63)
         @Pattern(BackupRules.NAME)

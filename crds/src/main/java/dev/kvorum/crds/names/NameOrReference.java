@@ -1,4 +1,4 @@
-package dev.kvorum.crds.spec;
+package dev.kvorum.crds.names;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -8,9 +8,9 @@ import java.io.IOException;
 
 /**
  * Reads the name of a Kubernetes object from either a plain string or a reference {@code {name: …}}. So users can copy
- * {@code imagePullSecrets} from a pod's spec.
+ * {@code imagePullSecrets} from a pod's spec, and {@code cluster} from a KVUser.
  */
-final class NameOrReference extends JsonDeserializer<String> {
+public final class NameOrReference extends JsonDeserializer<String> {
 
     @Override
     public String deserialize(JsonParser parser, DeserializationContext context) throws IOException {
