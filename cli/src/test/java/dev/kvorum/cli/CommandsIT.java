@@ -106,6 +106,9 @@ final class CommandsIT {
         assertThat(kube.run("restore -b a --before 2027-01-05T10:00+01:00 --no-wait")
                         .code())
                 .isZero();
+        assertThat(kube.run("user create unborn -b a --dry-run").out())
+                .containsIgnoringWhitespaces("\"kind\":\"KVUser\"", "\"cluster\":{\"name\":\"demo\"}", "unborn");
+        assertThat(kube.written()).doesNotContain("unborn");
         assertThat(kube.run("user create u -b a --read a/eu:").code()).isZero();
 
         assertThat(kube.written())

@@ -38,7 +38,7 @@ public final class BackupCommand extends JobCommand {
     @Command(description = "The backups in the store, oldest first.")
     void list() {
         Answer answer = connection().send(Request.admin("GET", "backups").timeout(Duration.ofMinutes(2)));
-        List<String> titles = List.of("ID", "NAME", "PHASE", "PARENT", "KEYS", "SIZE");
+        List<String> titles = List.of("ID", "NAME", "PHASE", "PARENT", "KEYS", "SIZE", "CLUSTER");
         terminal().show(answer.json(), all -> Text.table(titles, Json.items(all, "backups"), BackupCommand::row));
     }
 
@@ -51,7 +51,8 @@ public final class BackupCommand extends JobCommand {
                 Json.text(backup, "phase"),
                 Json.text(backup, "parent"),
                 Json.text(backup, "keys"),
-                Text.bytes(backup.path("bytes").asLong()));
+                Text.bytes(backup.path("bytes").asLong()),
+                (Json.text(backup, "clusterName") + " " + Json.text(backup, "clusterId")).strip());
     }
 
     @Command(description = "Read and check a backup as a restore would, and write nothing.")

@@ -60,6 +60,10 @@ abstract class JobCommand extends Subcommand {
                     .put("code", Json.text(complete, "reason"))
                     .put("message", Json.text(complete, "message"));
         }
+        String[] told = Json.text(complete, "message").split(" keys: ", 2);
+        if (phase.equals("completed") && told.length == 2) {
+            job.put("note", told[1]);
+        }
         return job.put("phase", phase);
     }
 
@@ -119,7 +123,8 @@ abstract class JobCommand extends Subcommand {
         String phase = Json.text(job, "phase");
         boolean hasAmounts = phase.matches("completed|partial") && !kind.equals("deletion");
         return "The " + kind + subject + (phase.equals("failed") ? " has " : " is ") + phase
-                + (hasAmounts ? ": " + amounts(job) : "") + ".";
+                + (hasAmounts ? ": " + amounts(job) : "")
+                + (job.hasNonNull("note") ? "; " + Json.text(job, "note") : "") + ".";
     }
 
     private static String amounts(JsonNode job) {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Manages KVUsers or, in a cluster that was named by its address, the users of the admin API. */
@@ -50,10 +51,18 @@ public final class UserCommand extends Subcommand {
     }
 
     @Command(description = "Create a user with a random password.")
-    void create(@Parameters(paramLabel = "NAME") String name, @Mixin UserFields fields) {
+    void create(
+            @Parameters(paramLabel = "NAME") String name,
+            @Mixin UserFields fields,
+            @Option(names = "--dry-run", description = "Only print the KVUser's manifest, to keep and apply.")
+                    boolean isDry) {
         ObjectNode user = fields.document();
-        if (connection().resources().isPresent()) {
+        if (isDry || connection().resources().isPresent()) {
             user.putObject("cluster").put("name", resources().name());
+            if (isDry) {
+                terminal().show(resources().manifest("KVUser", name, user), JsonNode::toPrettyString);
+                return;
+            }
             resources().create("KVUser", name, user);
             String text =
                     "The user %s is ready. Its Secret is %s-kvuser; here, add --user %s.".formatted(name, name, name);

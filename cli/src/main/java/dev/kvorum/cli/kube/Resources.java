@@ -115,12 +115,15 @@ public record Resources(KubeApi api, String namespace, String name) {
 
     /** Creates an object of Kvorum's group; {@code kind} is spelled as in a manifest. */
     public JsonNode create(String kind, String object, JsonNode spec) {
+        return Json.parse(api.create(
+                Kind.valueOf(kind.toUpperCase(Locale.ROOT) + "S").path(namespace), manifest(kind, object, spec)));
+    }
+
+    public ObjectNode manifest(String kind, String object, JsonNode spec) {
         ObjectNode manifest =
                 Json.object().put("apiVersion", "kvorum.dev/v1alpha1").put("kind", kind);
         manifest.putObject("metadata").put("name", object).put("namespace", namespace);
-        manifest.set("spec", spec);
-        return Json.parse(
-                api.create(Kind.valueOf(kind.toUpperCase(Locale.ROOT) + "S").path(namespace), manifest));
+        return manifest.set("spec", spec);
     }
 
     public void patch(Kind kind, String object, JsonNode patch) {

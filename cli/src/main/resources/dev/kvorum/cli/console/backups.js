@@ -41,7 +41,7 @@ function summary({lastCompleted, lastRehearsal}, {backups}) {
 
 function jobEntry(job) {
   const isRunning = job.phase === 'running';
-  const figures = [job.name, plural(job.keys, 'key'), size(job.bytes),
+  const figures = [job.name, plural(job.keys, 'key'), size(job.bytes), job.note,
     job.secondsLeft != null && `about ${duration(job.secondsLeft)} left`];
   return html(`li.${TONES[job.phase] ?? 'plain'}`,
     html('div.head', html('strong.row', job.kind, phase(job)), quiet(when(job.askedAtMs))),
@@ -55,8 +55,10 @@ function storeContent({backups, error}) {
   if (!backups) return empty('', 'Reading the backup store …');
   if (!backups.length) return empty('No backups', 'The backup store is empty.');
   return [
-    table(['Backup', 'Kind', 'State', '>Keys', '>Size'], backups.slice(-BACKUPS_SHOWN).reverse().map(backup =>
-      [html('span.key', {title: backup.name}, backup.id), backup.parent ? quiet('incremental') : 'full', phase(backup),
+    table(['Backup', 'Cluster', 'Kind', 'State', '>Keys', '>Size'], backups.slice(-BACKUPS_SHOWN).reverse().map(backup =>
+      [html('span.key', {title: backup.name}, backup.id),
+        html('span', {title: backup.clusterId}, backup.clusterName ?? backup.clusterId.slice(0, 8)),
+        backup.parent ? quiet('incremental') : 'full', phase(backup),
         count(backup.keys), size(backup.bytes)])),
     backups.length > BACKUPS_SHOWN && html('p.quiet', 'kvorum backup list shows the older ones.'),
   ];
