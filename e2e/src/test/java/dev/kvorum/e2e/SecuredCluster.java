@@ -108,7 +108,7 @@ record SecuredCluster(Ground ground, String name) {
 
     void delete() {
         ground.kubectl("delete", USER, "kvc/" + name, "--ignore-not-found");
-        ground.kubectl("delete", "pvc", "-l", "kvorum.dev/cluster=" + name, "--wait=false");
+        ground.kubectl("delete", "pvc,secret", "-l", "kvorum.dev/cluster=" + name, "--wait=false");
     }
 
     static ConditionFactory await() {

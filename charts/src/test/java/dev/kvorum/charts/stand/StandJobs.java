@@ -36,12 +36,12 @@ record StandJobs(Agent kubelet) implements JobAdmin {
 
     @Override
     public Optional<JobsReport> jobs(NodeAdmin.Door door) {
-        return Optional.of(new JobsReport(List.of(), null, null, null));
+        return Optional.of(new JobsReport(List.of(), null, null, null, null, false));
     }
 
     @Override
     public JobReport submit(NodeAdmin.Door door, long session, JobOrder order) {
         String kind = order instanceof JobOrder.Take ? "backup" : "restore";
-        return new JobReport("job", kind, null, "completed", "job", 0, null, 1, 1, null, null);
+        return new JobReport("job", kind, null, "completed", "job", 0, null, 1, 1, null, null, null);
     }
 }

@@ -154,7 +154,7 @@ public class Actor {
     private void perform(Action action, Observed seen) {
         switch (action) {
             case Action.Create(HasMetadata object) -> api.applyGently(object);
-            case Action.CreateSecret(Secret secret) -> create(secret, seen.cluster());
+            case Action.CreateSecret(Secret secret, var _) -> create(secret, seen.cluster());
             case Action.ChangeSecret change -> api.overwrite(change.patch());
             case Action.Touch(Pod patch) -> touch(patch);
             case Action.Repair repair -> putBack(withUid(repair.object(), repair.uid()));

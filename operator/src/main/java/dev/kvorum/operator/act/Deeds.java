@@ -25,8 +25,14 @@ final class Deeds {
         Map<Reason, String> news = action instanceof Action.ChangeSecret change
                 ? change.changes()
                 : reason(action).map(reason -> Map.of(reason, name(action))).orElse(Map.of());
-        news.forEach((reason, text) ->
-                done.computeIfAbsent(reason, _ -> new ArrayList<>()).add(text));
+        news.forEach(this::note);
+        if (action instanceof Action.CreateSecret create) {
+            create.changes().forEach(this::note);
+        }
+    }
+
+    private void note(Reason reason, String text) {
+        done.computeIfAbsent(reason, _ -> new ArrayList<>()).add(text);
     }
 
     List<Deed> all() {
@@ -91,7 +97,7 @@ final class Deeds {
     static String name(Action action) {
         return switch (action) {
             case Action.Create(HasMetadata object) -> name(object);
-            case Action.CreateSecret(Secret secret) -> name(secret);
+            case Action.CreateSecret(Secret secret, var _) -> name(secret);
             case Action.ChangeSecret change -> name(change.patch());
             case Action.Touch(Pod patch) -> name(patch);
             case Action.Repair repair -> name(repair.object()) + cause(repair);

@@ -81,6 +81,12 @@ public final class BackupPass {
             if (leader.isPresent() && actor.session(clusterId) instanceof Session.Open) {
                 report = actor.jobs(leader.get());
                 obstacle = report.isPresent() ? Optional.empty() : Optional.of(JobsSeen.TOO_OLD);
+                // The status is to name other clusters before this one first writes beside them.
+                if (report.filter(all -> all.surveying() && all.jobs().isEmpty())
+                        .isPresent()) {
+                    obstacle = Optional.of(JobsSeen.SURVEYING);
+                    waits.add(AFTER_ORDER);
+                }
             }
         } catch (NodeAdminException e) {
             obstacle = Optional.of(Remark.of(e));
@@ -96,12 +102,15 @@ public final class BackupPass {
         jobs.lookAgain().ifPresent(waits::add);
         Backup spec = seen.spec().backup();
         if (spec == null) {
-            return new BackupReport(Optional.empty(), null, lookAgain());
+            return new BackupReport(Optional.empty(), null, Optional.empty(), lookAgain());
         }
         var timetable = new Timetable(seen, spec, jobs);
         BackupStatus status = timetable.status(follow(timetable));
         return new BackupReport(
-                Optional.of(new BackedUp(seen, jobs, timetable, status).finding(refusal)), status, lookAgain());
+                Optional.of(new BackedUp(seen, jobs, timetable, status).finding(refusal)),
+                status,
+                jobs.report().map(JobsReport::otherClusters),
+                lookAgain());
     }
 
     /** A silent node would make each further call wait as well, so the first failure ends the asking. */

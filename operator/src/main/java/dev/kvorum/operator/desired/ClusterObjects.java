@@ -16,7 +16,8 @@ public final class ClusterObjects {
         var objects = new ArrayList<HasMetadata>();
         objects.add(NodeServiceAccount.of(blueprint));
         ClusterSecrets.names(blueprint.cluster())
-                .forEach(name -> objects.add(ClusterSecrets.named(blueprint.cluster(), name)));
+                .forEach(name -> objects.add(ClusterSecrets.desired(
+                        blueprint.cluster(), name, blueprint.spec().storage().whenDeleted())));
         objects.add(NodeConfigMap.of(blueprint));
         objects.add(NodesService.of(blueprint));
         objects.add(ClientService.of(blueprint));

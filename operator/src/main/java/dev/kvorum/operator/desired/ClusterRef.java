@@ -21,7 +21,7 @@ public record ClusterRef(String namespace, String name, String uid) {
     public static final String OPERATOR = "kvorum-operator";
     public static final String CLUSTER = "kvorum.dev/cluster";
 
-    private static final String INSTANCE = "app.kubernetes.io/instance";
+    static final String INSTANCE = "app.kubernetes.io/instance";
 
     public static final String ZONE = "kvorum.dev/zone";
     /**

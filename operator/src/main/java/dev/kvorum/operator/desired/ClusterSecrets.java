@@ -1,5 +1,6 @@
 package dev.kvorum.operator.desired;
 
+import dev.kvorum.crds.spec.Storage;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.Base64;
@@ -31,6 +32,30 @@ public final class ClusterSecrets {
                 .withMetadata(cluster.metadata(name).build())
                 .withType("Opaque")
                 .build());
+    }
+
+    /** The same, but the CA outlives the KVCluster if the volumes do: the applications of their data trust it. */
+    public static Secret desired(ClusterRef cluster, String name, Storage.Policy whenDeleted) {
+        if (!name.equals(cluster.caSecret()) || whenDeleted == Storage.Policy.DELETE) {
+            return named(cluster, name);
+        }
+        return Stamp.on(new SecretBuilder()
+                .withMetadata(cluster.metadata(name)
+                        .withLabels(cluster.labelsOfClaims())
+                        .withOwnerReferences(List.of())
+                        .build())
+                .withType("Opaque")
+                .build());
+    }
+
+    /** Lets the patch also free its Secret from the KVCluster. An apply would not remove what a create has set. */
+    public static Secret releasing(Secret patch) {
+        var labels = new TreeMap<String, @Nullable String>();
+        labels.put(ClusterRef.INSTANCE, null);
+        patch.getMetadata().setLabels(labels);
+        // Fabric8 leaves the field itself out when it is empty.
+        patch.getMetadata().setAdditionalProperty("ownerReferences", List.of());
+        return patch;
     }
 
     public static SortedMap<String, byte[]> files(Secret secret) {

@@ -11,6 +11,7 @@ import dev.kvorum.operator.observe.Situation;
 import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.reach.Reach;
 import dev.kvorum.operator.plan.replace.Replacement;
+import dev.kvorum.operator.plan.restore.LostVolumes;
 import dev.kvorum.operator.plan.restore.Restoring;
 import dev.kvorum.operator.plan.sleep.Sleep;
 import dev.kvorum.operator.plan.spec.Adoption;
@@ -350,7 +351,10 @@ public final class Planner {
             return Step.waiting(
                     "found the ring",
                     Reason.NODES_STARTING,
-                    "the volumes hold data; waits for nodes that say which ring" + now(troubles(seen, desired)));
+                    new LostVolumes(seen, desired.running().pods(seen.cluster()))
+                                    .advice()
+                                    .orElse("the volumes hold data; waits for nodes that say which ring")
+                            + now(troubles(seen, desired)));
         }
         Optional<String> missing = desired.document().isPresent() ? Optional.empty() : Adoption.missingVoters(seen);
         if (missing.isPresent()) {

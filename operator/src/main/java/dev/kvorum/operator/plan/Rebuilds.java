@@ -4,6 +4,7 @@ import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.health.Served;
+import dev.kvorum.operator.plan.restore.LostVolumes;
 import dev.kvorum.operator.plan.spec.Identity;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  */
 record Rebuilds(Observed seen, DesiredState desired, Instant now) {
 
+    private static final String NO_SOURCE = "; no node that answers has data; bring the others back with their volumes";
     private static final String CAME_BACK_EMPTY = " came back with an empty volume: ";
 
     /**
@@ -40,7 +42,9 @@ record Rebuilds(Observed seen, DesiredState desired, Instant now) {
                         : new Finding(
                                 ConditionType.DEGRADED,
                                 Reason.NO_DATA_TO_COPY,
-                                who + "; no node that answers has data; bring the others back with their volumes"));
+                                new LostVolumes(seen, desired.running().pods(seen.cluster()))
+                                        .advice()
+                                        .orElse(who + NO_SOURCE)));
     }
 
     /**

@@ -44,6 +44,18 @@ final class Conditions {
                 new Condition(type.word(), status, generation, since(type, status), reason.word(), limited(message)));
     }
 
+    /** Repeats the condition of the last status, if that had it. */
+    void keep(ConditionType type) {
+        previous(type)
+                .ifPresent(last -> conditions.add(new Condition(
+                        last.type(),
+                        last.status(),
+                        generation,
+                        last.lastTransitionTime(),
+                        last.reason(),
+                        last.message())));
+    }
+
     List<Condition> all() {
         return List.copyOf(conditions);
     }

@@ -36,7 +36,11 @@ public final class Journal {
      * conditions that changed since the last status.
      */
     public static List<News> news(@Nullable KVClusterStatus before, List<Condition> conditions, List<Deed> deeds) {
-        Stream<News> done = deeds.stream().map(deed -> new News(deed.reason().word(), deed.text(), News.Tone.NORMAL));
+        Stream<News> done = deeds.stream()
+                .map(deed -> new News(
+                        deed.reason().word(),
+                        deed.text(),
+                        deed.reason() == Reason.CA_REPLACED ? News.Tone.WARNING : News.Tone.NORMAL));
         Stream<News> changed = conditions.stream()
                 .filter(condition -> isNews(before, condition))
                 .map(condition -> new News(
@@ -60,8 +64,10 @@ public final class Journal {
 
     private static News.Tone tone(Condition condition) {
         boolean bad = switch (condition.type()) {
-            case "Ready", "Available", "RingStable" -> condition.status().equals("False");
-            case "Degraded", "ScalingLimited" -> condition.status().equals("True");
+            case "Ready", "Available", "RingStable", "Restored" ->
+                condition.status().equals("False");
+            case "Degraded", "ScalingLimited", "BackupPrefixShared" ->
+                condition.status().equals("True");
             case "Secure" -> condition.reason().equals(Reason.CERTIFICATE_INVALID.word());
             case "BackedUp" ->
                 condition.status().equals("False") && !condition.reason().equals(Reason.NO_BACKUP.word());

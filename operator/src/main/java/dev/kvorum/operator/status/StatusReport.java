@@ -59,7 +59,7 @@ public final class StatusReport {
 
     private KVClusterStatus status(Outcome outcome, BackupReport backups, Instant now) {
         judge();
-        backups.finding().ifPresent(this::judgeBackups);
+        new BackupConditions(seen, conditions).add(backups, plan);
         int ready = readyNodes();
         return new KVClusterStatus(
                 seen.generation(),
@@ -98,11 +98,6 @@ public final class StatusReport {
     private void judgeAsleep(Finding sleep) {
         conditions.add(ConditionType.READY, "False", Reason.ASLEEP, sleep.message());
         conditions.add(ConditionType.AVAILABLE, "False", Reason.ASLEEP, sleep.message());
-    }
-
-    private void judgeBackups(Finding found) {
-        String status = found.reason() == Reason.BACKUP_COMPLETED ? "True" : "False";
-        conditions.add(ConditionType.BACKED_UP, status, found.reason(), found.message());
     }
 
     private void judgeSecure() {

@@ -7,6 +7,7 @@ import dev.kvorum.operator.fake.Calls;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.jobs.JobOrder;
 import dev.kvorum.operator.plan.step.ConditionType;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -122,5 +123,26 @@ class JobsTest {
         ground.runUntilIdle();
         assertThat(demo.backedUp()).startsWith("False NodesTooOld");
         assertThat(ground.jobs.accepted()).isEmpty();
+    }
+
+    @Test
+    void aRestoreNamesItsClusterAsAUserDoesAndSaysWhyItWroteNothing() {
+        BackupGround site = BackupGround.ofOne().backUpTo(BackupGround.S3, "");
+        site.ground()
+                .api
+                .put(Serialization.unmarshal(
+                        "metadata: {name: undo}\nspec: {cluster: {name: demo}, bucket: orders}", KVRestore.class));
+        site.ground().jobs.note = "none matched";
+
+        site.end("completed", null);
+
+        assertThat(site.ground()
+                        .api
+                        .get(KVRestore.class, "undo")
+                        .getStatus()
+                        .conditions()
+                        .getFirst()
+                        .message())
+                .endsWith("keys: none matched");
     }
 }

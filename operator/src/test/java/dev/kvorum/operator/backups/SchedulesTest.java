@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.operator.fake.Calls;
 import dev.kvorum.operator.fake.Ground;
+import dev.kvorum.operator.node.jobs.JobsReport;
 import dev.kvorum.operator.plan.step.ConditionType;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,5 +102,34 @@ class SchedulesTest {
 
         assertThat(bare.backedUp()).startsWith("False KindMissing");
         assertThat(bare.ground().condition(ConditionType.READY).status()).isEqualTo("True");
+    }
+
+    @Test
+    void otherClustersUnderThePrefixAreNamedBeforeTheFirstBackup() {
+        BackupGround site = BackupGround.ofOne();
+        Ground shared = site.ground();
+        shared.jobs.isSurveying = true;
+        assertThat(site.backUpTo(BackupGround.S3, "schedule: '0 * * * *'").backups())
+                .isEmpty();
+        assertThat(site.files().backup().orElseThrow().store().clusterName()).isEqualTo("default/demo");
+
+        shared.jobs.isSurveying = false;
+        shared.jobs.others = List.of(new JobsReport.OtherCluster("uid", "staging/demo", "its-last"));
+        shared.passOnce();
+        assertThat(shared.condition(ConditionType.BACKUP_PREFIX_SHARED).message())
+                .contains("staging/demo", "its-last");
+        assertThat(shared.jobs.accepted()).isEmpty();
+
+        shared.jobs.others = null;
+        site.end("completed", null);
+        assertThat(site.backedUp()).startsWith("True");
+        assertThat(shared.condition(ConditionType.BACKUP_PREFIX_SHARED).status())
+                .isEqualTo("True");
+
+        shared.jobs.others = List.of();
+        assertThat(shared.runUntilIdle()
+                        .condition(ConditionType.BACKUP_PREFIX_SHARED)
+                        .status())
+                .isEqualTo("False");
     }
 }

@@ -42,8 +42,8 @@ class ClusterObjectsTest {
                     .containsEntry(ClusterRef.CLUSTER, "demo");
             assertThat(object.getMetadata().getAnnotations()).containsKey(Stamp.ANNOTATION);
             assertThat(object.getMetadata().getOwnerReferences())
-                    .singleElement()
-                    .satisfies(owner -> assertThat(owner.getUid()).isEqualTo("uid"));
+                    .map(owner -> owner.getUid())
+                    .isEqualTo(object.getMetadata().getName().equals("demo-ca") ? List.of() : List.of("uid"));
             assertThat(object.getMetadata().getFinalizers()).isEmpty();
         });
     }

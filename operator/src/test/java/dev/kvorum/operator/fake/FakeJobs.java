@@ -22,6 +22,10 @@ public final class FakeJobs implements JobAdmin {
     private Optional<NodeAdminException> refusal = Optional.empty();
     private boolean isOld;
 
+    public @Nullable List<JobsReport.OtherCluster> others;
+    public boolean isSurveying;
+    public @Nullable String note;
+
     FakeJobs(Supplier<Instant> clock) {
         this.clock = clock;
     }
@@ -34,7 +38,9 @@ public final class FakeJobs implements JobAdmin {
                         jobs,
                         last("backup", "completed"),
                         last("rehearsal", "completed|failed"),
-                        last("rehearsal", "completed")));
+                        last("rehearsal", "completed"),
+                        others,
+                        isSurveying));
     }
 
     private @Nullable JobReport last(String kind, String phases) {
@@ -66,7 +72,7 @@ public final class FakeJobs implements JobAdmin {
             accepted.add(order);
             String id = "job-" + accepted.size();
             long nowMs = clock.get().toEpochMilli();
-            jobs.add(new JobReport(id, kind, name, "running", id, nowMs, nowMs, 10, 100, 9L, null));
+            jobs.add(new JobReport(id, kind, name, "running", id, nowMs, nowMs, 10, 100, 9L, null, null));
             return jobs.getLast();
         });
     }
@@ -76,10 +82,11 @@ public final class FakeJobs implements JobAdmin {
         jobs.replaceAll(job -> job.hasEnded() ? job : changed(job, phase, code));
     }
 
-    private static JobReport changed(JobReport job, String phase, @Nullable String code) {
+    private JobReport changed(JobReport job, String phase, @Nullable String code) {
         JobReport.Cause cause = code == null ? null : new JobReport.Cause(code, "at 0000-1023.sst");
         long atMs = job.askedAtMs();
-        return new JobReport(job.id(), job.kind(), job.name(), phase, job.backup(), atMs, atMs, 20, 200, null, cause);
+        return new JobReport(
+                job.id(), job.kind(), job.name(), phase, job.backup(), atMs, atMs, 20, 200, null, cause, note);
     }
 
     /** The orders that had an effect. */

@@ -145,6 +145,7 @@ class CausesTest {
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(uids(ground)).isEqualTo(pods);
         assertThat(Observer.OWNED.stream().flatMap(type -> ground.api.all(type)))
+                .filteredOn(object -> !object.getMetadata().getName().equals("demo-ca"))
                 .allSatisfy(object -> assertThat(object.getMetadata()
                                 .getOwnerReferences()
                                 .getFirst()

@@ -41,7 +41,7 @@ class ClusterLoopTest {
         assertThat(ground.cluster().getStatus().conditions())
                 .extracting(Condition::type)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(ConditionType.values())
-                        .filter(type -> type != ConditionType.BACKED_UP) // only with spec.backup
+                        .filter(type -> !type.word().matches("Back.*|Restored")) // only with these fields
                         .map(ConditionType::word)
                         .toList());
         assertThat(ground.cluster().getStatus().conditions())

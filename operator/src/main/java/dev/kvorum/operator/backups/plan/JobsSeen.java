@@ -28,6 +28,8 @@ public record JobsSeen(Optional<JobsReport> report, Optional<Remark> obstacle, W
     public static final Remark TOO_OLD =
             new Remark(Reason.NODES_TOO_OLD, "the nodes are too old for backups; update spec.image");
 
+    public static final Remark SURVEYING =
+            new Remark(Reason.STORE_AWAITED, "the nodes look for backups of other clusters under the prefix");
     private static final Remark LOST = new Remark(
             Reason.JOB_LOST, "the cluster no longer knows the job, which may have been done in part or whole");
 

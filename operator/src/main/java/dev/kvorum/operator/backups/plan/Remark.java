@@ -45,7 +45,7 @@ public record Remark(Reason reason, String message) {
             case COMPLETED ->
                 new Remark(
                         isBackup ? Reason.BACKUP_COMPLETED : Reason.RESTORE_COMPLETED,
-                        "has completed with " + job.keys() + " keys");
+                        "has completed with " + job.keys() + " keys" + (job.note() == null ? "" : ": " + job.note()));
         };
         String text = job.kind() + " " + job.id() + " " + plain.message;
         JobReport.Cause cause = job.cause();

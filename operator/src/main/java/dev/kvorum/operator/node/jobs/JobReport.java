@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param backup the one that it writes or reads; null until {@code latest} is resolved
  * @param cause what holds it up, or why it has not completed
+ * @param note why a completed restore has not written keys
  */
 public record JobReport(
         String id,
@@ -24,7 +25,8 @@ public record JobReport(
         long keys,
         long bytes,
         @Nullable Long secondsLeft,
-        @Nullable Cause cause) {
+        @Nullable Cause cause,
+        @Nullable String note) {
 
     public static final String BACKUP = "backup";
     public static final String REHEARSAL = "rehearsal";

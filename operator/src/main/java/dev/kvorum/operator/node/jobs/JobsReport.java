@@ -11,12 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param jobs those that have not ended and the latest that have, oldest first
  * @param lastRehearsal the last rehearsal that ended
  * @param lastRehearsed the last one that passed
+ * @param otherClusters those with backups under the same prefix; null if the node has not read the store, or is too old
+ * @param surveying whether the node is looking for them for the first time
  */
 public record JobsReport(
         List<JobReport> jobs,
         @Nullable JobReport lastCompleted,
         @Nullable JobReport lastRehearsal,
-        @Nullable JobReport lastRehearsed) {
+        @Nullable JobReport lastRehearsed,
+        @Nullable List<OtherCluster> otherClusters,
+        boolean surveying) {
 
     public JobsReport {
         jobs = List.copyOf(jobs);
@@ -31,4 +35,7 @@ public record JobsReport(
                 .filter(job -> name.equals(job.name()))
                 .findFirst();
     }
+
+    /** A cluster, with the id of its newest backup. */
+    public record OtherCluster(String clusterId, @Nullable String clusterName, String id) {}
 }

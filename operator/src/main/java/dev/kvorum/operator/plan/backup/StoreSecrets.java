@@ -43,14 +43,12 @@ record StoreSecrets(Observed seen) {
     }
 
     StoreSettings settings(Store store) {
+        String name = seen.cluster().namespace() + "/" + seen.cluster().name();
         return new StoreSettings(
                 store.s3() == null ? directory(Objects.requireNonNull(store.claimName())) : bucket(store.s3()),
-                Objects.requireNonNullElse(
-                        store.prefix(),
-                        seen.cluster().namespace() + "/" + seen.cluster().name()),
-                store.encryptionSecret() == null
-                        ? new TreeMap<>()
-                        : read(store.encryptionSecret(), StoreSecrets::keys));
+                Objects.requireNonNullElse(store.prefix(), name),
+                store.encryptionSecret() == null ? new TreeMap<>() : read(store.encryptionSecret(), StoreSecrets::keys),
+                name);
     }
 
     private static long millis(String span) {

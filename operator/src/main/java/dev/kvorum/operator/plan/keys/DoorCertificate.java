@@ -93,6 +93,7 @@ final class DoorCertificate {
     private boolean isDue(KeySet set, X509Certificate present, X509Certificate signer) {
         return !present.getIssuerX500Principal().equals(signer.getSubjectX500Principal())
                 || now.isBefore(present.getNotBefore().toInstant())
+                || !UserSecrets.namesNodesOf(seen.cluster(), present)
                 || renewAt(set).filter(now::isBefore).isEmpty()
                 || !externalHost().equals(Optional.ofNullable(set.notes().get(EXTERNAL)))
                 || Request.RENEW_CERTIFICATE.isOpen(seen, set);

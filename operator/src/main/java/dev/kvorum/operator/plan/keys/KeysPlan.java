@@ -18,6 +18,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -43,7 +44,8 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
         var doors = new DoorCertificate(seen, lifetimes, now);
         var supplied = new UserSecrets(seen, now);
         Security security = Security.of(seen.spec());
-        KeySet present = seen.keys().stored().orElseGet(() -> PeerKeys.first(seen));
+        KeySet present =
+                seen.keys().stored().map(set -> PeerKeys.adopted(seen, set)).orElseGet(() -> PeerKeys.first(seen));
         KeySet next = doors.withCa(PeerKeys.next(seen, present, now));
         next = security.certificateSecret() == null
                 ? doors.withOwn(next)
@@ -80,7 +82,8 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
         String name = seen.cluster().adminSecret();
         return seen.secret(name).isPresent()
                 ? Step.done(NAME)
-                : Step.proceed(NAME, List.of(new Action.CreateSecret(ClusterSecrets.named(seen.cluster(), name))));
+                : Step.proceed(
+                        NAME, List.of(new Action.CreateSecret(ClusterSecrets.named(seen.cluster(), name), Map.of())));
     }
 
     private static Optional<String> takenName(Observed seen) {

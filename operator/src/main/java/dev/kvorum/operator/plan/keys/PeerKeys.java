@@ -38,6 +38,15 @@ final class PeerKeys {
         return new KeySet(keys, null, null, List.of(), Map.of());
     }
 
+    /** A new cluster that finds the Secret of a former one keeps its CA, but not the step of its peer keys. */
+    static KeySet adopted(Observed seen, KeySet stored) {
+        boolean isNew = Identity.of(seen) instanceof Identity.Fresh
+                && seen.secret(seen.cluster().keysSecret()).isEmpty();
+        return isNew && !stored.policy().accept().equals(List.of(1))
+                ? at(stored.forgetting(MADE), List.of(1), 1, Map.of(1, newKey(seen)))
+                : stored;
+    }
+
     static KeySet next(Observed seen, KeySet present, Instant now) {
         KeySet set = present.time(MADE).isPresent() ? present : made(seen, present, now);
         int newest = set.keys().peers().lastKey();
@@ -49,6 +58,8 @@ final class PeerKeys {
             return set;
         }
         boolean isDue = Request.REPLACE_PEER_KEY.isOpen(seen, set)
+                || !UserSecrets.namesNodesOf(
+                        seen.cluster(), set.peerCertificates().getLast())
                 || !now.isBefore(set.time(MADE).orElseThrow().plus(LIFE));
         return switch (step(set)) {
             case 1 -> at(set, set.policy().accept(), newest, Map.of());

@@ -1,10 +1,12 @@
 package dev.kvorum.operator.plan.keys;
 
+import dev.kvorum.crds.spec.Security;
 import dev.kvorum.operator.desired.AdminSecret;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.ClusterSecrets;
 import dev.kvorum.operator.desired.KeySet;
 import dev.kvorum.operator.desired.ZoneSettings;
+import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.backup.Stores;
 import dev.kvorum.operator.plan.step.Action;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -29,6 +32,9 @@ import java.util.function.Function;
 final class SecretWrites {
 
     private static final Map<Reason, String> NEW_STORES = Map.of(Reason.UPDATED, "the nodes' files for backups");
+
+    private static final Map<Reason, String> LOCKED_OUT = Map.of(
+            Reason.CA_REPLACED, "the CA was replaced without an overlap; applications must reload their binding");
 
     private final Observed seen;
     private final ClusterRef cluster;
@@ -53,7 +59,12 @@ final class SecretWrites {
                 name -> isRepair ? Map.of(Reason.REPAIRED, "Secret " + name + " (data)") : Map.of();
         write(cluster.adminSecret(), AdminSecret.content(admin, next), news.apply(cluster.adminSecret()))
                 .ifPresent(actions::add);
-        write(cluster.keysSecret(), mounted(), stores.areStored() ? news.apply(cluster.keysSecret()) : NEW_STORES)
+        write(
+                        cluster.keysSecret(),
+                        mounted(),
+                        locksClientsOut()
+                                ? LOCKED_OUT
+                                : stores.areStored() ? news.apply(cluster.keysSecret()) : NEW_STORES)
                 .ifPresent(write -> {
                     actions.add(write);
                     actions.addAll(touches());
@@ -69,13 +80,37 @@ final class SecretWrites {
 
     private Optional<Action> write(String name, Map<String, String> content, Map<Reason, String> changes) {
         Optional<Secret> live = seen.secret(name);
+        Secret wanted =
+                ClusterSecrets.desired(cluster, name, seen.spec().storage().whenDeleted());
         if (live.isEmpty()) {
-            Secret secret = ClusterSecrets.named(cluster, name);
-            secret.setData(content);
-            return Optional.of(new Action.CreateSecret(secret));
+            wanted.setData(content);
+            var news = new TreeMap<>(changes);
+            news.keySet().removeAll(List.of(Reason.REPAIRED, Reason.UPDATED));
+            return Optional.of(new Action.CreateSecret(wanted, news));
+        }
+        if (wanted.getMetadata().getOwnerReferences().isEmpty()
+                && !live.get().getMetadata().getOwnerReferences().isEmpty()) {
+            return Optional.of(new Action.ChangeSecret(
+                    ClusterSecrets.releasing(ClusterSecrets.patch(live.get(), content)), changes));
         }
         return live.filter(secret -> !secret.getData().equals(content))
                 .map(secret -> new Action.ChangeSecret(ClusterSecrets.patch(secret, content), changes));
+    }
+
+    /** Whether the {@code ca.crt} that applications have got so far refuses the next certificate. */
+    private boolean locksClientsOut() {
+        Optional<KeySet> published = seen.secret(cluster.keysSecret())
+                .map(ClusterSecrets::files)
+                .flatMap(KeySet::read)
+                .or(seen.keys()::stored);
+        if (published.isEmpty()) {
+            return seen.claims().stream().anyMatch(ClaimSeen::isSecured)
+                    && Security.of(seen.spec()).certificateSecret() == null;
+        }
+        List<X509Certificate> known = published.get().trusted();
+        return !known.equals(next.trusted())
+                && Objects.requireNonNull(next.keys().doors()).chain().stream()
+                        .noneMatch(link -> known.stream().anyMatch(ca -> UserSecrets.vouches(ca, link)));
     }
 
     private List<Action> touches() {

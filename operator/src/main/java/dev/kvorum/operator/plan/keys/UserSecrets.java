@@ -134,7 +134,16 @@ final class UserSecrets {
                 .toList();
     }
 
-    private static boolean vouches(X509Certificate ca, X509Certificate link) {
+    /** False for a certificate in a Secret that was saved from a cluster with another name or namespace. */
+    static boolean namesNodesOf(ClusterRef cluster, X509Certificate leaf) {
+        try {
+            return dnsNames(leaf).contains(cluster.host("*"));
+        } catch (CertificateParsingException e) {
+            return false;
+        }
+    }
+
+    static boolean vouches(X509Certificate ca, X509Certificate link) {
         try {
             link.verify(ca.getPublicKey());
             return true;

@@ -46,7 +46,7 @@ public sealed interface Action {
     record Create(HasMetadata object) implements Action {}
 
     /** Creates a Secret. That of the nodes' admin API also gets a new random token. */
-    record CreateSecret(Secret object) implements Action {
+    record CreateSecret(Secret object, Map<Reason, String> changes) implements Action {
 
         @Override
         public String toString() {

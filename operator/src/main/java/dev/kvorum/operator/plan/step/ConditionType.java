@@ -26,7 +26,11 @@ public enum ConditionType {
     /** Clients need TLS and credentials, and peers the cluster's key. It has no effect on {@link #READY}. */
     SECURE("Secure"),
     /** The last backup has completed, and none is overdue. It has no effect on {@link #READY}. */
-    BACKED_UP("BackedUp");
+    BACKED_UP("BackedUp"),
+    /** The prefix holds backups that are not of this cluster's past. It has no effect on {@link #READY}. */
+    BACKUP_PREFIX_SHARED("BackupPrefixShared"),
+    /** The cluster was bootstrapped from the backup of {@code spec.restore}. It has no effect on {@link #READY}. */
+    RESTORED("Restored");
 
     private final String word;
 
