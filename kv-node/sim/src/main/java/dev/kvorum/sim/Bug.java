@@ -106,7 +106,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             case LEADER, WATCH -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
             case HINTS -> Healing.hintsAlone(dice);
             case TREES -> Healing.antiEntropyAlone(dice);
-            case GATE, AGREEMENT, OTHER -> Healing.LEAST;
+            case GATE, AGREEMENT, BUSY, OTHER -> Healing.LEAST;
         };
     }
 

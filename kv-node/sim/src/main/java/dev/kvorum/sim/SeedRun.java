@@ -6,6 +6,8 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.backup.Backups;
@@ -54,6 +56,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final DotChecker checker;
     private final FenceChecker fences = new FenceChecker();
     private final RowChecker rows = new RowChecker();
+    private final CopyChecker copies = new CopyChecker();
     private final UpkeepChecker upkeep = new UpkeepChecker();
     private final AgreementChecker agreement = new AgreementChecker();
     private final boolean nothingFails;
@@ -286,6 +289,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     @Override
+    public void onPull(Node node, NodeId source, SlotRange slots) {
+        copies.onAsked(node, world.indexOf(source), slots);
+    }
+
+    @Override
     public void onRebuilt(Node node, int shard, long epoch) {
         Row row = chaos.newest().rows().get(shard);
         if (row.epoch() == epoch) {
@@ -295,6 +303,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
                     "rows: %s has copied shard %d before its barrier",
                     node,
                     shard);
+            copies.onReported(world, node, row);
             new MoveChecker(world, checker, clients.keys()).onReported(node, row);
         }
         led.onRebuilt(node, shard, epoch);
@@ -339,6 +348,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         ReplicationMessage message = AgreementChecker.plain(sent);
         fences.onSent(node, to, message);
         rows.onSent(node, to, message);
+        copies.onSent(node, to, message);
         upkeep.onSent(node, to, message);
         led.onSent(node, to, message);
     }

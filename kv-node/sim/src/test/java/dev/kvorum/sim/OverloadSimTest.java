@@ -17,7 +17,7 @@ class OverloadSimTest {
     @Test
     void narrowGatesRefuseSomeRequestsAndBreakNoPromise() {
         long refused = 0;
-        for (long seed = 11; seed <= 330; seed += 11) {
+        for (long seed = 11; seed <= 330 && (SeedsSimTest.IS_FULL_RUN || refused <= 100); seed += 11) {
             SeedRun run = new SeedRun(seed, Scenario.SWARM, WorldSettings.Flaws.NONE, Trail.silent());
             assertThat(run.run()).as("seed %d", seed).isNull();
             refused += run.refused();

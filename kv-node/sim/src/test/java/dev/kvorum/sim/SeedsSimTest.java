@@ -26,7 +26,8 @@ import picocli.CommandLine;
 class SeedsSimTest {
 
     private static final String FRESH_SECONDS = "kvorum.sim.seconds";
-    private static final int FIXED_SEEDS = 10;
+    static final boolean IS_FULL_RUN = "all".equals(System.getenv("GROUNDS"));
+    private static final int FIXED_SEEDS = IS_FULL_RUN ? 10 : 3;
 
     /**
      * Seeds that once failed, each with its scenario and the bug that it found. When a code change alters the order of

@@ -90,6 +90,10 @@ public final class Draw {
                 disk(dice),
                 new WorldSettings.Clocks(dice.of(0, 100, 3_000), dice.of(0, 200)),
                 flaws);
+        if (flaws.area() == WorldSettings.Area.BUSY) {
+            var load = new LoadSettings(8, 4, 0, 20, 2_000, 0, 0, LoadSettings.Again.NEVER, 1, 0);
+            return new RunSettings(world, load, scenario.faults(), 300, 4_000);
+        }
         return new RunSettings(
                 world, patientLoad(scenario, dice), scenario.faults(), 1_000, dice.between(8_000, 20_000));
     }

@@ -125,8 +125,7 @@ public record Healing(
     }
 
     public Healing withBackups() {
-        return new Healing(
-                features, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, Feature.BACKUPS.level());
+        return new Healing(features, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, Feature.KNOWN_LEVEL);
     }
 
     EnumSet<Feature> featuresAt(long decision, long nowMs) {

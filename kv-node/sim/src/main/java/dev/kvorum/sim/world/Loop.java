@@ -64,8 +64,10 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         this.pins = new Pins(node, this);
         this.begunMs = node.nowMs();
         this.data = new LaneLoop(number, lanes, machines, this);
-        var turns = new SpentTurns(node, new SplittableRandom(begunMs + number), this::step);
-        data.machines().forEach(machine -> machine.scheduleBy(turns));
+        if (world.settings().flaws().equals(WorldSettings.Flaws.NONE)) { // no planted bug needs spent turns
+            var turns = new SpentTurns(node, new SplittableRandom(begunMs + number), this::step);
+            data.machines().forEach(machine -> machine.scheduleBy(turns));
+        }
         this.frames = new FrameWriter[world.nodes().size()];
         for (int i = 0; i < frames.length; i++) {
             frames[i] = new FrameWriter();
@@ -224,6 +226,10 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Drop drop -> drop(drop);
             case ReplicationEffect.ReadHashes read -> readHashes(read);
             case ReplicationEffect.Rehash rehash -> node.later(node.disk().readUs() + 20, () -> rehash(rehash));
+            case StreamEffect.Pull pull -> {
+                world.witness().onPull(node, pull.source(), pull.slots());
+                node.streams().perform(pull);
+            }
             case StreamEffect stream -> node.streams().perform(stream);
             case ReplicationEffect.OfCut cut -> pins.perform(cut);
             case ReplicationEffect.RingBehind behind -> world.tell(node, behind::toString);

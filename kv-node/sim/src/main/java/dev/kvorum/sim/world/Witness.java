@@ -4,6 +4,8 @@ import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 
 /**
@@ -51,4 +53,7 @@ public interface Witness {
 
     /** Called when a leader replaces an object before it has proposed it, so that no journal will show it. */
     void onReplacedInRound(Key key, KvObject object);
+
+    /** Called when a node asks another for a stream of these slots. */
+    default void onPull(Node node, NodeId source, SlotRange slots) {}
 }
