@@ -94,6 +94,9 @@ final class Page {
 
     /** The end of the name or value whose length stands at this offset. */
     private static int after(byte[] bytes, int offset) {
+        if (offset < bytes.length && bytes[offset] >= 0 && offset + bytes[offset] < bytes.length) {
+            return offset + 1 + bytes[offset];
+        }
         WireReader in = new WireReader(bytes, offset, bytes.length - offset);
         int length = in.getCount(1);
         return in.position() + length;
