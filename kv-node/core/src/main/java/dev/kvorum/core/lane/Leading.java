@@ -22,7 +22,8 @@ public interface Leading {
 
         boolean isAnswered();
 
-        default long deadlineMs() {
+        /** When the request is refused if it still waits for a turn of the event loop. */
+        default long givesUpAtMs() {
             return Long.MAX_VALUE;
         }
 

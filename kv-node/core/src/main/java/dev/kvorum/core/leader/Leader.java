@@ -137,7 +137,7 @@ final class Leader {
                 }
             }
         };
-        here.deferrals.defer(job.call.request(), job.call.deadlineMs(), resume, refusal -> {
+        here.deferrals.defer(job.call.request(), job.call.givesUpAtMs(), resume, refusal -> {
             job.call.answer(refusal);
             resume.run();
         });

@@ -93,7 +93,7 @@ final class Admission {
         here.explanations.of(origin).onHeld();
         here.charges.await(
                 origin,
-                deadlineMs - here.remainingMs(deadlineMs) / 3,
+                here.charges.givesUpAtMs(origin, deadlineMs, request.timeoutMs()),
                 () -> restart.enter(origin, request.withTimeoutMs(here.remainingMs(deadlineMs))),
                 () -> origin.answer(here, NO_MEMORY));
     }

@@ -27,6 +27,10 @@ abstract sealed class ClientOperation permits WriteOperation, ReadOperation, For
         return answered;
     }
 
+    long givesUpAtMs(LaneState here) {
+        return answered ? deadlineMs : here.charges.givesUpAtMs(origin, deadlineMs, request.timeoutMs());
+    }
+
     /** Charges what this attempt keeps in memory. If this returns false, it must end with {@link Effort#CROWDED}. */
     boolean hold(LaneState here, long bytes) {
         return answered || here.charges.hold(origin, bytes, bytes);

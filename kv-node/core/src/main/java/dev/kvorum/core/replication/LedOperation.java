@@ -48,8 +48,8 @@ final class LedOperation extends ClientOperation implements Leading.Forwardable 
     }
 
     @Override
-    public long deadlineMs() {
-        return deadlineMs;
+    public long givesUpAtMs() {
+        return givesUpAtMs(here);
     }
 
     @Override

@@ -377,7 +377,7 @@ final class Reads {
         } else {
             read.isDeferred = true;
             operations.remove(read.id);
-            here.deferrals.defer(read.request, read.deadlineMs, run, refusal -> end(read, refusal));
+            here.deferrals.defer(read.request, read.givesUpAtMs(here), run, refusal -> end(read, refusal));
         }
     }
 

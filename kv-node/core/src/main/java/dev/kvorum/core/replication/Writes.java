@@ -165,7 +165,7 @@ final class Writes {
     /** The write keeps its key meanwhile, so that its base stays the key's object. */
     private void defer(WriteOperation write) {
         write.phase = Phase.WAITING;
-        here.deferrals.defer(write.request, write.deadlineMs, () -> onResumed(write), refusal -> {
+        here.deferrals.defer(write.request, write.givesUpAtMs(here), () -> onResumed(write), refusal -> {
             end(write, refusal);
             objects.finish(write.key());
         });

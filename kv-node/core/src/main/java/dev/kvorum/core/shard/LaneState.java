@@ -106,7 +106,8 @@ public final class LaneState implements ShardOutlook, Host {
     public void beginStep(long stepNowMs, Consumer<? super ReplicationEffect> sink) {
         out = sink;
         nowMs = stepNowMs;
-        if (warmUp.step(stepNowMs)) {
+        // Nobody can have replaced the only node of a cluster.
+        if (warmUp.step(stepNowMs) && (table == null || table.ring().nodes().size() > 1)) {
             trace(Event.STOOD_STILL, -1);
             fall();
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Deferrals {
 
-    private static final Failed TOO_BUSY = Failed.notApplied(
+    public static final Failed TOO_BUSY = Failed.notApplied(
             ErrorCode.OVERLOADED,
             "other commands take this node's CPU time: send fewer at once, or raise requestTimeoutMs");
 
@@ -49,20 +49,19 @@ public final class Deferrals {
         return admits;
     }
 
-    /**
-     * Calls one of the two in a later step. A request is refused when only a quarter of its time is left, because a
-     * write that ran just before its deadline would end as {@code unknown}.
-     */
-    public void defer(ClientRequest request, long deadlineMs, Runnable run, Consumer<Failed> refuse) {
+    /** Runs the request in a later step, or refuses it from {@code untilMs} on. */
+    public void defer(ClientRequest request, long untilMs, Runnable run, Consumer<Failed> refuse) {
         long id = ids.getAsLong();
-        waiting.put(id, new Waiting(deadlineMs - request.timeoutMs() / 4, run, refuse));
+        waiting.put(id, new Waiting(untilMs, run, refuse));
         Objects.requireNonNull(scheduler).resumeLater(id, request);
     }
 
     /** Returns false if no request waits under this id. */
-    public boolean onResumed(long id) {
+    public boolean onResumed(long nowMs, long id) {
         Waiting next = waiting.isEmpty() ? null : waiting.remove(id);
-        if (next != null) {
+        if (next != null && next.untilMs <= nowMs) {
+            next.refuse.accept(TOO_BUSY);
+        } else if (next != null) {
             isGranted = true;
             next.run.run();
             isGranted = false;

@@ -22,6 +22,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.DoorBugs;
@@ -193,11 +194,14 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         } else {
             // A key in the cache is answered at once, and its answer submits the next one of a batch or pipeline.
             long deadlineMs = Clock.nowMs() + request.timeoutMs();
-            turn.later(
-                    TurnBudget.Part.KEYS,
-                    "",
-                    this,
-                    () -> ask(request.withTimeoutMs((int) Math.max(0, deadlineMs - Clock.nowMs())), sink));
+            turn.later(TurnBudget.Part.KEYS, "", this, () -> {
+                long leftMs = deadlineMs - Clock.nowMs();
+                if (leftMs > request.timeoutMs() / 2) {
+                    ask(request.withTimeoutMs((int) leftMs), sink);
+                } else {
+                    sink.reply(Deferrals.TOO_BUSY);
+                }
+            });
         }
     }
 

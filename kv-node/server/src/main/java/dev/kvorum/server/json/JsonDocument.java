@@ -82,8 +82,10 @@ public final class JsonDocument {
 
     /** Refuses half a surrogate pair, for which UTF-8 has no bytes. JavaScript sends one if it has cut an emoji. */
     private static String whole(String text) {
-        if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
-            throw new InvalidJson("a string holds half a surrogate pair; cut text only between whole characters");
+        for (int at = 0; at < text.length(); at++) {
+            if (Character.isSurrogate(text.charAt(at)) && Character.isBmpCodePoint(text.codePointAt(at++))) {
+                throw new InvalidJson("a string holds half a surrogate pair; cut text only between whole characters");
+            }
         }
         return text;
     }

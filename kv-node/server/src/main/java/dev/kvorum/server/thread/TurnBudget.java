@@ -40,7 +40,9 @@ public final class TurnBudget {
 
     private final Vertx vertx;
     private final FairQueue<Task> waiting = new FairQueue<>();
+    private final FairQueue<Task> waitingShort = new FairQueue<>();
     private @Nullable Part running;
+    private boolean isResting;
     private boolean isInTurn;
     private long untilNs;
     private int orderedTasks;
@@ -70,13 +72,19 @@ public final class TurnBudget {
 
     /** For work that may take long. It must not run on another part's time, whose cheap tasks would wait for it. */
     public boolean hasTimeFor(Part part) {
-        return (running == null || running == part) && hasTime();
+        return (running == null || running == part) && hasTime() && !isResting;
     }
 
     /** Runs the work in a later turn. A part's time is shared between its commands, and theirs between connections. */
     public void later(Part part, String command, Object connection, Runnable work) {
         begin();
         waiting.add(List.of(part, command, connection), new Task(part, work));
+    }
+
+    /** Like {@link #later}, for a few bytes of commands. These get the first half of a turn, before any long task. */
+    public void soon(String command, Object connection, Runnable work) {
+        begin();
+        waitingShort.add(List.of(command, connection), new Task(Part.CONNECTIONS, work));
     }
 
     /** Runs the work now or in a later turn, but after all that this method was given before. */
@@ -96,13 +104,24 @@ public final class TurnBudget {
         if (!isInTurn) {
             isInTurn = true;
             untilNs = System.nanoTime() + TURN_NS;
-            vertx.setTimer(TIMER_MS, _ -> onTurnEnded());
+            vertx.setTimer(isResting ? 1 : TIMER_MS, _ -> onTurnEnded());
         }
     }
 
     private void onTurnEnded() {
         isInTurn = false;
-        while (!waiting.isEmpty() && hasTime()) {
+        // Two long tasks in a row could add up to a pause, so a short turn between them lets ticks and probes in.
+        isResting = !isResting && System.nanoTime() - untilNs > TURN_NS;
+        if (isResting) {
+            begin();
+        }
+        while (!waitingShort.isEmpty()
+                && hasTime()
+                && (waiting.isEmpty() || untilNs - System.nanoTime() > TURN_NS / 2)) {
+            waitingShort.runNext(this::run);
+        }
+        for (boolean mayRun = !isResting; mayRun && !waiting.isEmpty(); mayRun = hasTime()) {
+            begin();
             waiting.runNext(this::run);
         }
     }

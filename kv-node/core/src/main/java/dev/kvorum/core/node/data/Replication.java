@@ -276,7 +276,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     }
 
     private void onResumed(long id) {
-        if (!here.deferrals.onResumed(id)) {
+        if (!here.deferrals.onResumed(here.nowMs(), id)) {
             leaders.onResumed();
         }
     }

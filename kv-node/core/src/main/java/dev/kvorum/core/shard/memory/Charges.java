@@ -32,6 +32,7 @@ public final class Charges {
         long bytes;
         long receivedBytes;
         long wantedBytes;
+        long givesUpAtMs = Long.MAX_VALUE;
 
         /** Where the request wants to send its bytes next. */
         @Nullable
@@ -100,6 +101,16 @@ public final class Charges {
         return (hasHadTurn || waiting == 0 || !queues.containsKey(QueueId.of(charge, bytes)))
                 && !memory.isBackedUp(payer.receiver(), bytes)
                 && (grow(charge, bytes) || (waiting == 0 && overdraw(charge)));
+    }
+
+    /**
+     * When a request stops waiting for memory or for a turn: with a third of its timeout left, however often it
+     * starts again. A write that ran just before its deadline would end as {@code unknown}.
+     */
+    public long givesUpAtMs(Payer payer, long deadlineMs, int timeoutMs) {
+        Charge charge = chargeOf(payer);
+        charge.givesUpAtMs = Math.min(charge.givesUpAtMs, deadlineMs - timeoutMs / 3);
+        return charge.givesUpAtMs;
     }
 
     /** Queues a request that has dropped all that it had loaded. {@link #resume} runs one of the two callbacks. */

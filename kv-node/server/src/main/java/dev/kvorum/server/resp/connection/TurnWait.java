@@ -8,6 +8,8 @@ import dev.kvorum.server.thread.TurnBudget;
 /** Lets the next command of one connection wait while the turn of its event loop is spent. */
 final class TurnWait {
 
+    private static final int SHORT_BYTES = 256;
+
     private final TurnBudget turn;
     private final Budget memory;
     private final RespParser parser;
@@ -30,7 +32,9 @@ final class TurnWait {
     /** Fresh input does not wait while the node may lack the memory to keep it, which would close the connection. */
     boolean begins(boolean isInputKept) {
         isOn = !turn.hasTime() && (isInputKept || memory.takesConnections());
-        if (isOn) {
+        if (isOn && !parser.isInCommand() && input.to() - input.from() <= SHORT_BYTES) {
+            turn.soon(input.nextWord(), this, this::end);
+        } else if (isOn) {
             turn.later(TurnBudget.Part.CONNECTIONS, parser.isInCommand() ? "" : input.nextWord(), this, this::end);
         }
         return isOn;
