@@ -1,0 +1,127 @@
+package dev.kvorum.server.stress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ports;
+import dev.kvorum.core.ring.RingNode;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+
+/** The process of a node, with the memory that it has in a container of 512 MiB. */
+final class SmallNode implements AutoCloseable {
+
+    final String host;
+    private final String name;
+    private final Path log;
+    private final Process process;
+
+    SmallNode(Path directory, int number) throws IOException {
+        host = "127.68.0." + (number + 1);
+        name = "stress-" + number;
+        log = Path.of("target", name + ".log");
+        var builder = new ProcessBuilder(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-Xms128m",
+                "-Xmx128m",
+                "-XX:+UseSerialGC",
+                "-XX:+ExitOnOutOfMemoryError",
+                // The optimising compiler's CPU time would count against a PING that does not wait for it.
+                "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-Djava.io.tmpdir=" + directory,
+                "-Dlogback.configurationFile=logback.xml",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "dev.kvorum.server.Main");
+        builder.environment()
+                .putAll(Map.of(
+                        "KVORUM_NAME",
+                        name,
+                        "KVORUM_ZONE",
+                        name,
+                        "KVORUM_DATA_DIR",
+                        directory.resolve(name).toString(),
+                        "KVORUM_BIND_HOST",
+                        host,
+                        "KVORUM_ADVERTISE_HOST",
+                        host,
+                        "KVORUM_LOOPS",
+                        number == 1 ? "2" : "1",
+                        "KVORUM_REQUEST_TIMEOUT_MS",
+                        System.getProperty("kvorum.stress.timeoutMs", "5000")));
+        process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    }
+
+    RingNode inRing() throws IOException {
+        return new RingNode(
+                NodeId.parse(get("node").getString("id")),
+                name,
+                name,
+                1,
+                host,
+                new Ports(Client.HTTP, Client.RESP, 7600, 7601, Client.ADMIN));
+    }
+
+    JsonObject get(String path) throws IOException {
+        return new JsonObject(admin("GET", "/admin/v1/" + path, ""));
+    }
+
+    String admin(String method, String path, String body) throws IOException {
+        try (Client client = new Client(host, Client.ADMIN)) {
+            client.request(method, path, List.of(body));
+            String answer = client.response();
+            assertThat(client.errors).isEmpty();
+            return Objects.requireNonNull(answer);
+        }
+    }
+
+    /** The lines of the metrics that begin with this pattern. */
+    List<String> metrics(String pattern) throws IOException {
+        return admin("GET", "/metrics", "")
+                .lines()
+                .filter(line -> line.matches("kvorum_(" + pattern + ").*"))
+                .toList();
+    }
+
+    /** The CPU time that the node spends while a PING waits. A delay of this thread can only make it less. */
+    long pingCpuMs(Client bystander) throws IOException {
+        bystander.send(List.of(List.of("PING")));
+        long beforeMs = cpuMs();
+        long waitedMs = 0;
+        for (int looks = 0; looks < 1_000; looks++) {
+            LockSupport.parkNanos(20_000_000);
+            long nowMs = cpuMs();
+            if (bystander.hasReply()) {
+                break;
+            }
+            waitedMs = nowMs - beforeMs;
+        }
+        assertThat(bystander.reply()).isEqualTo("+PONG");
+        return waitedMs;
+    }
+
+    long cpuMs() {
+        return process.info().totalCpuDuration().orElseThrow().toMillis();
+    }
+
+    void checkAlive() throws IOException {
+        assertThat(Files.readAllLines(log))
+                .as("%s", log)
+                .filteredOn(line -> line.matches(".*(ERROR|OutOf\\w*Memory).*"))
+                .isEmpty();
+        assertThat(process.isAlive()).as("the node of %s runs", log).isTrue();
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

@@ -1,0 +1,199 @@
+package dev.kvorum.server.stress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Level;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.server.door.OpenApiFile;
+import dev.kvorum.server.json.BootstrapJson;
+import dev.kvorum.server.stress.Caller.Case;
+import dev.kvorum.server.thread.Clock;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every command and route against nodes with the least memory. {@code docs/internals/testing.md} has the options. */
+class StressIT {
+
+    private static final long SEED = Long.getLong("kvorum.stress.seed", 1);
+    private static final int MINUTES = Integer.getInteger("kvorum.stress.minutes", 0);
+    private static final int NODES = Integer.getInteger("kvorum.stress.nodes", 1);
+    private static final String ONLY = System.getProperty("kvorum.stress.only", "");
+    private static final int CASES_IN_A_WAVE = 100;
+
+    private final SplittableRandom random = new SplittableRandom(SEED);
+    private final List<SmallNode> nodes = new ArrayList<>();
+    private final List<String> faults = new ArrayList<>();
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.DAYS) // each wait has its own limit
+    void noRequestCrashesStallsOrFillsANode(@TempDir Path directory) throws Exception {
+        System.out.println("stress: -Dkvorum.stress.seed=" + SEED);
+        try {
+            start(directory);
+            List<Template> templates = Template.covering(names()).stream()
+                    .filter(template -> ONLY.isEmpty() || template.name().matches(ONLY))
+                    .sorted(Comparator.comparing(Template::clears))
+                    .toList();
+            tryAlone(templates);
+            stress(templates.stream()
+                    .flatMap(template -> Stream.of(Bucket.values()).map(bucket -> new Case(template, bucket)))
+                    .toList());
+            for (SmallNode node : nodes) {
+                System.out.println("stress: " + node.cpuMs() + " ms of CPU, " + node.metrics(".*stood_still"));
+            }
+            assertThat(faults).as("faults of seed %d", SEED).isEmpty();
+        } finally {
+            nodes.forEach(SmallNode::close);
+        }
+    }
+
+    /** Other tests keep these lists equal to the node's tables. Admin routes that change the cluster are left out. */
+    private static List<String> names() throws IOException {
+        List<String> names = new ArrayList<>(Specs.OF_THE_DOOR);
+        Specs.all().forEach(spec -> names.add(spec.name()));
+        names.addAll(OpenApiFile.operations("openapi.yaml", (route, _) -> route.replace(' ', ':')));
+        OpenApiFile.operations("admin-openapi.yaml", (route, _) -> route.replace(' ', ':')).stream()
+                .filter(route -> route.matches("GET:[^{]*"))
+                .forEach(names::add);
+        return names;
+    }
+
+    private void start(Path directory) throws Exception {
+        for (int number = 0; number < NODES; number++) {
+            nodes.add(new SmallNode(directory, number));
+        }
+        List<RingNode> ring = new ArrayList<>();
+        for (SmallNode node : nodes) {
+            await(() -> assertThat(node.get("node").getString("state")).isEqualTo("empty"));
+            ring.add(node.inRing());
+        }
+        var document = new Bootstrap(
+                "stress",
+                1,
+                8,
+                Math.min(3, NODES),
+                Level.QUORUM,
+                Level.QUORUM,
+                Durability.FSYNC,
+                ring,
+                ring.stream().map(RingNode::id).limit(3).toList(),
+                Stream.of(Bucket.values()).map(bucket -> bucket.settings).toList());
+        for (SmallNode node : nodes) {
+            node.admin("POST", "/admin/v1/cluster", new String(BootstrapJson.write(document), StandardCharsets.UTF_8));
+        }
+        for (SmallNode node : nodes) {
+            await(() -> assertThat(node.get("ring").getInteger("featureLevel")).isEqualTo(Feature.KNOWN_LEVEL));
+            await(() -> assertThat(node.get("node").getBoolean("steady")).isTrue());
+        }
+    }
+
+    /** A request that only gets a syntax error would stress nothing. */
+    private void tryAlone(List<Template> templates) throws IOException {
+        fill();
+        Map<String, String> wrong = new TreeMap<>();
+        for (Template template :
+                templates.stream().filter(each -> !each.clears()).toList()) {
+            try (var caller = new Caller(nodes.getFirst().host, new Case(template, Bucket.LEADER), random.split())) {
+                caller.callAlone().forEach(error -> wrong.put(template.toString(), error));
+            }
+        }
+        wrong.forEach((template, error) -> report(template + " needs a valid line in stress-requests.txt: " + error));
+    }
+
+    /** First all cases in mixed waves. Then, while there is time, each alone on all connections, and other mixes. */
+    private void stress(List<Case> all) throws Exception {
+        long endMs = Clock.nowMs() + TimeUnit.MINUTES.toMillis(MINUTES);
+        List<Case> mixed =
+                shuffled(all.stream().filter(each -> !each.template().clears()).toList());
+        int size = ONLY.isEmpty() ? CASES_IN_A_WAVE : 1;
+        for (int from = 0; from < mixed.size(); from += size) {
+            wave(mixed.subList(from, Math.min(mixed.size(), from + size)));
+        }
+        wave(all.subList(mixed.size(), all.size()));
+        List<Case> order = shuffled(all);
+        for (int next = 0; Clock.nowMs() < endMs; next++) {
+            wave(List.of(order.get(next % order.size())));
+            if (next % 10 == 0) {
+                wave(shuffled(mixed).stream().limit(random.nextInt(2, 20)).toList());
+            }
+        }
+    }
+
+    private void wave(List<Case> cases) throws Exception {
+        if (cases.isEmpty()) {
+            return;
+        }
+        try {
+            fill();
+            new Wave(nodes, random.split()).run(cases).forEach(this::report);
+            for (SmallNode node : nodes) {
+                await(() -> assertThat(node.metrics("memory_used_bytes|pubsub_topic_bytes"))
+                        .isNotEmpty()
+                        .allMatch(line -> line.matches(".* 0(\\.0)?")));
+            }
+        } catch (Exception | AssertionError failure) {
+            System.out.println("stress: FAULT in the wave of " + cases);
+            checkAlive();
+            throw failure;
+        }
+        checkAlive();
+    }
+
+    private void report(String fault) {
+        System.out.println("stress: FAULT " + fault);
+        faults.add(fault);
+    }
+
+    private void fill() throws IOException {
+        for (Bucket bucket : Bucket.values()) {
+            bucket.fill(nodes.getFirst().host);
+        }
+    }
+
+    private List<Case> shuffled(List<Case> cases) {
+        List<Case> copy = new ArrayList<>(cases);
+        Collections.shuffle(copy, random);
+        return copy;
+    }
+
+    private void checkAlive() throws IOException {
+        for (SmallNode node : nodes) {
+            node.checkAlive();
+        }
+    }
+
+    private void await(Callable<?> check) throws Exception {
+        long endMs = Clock.nowMs() + 60_000;
+        while (true) {
+            try {
+                check.call();
+                return;
+            } catch (IOException | AssertionError notYet) {
+                checkAlive();
+                if (Clock.nowMs() > endMs) {
+                    throw notYet;
+                }
+                LockSupport.parkNanos(100_000_000);
+            }
+        }
+    }
+}
