@@ -27,7 +27,9 @@ class SeedsSimTest {
 
     private static final String FRESH_SECONDS = "kvorum.sim.seconds";
     static final boolean IS_FULL_RUN = "all".equals(System.getenv("GROUNDS"));
-    private static final int FIXED_SEEDS = IS_FULL_RUN ? 10 : 3;
+    private static final int FIXED_SEEDS = 10;
+    private static final int MIN_SEEDS = IS_FULL_RUN ? FIXED_SEEDS : 3;
+    private static final int MIN_OPERATIONS = 40 * FIXED_SEEDS;
 
     /**
      * Seeds that once failed, each with its scenario and the bug that it found. When a code change alters the order of
@@ -131,10 +133,10 @@ class SeedsSimTest {
     @Tag("slow")
     void everyScenarioIsSoundForTheSameSeedsEachTime(Scenario scenario) {
         int succeeded = 0;
-        for (long seed = 1; seed <= FIXED_SEEDS; seed++) {
+        for (long seed = 1; seed <= FIXED_SEEDS && (seed <= MIN_SEEDS || succeeded <= MIN_OPERATIONS); seed++) {
             succeeded += requireSound(seed, scenario).succeeded();
         }
-        assertThat(succeeded).as("operations that were carried out").isGreaterThan(40 * FIXED_SEEDS);
+        assertThat(succeeded).as("operations that were carried out").isGreaterThan(MIN_OPERATIONS);
     }
 
     @ParameterizedTest
