@@ -2146,6 +2146,47 @@ spec:
                     maxLength: 40
                     type: "string"
                 type: "object"
+              buckets:
+                description: "The buckets that the nodes hold, including those that\
+                  \ have left the spec."
+                items:
+                  properties:
+                    conflict:
+                      description: "Its conflict rule, which is final."
+                      maxLength: 16
+                      type: "string"
+                    id:
+                      description: "Names it in kvorum.dev/delete-buckets. Absent\
+                        \ while the nodes are too old."
+                      maxLength: 72
+                      type: "string"
+                    listed:
+                      description: "False if it has left the spec. It then keeps its\
+                        \ data until it is deleted."
+                      type: "boolean"
+                    maxPairBytes:
+                      description: "The spec cannot go below this."
+                      type: "integer"
+                    mode:
+                      description: "Its mode, which is final."
+                      maxLength: 16
+                      type: "string"
+                    name:
+                      description: "The bucket's name."
+                      maxLength: 63
+                      type: "string"
+                    oneSlot:
+                      description: "Whether its keys share one slot, which is final."
+                      type: "boolean"
+                  required:
+                  - "conflict"
+                  - "maxPairBytes"
+                  - "mode"
+                  - "name"
+                  - "oneSlot"
+                  type: "object"
+                maxItems: 128
+                type: "array"
               clusterId:
                 description: "Identity of the data, kept for good."
                 maxLength: 64
@@ -2376,6 +2417,21 @@ spec:
           rule: "oldSelf.spec.autoscaling.mode != 'Auto' || self.spec.autoscaling.mode\
             \ == 'Auto' || !has(oldSelf.status) || !has(oldSelf.status.replicas) ||\
             \ self.spec.replicas == oldSelf.status.replicas"
+        - message: "spec.buckets changes the mode, conflict or oneSlot of a bucket,\
+            \ or lowers its maxPairBytes; keep the values in status.buckets, or add\
+            \ another bucket and copy the keys"
+          rule: "!has(oldSelf.status) || !has(oldSelf.status.buckets) || self.spec.buckets.all(b,\
+            \ oldSelf.status.buckets.all(o, o.name != b.name || ((has(b.mode) && b.mode\
+            \ == 'leader') == (has(o.mode) && o.mode == 'leader') && (has(b.conflict)\
+            \ && b.conflict == 'lww') == (has(o.conflict) && o.conflict == 'lww')\
+            \ && (has(b.oneSlot) && b.oneSlot) == (has(o.oneSlot) && o.oneSlot) &&\
+            \ (has(b.maxPairBytes) ? b.maxPairBytes : 10240) >= (has(o.maxPairBytes)\
+            \ ? o.maxPairBytes : 10240))) || oldSelf.spec.buckets.exists(o, o.name\
+            \ == b.name && (has(b.mode) && b.mode == 'leader') == (has(o.mode) &&\
+            \ o.mode == 'leader') && (has(b.conflict) && b.conflict == 'lww') == (has(o.conflict)\
+            \ && o.conflict == 'lww') && (has(b.oneSlot) && b.oneSlot) == (has(o.oneSlot)\
+            \ && o.oneSlot) && (has(b.maxPairBytes) ? b.maxPairBytes : 10240) >= (has(o.maxPairBytes)\
+            \ ? o.maxPairBytes : 10240)))"
         description: "A sharded, replicated key-value store that the operator of Kvorum\
           \ runs."
     served: true

@@ -305,6 +305,16 @@ paths:
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Decided'}}}}
         default: {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: deleteBucket
+      summary: Delete a bucket with all its keys
+      x-role: Full
+      parameters:
+        - {name: name, in: path, required: true, description: "The bucket's id, from bucketIds of the node.", schema: {type: string}}
+        - {$ref: '#/components/parameters/Session'}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Decided'}}}}
+        default: {$ref: '#/components/responses/Error'}
   /admin/v1/users:
     get:
       operationId: listUsers
@@ -525,6 +535,7 @@ components:
         keys: {type: object}
         clients: {type: object}
         buckets: {type: array, items: {$ref: '#/components/schemas/Bucket'}}
+        bucketIds: {type: array, items: {type: string}}
         nodes: {type: array, items: {type: string}}
         settings: {$ref: '#/components/schemas/Settings'}
         restore: {$ref: '#/components/schemas/Loading'}

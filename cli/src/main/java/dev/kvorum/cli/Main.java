@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.cli.acting.ApproveCommand;
 import dev.kvorum.cli.acting.BackupCommand;
+import dev.kvorum.cli.acting.BucketsCommand;
 import dev.kvorum.cli.acting.KeysCommand;
 import dev.kvorum.cli.acting.RecoverCommand;
 import dev.kvorum.cli.acting.ReplaceCommand;
@@ -69,6 +70,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
             // Acting
             BackupCommand.class,
             RestoreCommand.class,
+            BucketsCommand.class,
             UserCommand.class,
             ReplaceCommand.class,
             RestartCommand.class,

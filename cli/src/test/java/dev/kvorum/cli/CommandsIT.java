@@ -47,6 +47,22 @@ final class CommandsIT {
     }
 
     @Test
+    void aBucketIsDeletedOnlyWithConsentAndAfterItHasLeftTheSpec() throws Exception {
+        kube.has("kvclusters_demo", "{'spec':{'security':{'tls':'Required'},'buckets':[{'name':'shop'}]}}");
+        assertThat(kube.run("bucket delete shpo --yes").err()).contains("too old");
+        kube.answers.put(
+                "GET /admin/v1/node",
+                "200 {'state':'ready','buckets':[{'name':'shpo'}],'bucketIds':['shop.0000000a','shpo.0000000b']}");
+        kube.answers.put("DELETE /admin/v1/buckets/shpo.0000000b", "200 {'epoch':2}");
+
+        assertThat(kube.run("bucket list").out()).contains("shpo.0000000b");
+        assertThat(kube.run("bucket delete shop --yes").err()).contains("remove it there first");
+        assertThat(kube.run("bucket delete shp --yes").err()).contains("there is no bucket shp");
+        assertThat(kube.run("bucket delete shpo").err()).contains("nothing was done");
+        assertThat(kube.run("bucket delete shpo --yes").out()).contains("shpo is deleted");
+    }
+
+    @Test
     void ofSeveralClustersNoneIsGuessed() throws Exception {
         kube.has("kvclusters", "{'items':[{'metadata':{'name':'demo'}},{'metadata':{'name':'b'}}]}");
 

@@ -2,6 +2,7 @@ package dev.kvorum.crds;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.kvorum.crds.spec.Bucket;
 import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.crds.status.KVClusterStatus;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
@@ -50,6 +51,13 @@ import org.jspecify.annotations.NullUnmarked;
                 + " ' and ' + digits(oldSelf.status.replicas) + ' nodes run; change both at once:"
                 + " {\"spec\":{\"replicas\":' + digits(oldSelf.status.replicas) + ',\"autoscaling\":{\"mode\":\"' +"
                 + " self.spec.autoscaling.mode + '\"}}}'")
+// The status has the values that the nodes hold. A spec that differs from them already may stay, or return to them.
+@ValidationRule(
+        value = "!has(oldSelf.status) || !has(oldSelf.status.buckets) || self.spec.buckets.all(b,"
+                + " oldSelf.status.buckets.all(o, o.name != b.name || (" + Bucket.KEEPS_FINAL_FIELDS + "))"
+                + " || oldSelf.spec.buckets.exists(o, o.name == b.name && " + Bucket.KEEPS_FINAL_FIELDS + "))",
+        message = "spec.buckets changes the mode, conflict or oneSlot of a bucket, or lowers its maxPairBytes; keep the"
+                + " values in status.buckets, or add another bucket and copy the keys")
 @AdditionalPrinterColumn(name = "Ready", jsonPath = ".status.conditions[?(@.type==\"Ready\")].status")
 @AdditionalPrinterColumn(name = "Nodes", jsonPath = ".status.nodes")
 @AdditionalPrinterColumn(name = "Zones", jsonPath = ".status.zones", type = AdditionalPrinterColumn.Type.INTEGER)

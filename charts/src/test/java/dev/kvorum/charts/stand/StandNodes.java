@@ -63,6 +63,7 @@ final class StandNodes implements NodeAdmin, UserAdmin {
                 document == null ? 0 : document.shards(),
                 document == null ? 0 : document.factor(),
                 document == null ? List.of() : authority(document).buckets(),
+                List.of(),
                 document == null ? List.of() : ids(document),
                 true,
                 false,

@@ -98,6 +98,14 @@ public record Bucket(
 
     public static final int PAIR_STANDARD_BYTES = 10_240;
 
+    /** In CEL: whether the bucket {@code o} can become {@code b}. */
+    public static final String KEEPS_FINAL_FIELDS =
+            "(has(b.mode) && b.mode == 'leader') == (has(o.mode) && o.mode == 'leader')"
+                    + " && (has(b.conflict) && b.conflict == 'lww') == (has(o.conflict) && o.conflict == 'lww')"
+                    + " && (has(b.oneSlot) && b.oneSlot) == (has(o.oneSlot) && o.oneSlot)"
+                    + " && (has(b.maxPairBytes) ? b.maxPairBytes : 10240)"
+                    + " >= (has(o.maxPairBytes) ? o.maxPairBytes : 10240)";
+
     static final Bucket DEFAULT = new Bucket("default", Mode.QUORUM, Conflict.SIBLINGS, null, null, false);
 
     public Bucket {

@@ -74,47 +74,17 @@ public record KVClusterStatus(
         List<@Size(max = 256) String> journal,
 
         @JsonPropertyDescription("Backups and rehearsals; absent without spec.backup.") @Nullable
-        BackupStatus backup) {
+        BackupStatus backup,
+
+        @JsonPropertyDescription("The buckets that the nodes hold, including those that have left the spec.")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @Size(max = BucketStatus.MAX_LISTED)
+        List<BucketStatus> buckets) {
 
     public KVClusterStatus {
+        buckets = List.copyOf(Objects.requireNonNullElse(buckets, List.of()));
         rebuilds = List.copyOf(Objects.requireNonNullElse(rebuilds, List.of()));
         conditions = List.copyOf(Objects.requireNonNullElse(conditions, List.of()));
         journal = List.copyOf(Objects.requireNonNullElse(journal, List.of()));
-    }
-
-    /** The status of a cluster without backups. */
-    public KVClusterStatus(
-            @Nullable Long observedGeneration,
-            @Nullable String phase,
-            @Nullable String clusterId,
-            @Nullable Integer replicas,
-            @Nullable Integer readyReplicas,
-            @Nullable String nodes,
-            @Nullable Integer zones,
-            @Nullable String version,
-            @Nullable String selector,
-            @Nullable RingStatus ring,
-            List<RebuildStatus> rebuilds,
-            @Nullable AutoscalerStatus autoscaler,
-            @Nullable Endpoints endpoints,
-            List<Condition> conditions,
-            List<String> journal) {
-        this(
-                observedGeneration,
-                phase,
-                clusterId,
-                replicas,
-                readyReplicas,
-                nodes,
-                zones,
-                version,
-                selector,
-                ring,
-                rebuilds,
-                autoscaler,
-                endpoints,
-                conditions,
-                journal,
-                null);
     }
 }

@@ -20,6 +20,8 @@ final class Garbage {
 
     private static final int TABLES_PER_UPPER = 8;
 
+    final PurgedBytes purged = new PurgedBytes();
+
     private final LongAdder bytes = new LongAdder();
     private long countedFromBytes;
 

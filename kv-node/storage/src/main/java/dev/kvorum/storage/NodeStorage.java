@@ -31,6 +31,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntPredicate;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -256,7 +257,12 @@ public final class NodeStorage implements AutoCloseable {
      * @param limits the largest size of the page; however small the limits are, they let one entry through
      */
     public Scan scan(int fromSlot, int toSlot, Optional<byte[]> cursor, PageLimits limits) {
-        return reader.scan(fromSlot, toSlot, cursor, limits);
+        return scan(fromSlot, toSlot, cursor, limits, bucket -> true);
+    }
+
+    /** The same for some bucket ids. Each other bucket costs one seek in each slot, however many objects it has. */
+    public Scan scan(int fromSlot, int toSlot, Optional<byte[]> cursor, PageLimits limits, IntPredicate buckets) {
+        return reader.scan(fromSlot, toSlot, cursor, limits, buckets);
     }
 
     public StoreHashes tree() {

@@ -5,6 +5,7 @@ import dev.kvorum.storage.rocks.StoredKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksIterator;
 
@@ -12,12 +13,14 @@ import org.rocksdb.RocksIterator;
 final class PageCollector implements RocksStore.Visitor {
 
     private final PageLimits limits;
+    private final IntPredicate buckets;
     private final List<Scan.Entry> entries = new ArrayList<>();
     private long bytes;
     private byte @Nullable [] last;
     private boolean more;
 
-    PageCollector(PageLimits limits) {
+    PageCollector(PageLimits limits, IntPredicate buckets) {
+        this.buckets = buckets;
         this.limits = limits;
     }
 
@@ -33,6 +36,13 @@ final class PageCollector implements RocksStore.Visitor {
             return false;
         }
         byte[] stored = at.key();
+        while (!buckets.test(StoredKey.bucket(stored))) {
+            at.seek(StoredKey.of(StoredKey.slot(stored), StoredKey.bucket(stored) + 1, new byte[0]));
+            if (!at.isValid()) {
+                return false;
+            }
+            stored = at.key();
+        }
         byte[] value = at.value();
         entries.add(new Scan.Entry(StoredKey.slot(stored), StoredKey.bucket(stored), StoredKey.key(stored), value));
         bytes += stored.length + value.length;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status.Code;
@@ -98,12 +99,12 @@ final class StoreReader {
         return value == null ? new Read.Absent() : new Read.Found(value);
     }
 
-    Scan scan(int fromSlot, int toSlot, Optional<byte[]> cursor, PageLimits limits) {
+    Scan scan(int fromSlot, int toSlot, Optional<byte[]> cursor, PageLimits limits, IntPredicate buckets) {
         if (!gate.enter()) {
             return new Scan.Closed();
         }
         try {
-            PageCollector page = new PageCollector(limits);
+            PageCollector page = new PageCollector(limits, buckets);
             byte[] from = cursor.map(PageCollector::after).orElseGet(() -> StoredKey.firstOf(fromSlot));
             store.each(Family.DATA, from, StoredKey.firstOf(toSlot), page);
             return page.page();

@@ -223,6 +223,11 @@ public final class Upkeep {
         garbage.add(bytes);
     }
 
+    /** Notes that so many bytes of a deleted bucket are being removed. May be called from any thread. */
+    public void onPurged(long bytes) {
+        garbage.purged.add(bytes);
+    }
+
     /**
      * Flushes and compacts all objects if enough of them were deleted ({@link Garbage}). For one thread at a time.
      *
@@ -231,7 +236,7 @@ public final class Upkeep {
     public void reclaimDeleted() throws IOException {
         whileOpen(() -> {
             long tableBytes = open.store().tableBytes();
-            if (garbage.takeIfDue(tableBytes, committer.stats().bytes())) {
+            if (garbage.takeIfDue(tableBytes, committer.stats().bytes()) || garbage.purged.takeIfDue(tableBytes)) {
                 try {
                     open.store().flush();
                     open.store().compact(SlotRange.ALL);

@@ -77,6 +77,7 @@ final class Deeds {
             case RingOrder.LoseIfSafe _ -> Reason.NODE_REPLACED;
             case RingOrder.Split _ -> Reason.SHARDS_SPLIT;
             case RingOrder.MoveHome _ -> Reason.HOME_MOVED;
+            case RingOrder.DeleteBucket _ -> Reason.BUCKET_DELETED;
             case RingOrder.Throttle _ -> Reason.SETTINGS_CHANGED;
         };
     }

@@ -62,6 +62,9 @@ public record ClusterRef(String namespace, String name, String uid) {
      */
     public static final String APPROVED_PLAN = "kvorum.dev/approved-plan";
 
+    /** Annotation with the ids of buckets that have left the spec and shall be deleted, separated by commas. */
+    public static final String DELETE_BUCKETS = "kvorum.dev/delete-buckets";
+
     /** Annotation of a KVCluster that keeps the operator from changing the size of any volume. */
     public static final String KEEP_VOLUME_SIZES = "kvorum.dev/keep-volume-sizes";
 

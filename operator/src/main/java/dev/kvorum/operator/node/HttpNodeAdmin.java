@@ -169,6 +169,8 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
             case RingOrder.Lose(String id, String volumeId) ->
                 lost(door, id, volumeId == null ? registeredVolume(door, id) : volumeId);
             case RingOrder.LoseIfSafe lose -> lostIfSafe(door, lose);
+            case RingOrder.DeleteBucket(String id) ->
+                request(door, "/admin/v1/buckets/" + id).DELETE();
             case RingOrder.Throttle _ ->
                 request(door, "/admin/v1/ring/settings")
                         .header("Content-Type", "application/json")

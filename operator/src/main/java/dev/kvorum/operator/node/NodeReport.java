@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch of the node's ring; 0 if it has none
  * @param ringHash hash of that ring; null if the node has none
  * @param buckets those of the cluster, in the format in which the operator sends them to nodes
+ * @param bucketIds by which they are deleted, each a name, a dot and a suffix; empty from a node that is too old
  * @param nodes ids of the nodes in the bootstrap document
  * @param steady false for some seconds after the node's process started or stalled; null from an old node that does not
  *     report it
@@ -43,6 +44,7 @@ public record NodeReport(
         int shards,
         int factor,
         List<BootstrapDocument.Bucket> buckets,
+        List<String> bucketIds,
         List<String> nodes,
         @Nullable Boolean steady,
         boolean full,
@@ -52,6 +54,7 @@ public record NodeReport(
         @Nullable LoadReport restore) {
 
     public NodeReport {
+        bucketIds = List.copyOf(Objects.requireNonNullElse(bucketIds, List.of()));
         buckets = List.copyOf(Objects.requireNonNullElse(buckets, List.of()));
         nodes = List.copyOf(Objects.requireNonNullElse(nodes, List.of()));
         settings = Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(settings, Map.of())));
@@ -90,6 +93,7 @@ public record NodeReport(
                 && Objects.equals(keys, other.keys)
                 && version.equals(other.version)
                 && buckets.equals(other.buckets)
+                && bucketIds.equals(other.bucketIds)
                 && settings.equals(other.settings);
     }
 

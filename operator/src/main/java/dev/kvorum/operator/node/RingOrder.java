@@ -37,6 +37,9 @@ public sealed interface RingOrder {
     /** Makes this replica the shard's home, unless the shard has changed since the ring had this epoch. */
     record MoveHome(int shard, String node, long epoch) implements RingOrder {}
 
+    /** Deletes the bucket with this id, and its keys. */
+    record DeleteBucket(String id) implements RingOrder {}
+
     /** Limits how fast shards move. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Throttle(int maxConcurrentMovesPerNode, long bytesPerSecondPerNode) implements RingOrder {}

@@ -6,12 +6,13 @@ import dev.kvorum.operator.autoscale.HomeBalance;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.PlanReport;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The inputs, other than the spec, from which the operator decides whether to resize a cluster.
+ * The inputs, other than the spec, from which the operator decides whether to resize a cluster or delete a bucket.
  *
  * @param at when the cluster was observed
  * @param annotations those of the KVCluster
@@ -35,6 +36,11 @@ public record Advice(
     /** The name of the plan for moving shards that a person has approved; empty if there is none. */
     public String approved() {
         return annotations.getOrDefault(ClusterRef.APPROVED_PLAN, "");
+    }
+
+    /** The ids of the buckets that a person has asked to delete. */
+    public List<String> bucketsToDelete() {
+        return List.of(annotations.getOrDefault(ClusterRef.DELETE_BUCKETS, "").split("[,\\s]+", -1));
     }
 
     /** Whether the annotation is set. Any value but false counts, so that a misspelt true does not grow a volume. */

@@ -5,6 +5,7 @@ import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.NodeReport.State;
+import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.observe.NodeAnswer;
@@ -81,6 +82,16 @@ final class AuthoritySteps {
                                         .map(Bucket::name)
                                         .collect(Collectors.joining(", ")))
                 : Step.proceed("declare buckets", declarations);
+    }
+
+    static Step deleteBuckets(Observed seen, DesiredState desired) {
+        boolean mayOrder = seen.ring().isPresent() && seen.leader().isPresent();
+        List<String> ids = mayOrder ? Buckets.toDelete(seen) : List.of();
+        return Step.proceed(
+                "delete buckets",
+                ids.stream()
+                        .map(id -> new Action.Order(new RingOrder.DeleteBucket(id), "bucket " + id))
+                        .toList());
     }
 
     /** Gives a busy shard another home, unless the ring has changed since its load was measured. */

@@ -77,6 +77,7 @@ final class Findings {
         remarks.findings.addAll(Reach.findings(followed.seen()));
         remarks.saySpecWaits();
         remarks.findings.addAll(new VolumeGrowth(followed.seen(), desired.running()).findings(now));
+        Buckets.unlistedFinding(followed.seen()).ifPresent(remarks.findings::add);
         return Sleep.findings(followed.seen(), remarks.findings).toList();
     }
 

@@ -91,6 +91,7 @@ public final class Planner {
                 AuthoritySteps::open,
                 (_, _) -> replacement.step(),
                 AuthoritySteps::declareBuckets,
+                AuthoritySteps::deleteBuckets,
                 LiveSettings::change,
                 Scaling::step,
                 Leavers::removePods,

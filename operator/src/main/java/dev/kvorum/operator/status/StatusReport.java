@@ -1,6 +1,7 @@
 package dev.kvorum.operator.status;
 
 import dev.kvorum.crds.spec.Security;
+import dev.kvorum.crds.status.BucketStatus;
 import dev.kvorum.crds.status.Endpoints;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.crds.status.RebuildStatus;
@@ -17,6 +18,7 @@ import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.RingHealth;
 import dev.kvorum.operator.plan.keys.ExternalAccess;
+import dev.kvorum.operator.plan.spec.Buckets;
 import dev.kvorum.operator.plan.spec.Pools;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.ConditionType;
@@ -77,7 +79,17 @@ public final class StatusReport {
                 endpoints(),
                 conditions.all(),
                 Journal.next(seen.status(), conditions.all(), outcome.deeds(), now),
-                backups.status());
+                backups.status(),
+                buckets());
+    }
+
+    /** The last known buckets stay while no node answers, so that their final fields stay protected. */
+    private List<BucketStatus> buckets() {
+        List<BucketStatus> held = Buckets.statuses(seen);
+        KVClusterStatus former = seen.status();
+        return held.isEmpty() && former != null
+                ? former.buckets()
+                : held.stream().limit(BucketStatus.MAX_LISTED).toList();
     }
 
     private void judge() {

@@ -5,6 +5,7 @@ import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.RingOrder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
@@ -13,6 +14,7 @@ public final class FakeAuthority {
 
     private final List<Bucket> buckets;
     private final List<String> operators = new ArrayList<>();
+    private final List<String> deleted = new ArrayList<>();
     private final FakeRing ring;
     private boolean isSilent;
     private boolean knowsSloppy = true;
@@ -30,6 +32,15 @@ public final class FakeAuthority {
     void order(long session, RingOrder order) {
         answer();
         judge(session);
+        if (order instanceof RingOrder.DeleteBucket(String id)) {
+            buckets.stream()
+                    .filter(bucket -> idOf(bucket).equals(id))
+                    .findFirst()
+                    .ifPresent(bucket -> {
+                        buckets.remove(bucket);
+                        deleted.add(bucket.name());
+                    });
+        }
         ring.order(order);
     }
 
@@ -51,6 +62,7 @@ public final class FakeAuthority {
                 return;
             }
         }
+        requireOwnDatabase(bucket);
         buckets.add(bucket);
     }
 
@@ -60,13 +72,17 @@ public final class FakeAuthority {
         if (bucket.sloppy() && !knowsSloppy) {
             throw new NodeAdminException("sloppy needs a higher feature level", 409, "build_too_old");
         }
+        requireOwnDatabase(bucket);
+        put(bucket);
+    }
+
+    private void requireOwnDatabase(Bucket bucket) {
         if (bucket.database() != null
                 && buckets.stream()
                         .anyMatch(other -> !other.name().equals(bucket.name())
                                 && Objects.equals(other.database(), bucket.database()))) {
             throw new NodeAdminException("another bucket has that database", 400, "bad_request");
         }
-        put(bucket);
     }
 
     private void judge(long session) {
@@ -143,5 +159,13 @@ public final class FakeAuthority {
 
     public List<Bucket> buckets() {
         return List.copyOf(buckets);
+    }
+
+    List<String> bucketIds() {
+        return buckets.stream().map(this::idOf).toList();
+    }
+
+    private String idOf(Bucket bucket) {
+        return "%s.%08x".formatted(bucket.name(), Collections.frequency(deleted, bucket.name()));
     }
 }

@@ -165,6 +165,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                 document == null ? 0 : document.shards(),
                 document == null ? 0 : document.factor(),
                 document == null ? List.of() : authority(document).buckets(),
+                document == null ? List.of() : authority(document).bucketIds(),
                 volume.founders(),
                 links.isFirstRelease(door.host()) ? null : Boolean.valueOf(!links.isIsolated(door.host())),
                 volume.isFull,

@@ -156,6 +156,7 @@ public final class FakeRing {
                 shards = doubled;
             }
             case RingOrder.MoveHome move -> assertThat(move.epoch()).isEqualTo(epoch);
+            case RingOrder.DeleteBucket _ -> epoch++;
             case RingOrder.Lose lose -> lose(lose.id());
             case RingOrder.LoseIfSafe lose -> lose(lose.id());
             case RingOrder.Throttle asked -> throttle = asked;

@@ -192,6 +192,7 @@ class NodePollerTest {
                     0,
                     List.of(),
                     List.of(),
+                    List.of(),
                     true,
                     false,
                     Map.of(),

@@ -2,7 +2,9 @@ package dev.kvorum.operator.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.crds.KVCluster;
 import dev.kvorum.crds.status.RingStatus;
+import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.fake.Calls.Kind;
 import dev.kvorum.operator.fake.Calls.Moment;
 import dev.kvorum.operator.fake.Calls.Trouble;
@@ -14,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,9 +95,49 @@ class AuthorityStepsTest {
         ground.runUntilIdle();
 
         assertThat(ground.nodes.authority().buckets()).hasSize(2);
-        assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("BucketsFixed");
+        assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("BucketsUnlisted");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
-                .contains("orders is no longer in the spec");
+                .contains("keep their data: orders", "kvorum.dev/delete-buckets=orders.00000000");
+        assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+    }
+
+    @Test
+    void aMisspeltBucketCanBeTakenBackWithItsDatabaseNumber() {
+        Ground ground = Ground.ofThree().runUntilIdle();
+        for (String name : List.of("shop", "shpo", "shop")) {
+            ground.change("buckets: [{name: default}, {name: " + name + ", database: 1}]");
+            ground.runUntilIdle();
+
+            assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+            assertThat(ground.nodes.authority().buckets())
+                    .filteredOn(bucket -> bucket.database() != null)
+                    .map(Bucket::name)
+                    .containsExactly(name);
+        }
+        assertThat(ground.cluster().getStatus().buckets())
+                .map(bucket -> bucket.name() + " " + bucket.listed())
+                .containsExactly("default true", "shop true", "shpo false");
+    }
+
+    @Test
+    void theAnnotationDeletesOnlyTheUnlistedBucketWithThatId() {
+        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.change(TWO_BUCKETS);
+        ground.api.edit(
+                KVCluster.class,
+                "demo",
+                cluster -> cluster.getMetadata()
+                        .setAnnotations(Map.of(ClusterRef.DELETE_BUCKETS, "orders, orders.00000000")));
+        assertThat(ground.runUntilIdle().nodes.authority().buckets()).hasSize(2);
+
+        ground.change("buckets: [{name: default}]");
+        assertThat(ground.runUntilIdle().nodes.authority().buckets()).hasSize(1);
+        assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).status()).isEqualTo("False");
+        assertThat(ground.cluster().getStatus().journal()).anyMatch(line -> line.contains("BucketDeleted"));
+
+        ground.change(TWO_BUCKETS);
+        ground.runUntilIdle().change("buckets: [{name: default}]");
+        assertThat(ground.runUntilIdle().nodes.authority().buckets()).hasSize(2);
     }
 
     @Test

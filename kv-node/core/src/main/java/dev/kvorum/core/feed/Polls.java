@@ -53,8 +53,9 @@ final class Polls {
 
     private void onPoll(int shard, Poll poll, Consumer<Answer> door) {
         Feed feed = feeds.of(shard, poll);
-        if (!here.table().isLed(new Key(poll.selection().bucket(), new byte[1]))) {
-            // The door knows of a new bucket before this node does.
+        Key any = new Key(poll.selection().bucket(), new byte[1]);
+        if (!here.table().isLed(any) || here.table().isDeleted(any)) {
+            // The door knows of a new bucket before this node does, or has yet to hear of a deletion.
             door.accept(Unanswered.UNAVAILABLE);
         } else if (poll.bookmark().scan() != null) {
             scans.read(

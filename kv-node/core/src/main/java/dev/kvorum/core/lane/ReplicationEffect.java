@@ -7,6 +7,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +52,18 @@ public sealed interface ReplicationEffect {
     /**
      * Read one page of the objects whose keys hash to these slots, in the store's key order. The page begins behind the
      * key {@code after}, or at the first slot if that is null.
+     *
+     * @param deletedBuckets if not null, the objects of all other buckets may be skipped
      */
-    record Scan(long scanId, SlotRange slots, @Nullable Key after) implements ReplicationEffect {}
+    record Scan(
+            long scanId,
+            SlotRange slots,
+            @Nullable Key after,
+            @Nullable BitSet deletedBuckets) implements ReplicationEffect {
+        public Scan(long scanId, SlotRange slots, @Nullable Key after) {
+            this(scanId, slots, after, null);
+        }
+    }
 
     /** Look up the hash of each of these slot ranges in the node's {@link HashTree}. Never fails. */
     record ReadHashes(long id, List<SlotRange> ranges) implements ReplicationEffect {}

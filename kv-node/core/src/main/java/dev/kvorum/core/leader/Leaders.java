@@ -20,6 +20,7 @@ import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
@@ -94,6 +95,11 @@ public final class Leaders implements Leading {
 
     @Override
     public void take(int shard, Call call) {
+        Key key = call.request().key();
+        if (here.table().isDeleted(key)) {
+            call.answer(Failed.deleted(here.table().settings(key)));
+            return;
+        }
         Objects.requireNonNull(byShard.get(shard)).take(new Job(call, here.explanations.of(call.origin())));
     }
 

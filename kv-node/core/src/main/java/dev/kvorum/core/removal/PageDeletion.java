@@ -73,6 +73,9 @@ final class PageDeletion {
             Due retry = new Due(here.wallMs() + RETRY_MS, due.key, due.pages);
             int shard = here.shardOf(due.key);
             forget(due.key);
+            if (here.table().isDeleted(due.key)) {
+                continue;
+            }
             if (here.table().row(shard).replicas().contains(here.self)) {
                 add(retry);
             }

@@ -111,6 +111,7 @@ final class Answers {
         Set<Long> held = new HashSet<>(request.held());
         List<StoredObject> differing = page.objects().stream()
                 .filter(stored -> isUpTo(stored.key(), through) && !held.contains(stored.hash()))
+                .filter(stored -> !here.table().isDeleted(stored.key()))
                 .toList();
         return new FetchAnswer(request.id(), differing, through, here.horizons.ms(shardOf(request)));
     }

@@ -143,6 +143,9 @@ final class Admission {
                     ErrorCode.BUCKET_UNKNOWN,
                     "no bucket has number " + request.key().bucket());
         }
+        if (here.table().isDeleted(request.key())) {
+            return Failed.deleted(here.table().settings(request.key()));
+        }
         int shard = here.shardOf(request.key());
         if (here.hasStopped(shard)) {
             return Failed.notApplied(ErrorCode.POSSIBLE_LOSS, here.table().possibleLoss(shard));

@@ -2,7 +2,9 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.shard.LaneState;
 
 /** A client request that this node is working on. It is answered exactly once. */
@@ -49,7 +51,15 @@ abstract sealed class ClientOperation permits WriteOperation, ReadOperation, For
     void answer(LaneState here, ClientReply reply) {
         if (!answered) {
             answered = true;
-            origin.answer(here, reply);
+            origin.answer(here, here.table().isDeleted(request.key()) ? afterDeletion(here) : reply);
         }
+    }
+
+    /** The bucket was deleted while the request ran, so the replicas may have answered from half-purged stores. */
+    private ClientReply afterDeletion(LaneState here) {
+        Failed refusal = Failed.deleted(here.table().settings(request.key()));
+        return request.operation() instanceof Operation.Read
+                ? refusal
+                : Failed.unknown(refusal.code(), refusal.detail());
     }
 }

@@ -1,6 +1,7 @@
 package dev.kvorum.core.request;
 
 import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
 import java.util.List;
@@ -109,6 +110,11 @@ public sealed interface ClientReply {
         /** A failure after which the write may or may not have been applied. */
         public static Failed unknown(ErrorCode code, String detail) {
             return new Failed(code, Outcome.UNKNOWN, detail, retryAfterMs(code));
+        }
+
+        /** The refusal of a request in a deleted bucket. */
+        public static Failed deleted(BucketSettings bucket) {
+            return notApplied(ErrorCode.BUCKET_UNKNOWN, "bucket " + bucket.declaredName() + " was deleted");
         }
 
         private static int retryAfterMs(ErrorCode code) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A bucket: a named key space with settings of its own.
  *
- * @param name 1 to 63 of {@code a-z}, {@code 0-9} and {@code -}
+ * @param name 1 to 63 of {@code a-z}, {@code 0-9} and {@code -}, after a {@code ~} if the bucket is deleted
  * @param read how many replicas a read waits for unless the request says otherwise
  * @param write how many replicas a write waits for unless the request says otherwise
  * @param sloppy whether a hint that a fallback stores for an unreachable replica counts as one of the required
@@ -30,6 +30,9 @@ public record BucketSettings(
 
     /** How many database numbers there are, as in Redis. */
     public static final int DATABASES = 16;
+
+    /** Begins the name of a deleted bucket, so that its former name is free. */
+    private static final String DELETED = "~";
 
     /** Ends the mode field of the binary form if a database number follows the other fields. */
     private static final String WITH_DATABASE = " with database";
@@ -96,7 +99,7 @@ public record BucketSettings(
     }
 
     public BucketSettings {
-        Checks.require(name.matches("[a-z0-9-]{1,63}"), "name of bucket", name, "use 1 to 63 of a-z, 0-9 and -");
+        requireName(name.startsWith(DELETED) ? name.substring(1) : name);
         Checks.require(
                 !sloppy || conflict != Conflict.LWW,
                 "sloppy of bucket " + name,
@@ -120,6 +123,12 @@ public record BucketSettings(
         this(name, mode, conflict, read, write, sloppy, NO_DATABASE, BucketTraits.STANDARD);
     }
 
+    /** Returns the name if a bucket can be declared with it, and throws {@link IllegalArgumentException} otherwise. */
+    public static String requireName(String name) {
+        Checks.require(name.matches("[a-z0-9-]{1,63}"), "name of bucket", name, "use 1 to 63 of a-z, 0-9 and -");
+        return name;
+    }
+
     /** A leader bucket of this name. */
     public static BucketSettings led(String name) {
         return new BucketSettings(name, Mode.LEADER, Conflict.SIBLINGS, Level.QUORUM, Level.QUORUM, false);
@@ -132,6 +141,23 @@ public record BucketSettings(
 
     public BucketSettings with(BucketTraits others) {
         return new BucketSettings(name, mode, conflict, read, write, sloppy, database, others);
+    }
+
+    /**
+     * What keeps this bucket's number occupied after its deletion. The mode stays, because only leaders can empty the
+     * journals, and the levels stay for the requests in flight.
+     */
+    public BucketSettings deleted() {
+        return new BucketSettings(DELETED + name, mode, conflict, read, write, false);
+    }
+
+    public boolean isDeleted() {
+        return name.startsWith(DELETED);
+    }
+
+    /** The name under which the bucket was declared, also if it is deleted. */
+    public String declaredName() {
+        return isDeleted() ? name.substring(1) : name;
     }
 
     public boolean oneSlot() {

@@ -35,4 +35,7 @@ public sealed interface AfterStore {
 
     /** A leader has stored an object that it publishes, or that it has read from another voter. */
     record CountLed(long id) implements AfterStore {}
+
+    /** A key of a deleted bucket was removed from the disk. */
+    record CountPurged() implements AfterStore {}
 }

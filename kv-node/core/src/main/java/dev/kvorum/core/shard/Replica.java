@@ -125,7 +125,8 @@ public final class Replica {
             objects.finish(merge.key());
             return;
         }
-        KvObject merged = object.merge(merge.incoming());
+        // A key of a deleted bucket is acknowledged but not stored, so that its hint or journal entry goes away.
+        KvObject merged = here.table().isDeleted(merge.key()) ? object : object.merge(merge.incoming());
         if (merged.equals(object)) {
             objects.whenDurable(merge.key(), object, merge.durability(), merge.after());
         } else if (isTooLarge(merged, object) && merge.after() instanceof AfterStore.AckTo ack) {

@@ -32,6 +32,7 @@ public final class Table {
     private final SortedSet<Integer> unsettled;
     private final boolean[] own;
     private final BitSet read = new BitSet();
+    private final BitSet deleted = new BitSet();
     private final List<Integer> lacking = new ArrayList<>(0);
     private final int weakestWrite;
     private final boolean hasLeaderBucket;
@@ -58,6 +59,9 @@ public final class Table {
         }
         this.weakestWrite = weakest(buckets, ring.factor());
         this.hasLeaderBucket = buckets.stream().anyMatch(BucketSettings::isLed);
+        for (int number = 0; number < buckets.size(); number++) {
+            deleted.set(number, buckets.get(number).isDeleted());
+        }
     }
 
     private static int weakest(List<BucketSettings> buckets, int factor) {
@@ -138,6 +142,16 @@ public final class Table {
 
     public boolean knowsBucket(Key key) {
         return key.baseBucket() >= 0 && key.baseBucket() < buckets.size();
+    }
+
+    /** Whether the key's bucket is deleted. */
+    public boolean isDeleted(Key key) {
+        return !deleted.isEmpty() && knowsBucket(key) && deleted.get(key.baseBucket());
+    }
+
+    /** The numbers of the deleted buckets. Must not be modified. */
+    public BitSet deletedBuckets() {
+        return deleted;
     }
 
     /** Whether the key's bucket keeps only the last of concurrent writes. */

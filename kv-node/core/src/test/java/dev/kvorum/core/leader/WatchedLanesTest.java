@@ -99,7 +99,7 @@ class WatchedLanesTest {
     private void perform(int node, ReplicationEffect effect) {
         if (effect instanceof ReplicationEffect.LeaderAnswered(long id, var answer)) {
             askers.get((int) id).accept(answer);
-        } else if (effect instanceof ReplicationEffect.Scan(long id, SlotRange slots, Key after)) {
+        } else if (effect instanceof ReplicationEffect.Scan(long id, SlotRange slots, Key after, var _)) {
             scans++;
             List<StoredObject> page = nodes.disks.get(node).objects.entrySet().stream()
                     .map(each -> new StoredObject(each.getKey(), each.getValue()))

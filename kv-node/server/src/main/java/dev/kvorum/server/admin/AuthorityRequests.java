@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Handles the admin requests that need consensus: they declare or alter buckets, open operator sessions, or confirm
+ * Handles the admin requests that need consensus: they change buckets, open operator sessions, or confirm
  * that data are lost. Any node accepts them, and forwards them to the authority's leader.
  */
 record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
@@ -38,6 +38,15 @@ record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
 
     void alterBucket(HttpServerRequest request, String bucket) {
         decide(request, body -> CommandJson.alterBucket(bucket, body));
+    }
+
+    void deleteBucket(HttpServerRequest request, String id) {
+        if (!id.matches("[a-z0-9-]{1,63}\\.[0-9a-f]{8}")) {
+            throw Refused.badRequest(
+                    "a bucket is deleted by its id, such as shop.3f9a12bc; use one of bucketIds in GET /admin/v1/node");
+        }
+        var decisions = new Decisions(vertx, authority, session(request));
+        RingRequests.answer(request, atLevelOf(Feature.BUCKET_DELETION, decisions, new Command.DeleteBucket(id)));
     }
 
     void acceptLoss(HttpServerRequest request, int shard) {

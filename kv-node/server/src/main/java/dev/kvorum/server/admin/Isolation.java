@@ -66,6 +66,7 @@ final class Isolation {
     private static int needed(CurrentRing founded) {
         int factor = founded.ring().factor();
         int most = founded.buckets().stream()
+                .filter(bucket -> !bucket.isDeleted())
                 .mapToInt(bucket ->
                         Math.max(bucket.read().of(factor), bucket.write().of(factor)))
                 .max()

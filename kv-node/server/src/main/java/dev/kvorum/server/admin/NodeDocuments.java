@@ -5,7 +5,6 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.node.NodeStanding;
-import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.server.config.ServerConfig;
@@ -21,7 +20,6 @@ import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.RingJson;
 import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.keyring.LoadedKeys;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -121,8 +119,7 @@ final class NodeDocuments {
         addresses(json);
         json.field("shards", founded == null ? 0 : founded.ring().shards());
         json.field("factor", founded == null ? 0 : founded.ring().factor());
-        json.name("buckets");
-        RingJson.buckets(buckets(founded), json);
+        buckets(founded, json);
         json.name("nodes").beginArray();
         if (founded != null) {
             founded.ring().nodes().forEach(each -> json.value(each.id().toString()));
@@ -149,12 +146,21 @@ final class NodeDocuments {
      * The bucket settings from this node's copy of the authority's state. They may be newer than those with which the
      * node serves requests.
      */
-    private List<BucketSettings> buckets(@Nullable CurrentRing founded) {
-        if (founded == null) {
-            return List.of();
+    private void buckets(@Nullable CurrentRing founded, JsonText json) {
+        AuthorityState state = AuthorityState.EMPTY;
+        if (founded != null) {
+            AuthorityState decided = authority.authority().state();
+            state = decided.isFounded() ? decided : founded.state();
         }
-        AuthorityState decided = authority.authority().state();
-        return decided.isFounded() ? decided.buckets() : founded.buckets();
+        json.name("buckets");
+        RingJson.buckets(state.buckets(), json);
+        json.name("bucketIds").beginArray();
+        for (int number = 0; number < state.buckets().size(); number++) {
+            if (!state.buckets().get(number).isDeleted()) {
+                json.value(state.bucketId(number));
+            }
+        }
+        json.endArray();
     }
 
     private void addresses(JsonText json) {

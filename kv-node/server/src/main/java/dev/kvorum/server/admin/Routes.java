@@ -48,6 +48,7 @@ final class Routes {
             route(POST, "/admin/v1/operator/sessions", FULL, to -> to.authority()::openSession),
             route(POST, "/admin/v1/buckets", FULL, to -> to.authority()::declareBucket),
             route(PUT, "/admin/v1/buckets/{name}", FULL, Route::text, to -> to.authority()::alterBucket),
+            route(DELETE, "/admin/v1/buckets/{name}", FULL, Route::text, to -> to.authority()::deleteBucket),
             route(POST, "/admin/v1/shards/{number}/accept-loss", FULL, Route::shard, to -> to.authority()::acceptLoss),
             route(POST, "/admin/v1/shards/{number}/home", FULL, Route::shard, to -> to.authority()::moveHome),
             route(POST, "/admin/v1/members/{id}/lost", FULL, Route::member, to -> to.authority()::declareLost),

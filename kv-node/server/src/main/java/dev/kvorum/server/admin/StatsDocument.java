@@ -134,7 +134,9 @@ final class StatsDocument {
         json.name("topKeys").beginArray();
         for (Recent.KeyRate rate : recent.topKeys()) {
             Key key = rate.key();
-            if (founded != null && key.baseBucket() < founded.buckets().size()) {
+            if (founded != null
+                    && key.baseBucket() < founded.buckets().size()
+                    && founded.deletion(key.baseBucket()) == null) {
                 String bucket = founded.buckets().get(key.baseBucket()).name();
                 json.beginObject().field("bucket", bucket);
                 if (maySee(reader, bucket, key)) {

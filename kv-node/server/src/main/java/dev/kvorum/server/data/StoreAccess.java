@@ -30,6 +30,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -243,7 +244,16 @@ final class StoreAccess {
     }
 
     private ReplicationInput page(ReplicationEffect.Scan scan) {
-        Scan page = storage.scan(scan.slots().first(), scan.slots().end(), cursor(scan.after()), PAGE);
+        BitSet deleted = scan.deletedBuckets();
+        Scan page = storage.scan(
+                scan.slots().first(),
+                scan.slots().end(),
+                cursor(scan.after()),
+                PAGE,
+                bucket -> deleted == null || deleted.get(Key.baseOf(bucket)));
+        if (deleted != null && page instanceof Scan.Page found) {
+            found.entries().forEach(entry -> storage.upkeep().onPurged(entry.key().length + entry.value().length));
+        }
         return switch (page) {
             case Scan.Page(List<Scan.Entry> entries, var cursor) ->
                 areIntact(entries)

@@ -2,6 +2,7 @@ package dev.kvorum.server.door;
 
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
@@ -82,6 +83,9 @@ public final class CurrentRing {
         List<BucketSettings> buckets = state.buckets();
         for (int number = 0; number < buckets.size(); number++) {
             BucketSettings settings = buckets.get(number);
+            if (settings.isDeleted()) {
+                continue;
+            }
             Bucket bucket = new Bucket(number, settings, levels(settings));
             byName.put(settings.name(), bucket);
             if (settings.hasDatabase()) {
@@ -109,9 +113,15 @@ public final class CurrentRing {
         return ring.clusterId();
     }
 
-    /** The settings of all buckets, in the order of the buckets' numbers. */
+    /** The settings of all buckets, with the deleted ones, in the order of the buckets' numbers. */
     public List<BucketSettings> buckets() {
         return state.buckets();
+    }
+
+    /** The error for clients that still wait in the bucket of this number, if it is deleted; otherwise null. */
+    public @Nullable Failed deletion(int number) {
+        BucketSettings bucket = state.buckets().get(number);
+        return bucket.isDeleted() ? Failed.deleted(bucket) : null;
     }
 
     /** The replicas of the shard that holds this slot. */

@@ -109,7 +109,7 @@ public final class BootstrapJson {
     /** Reads the fields of a bucket. */
     static BucketSettings bucketFields(JsonFields fields) {
         var bucket = new BucketSettings(
-                        fields.text("name"),
+                        BucketSettings.requireName(fields.text("name")),
                         fields.parsed("mode", BucketSettings.Mode::parse),
                         fields.parsed("conflict", BucketSettings.Conflict::parse),
                         fields.parsed("read", Level::parse),

@@ -51,10 +51,13 @@ public final class RingJson {
         json.field("factor", ring.factor());
     }
 
-    /** Appends the array of buckets. */
+    /** Appends the array of the buckets that are not deleted. */
     public static void buckets(List<BucketSettings> buckets, JsonText json) {
         json.beginArray();
         for (BucketSettings bucket : buckets) {
+            if (bucket.isDeleted()) {
+                continue;
+            }
             json.beginObject();
             json.field("name", bucket.name());
             json.field("mode", bucket.mode().toString());

@@ -6,6 +6,7 @@ import dev.kvorum.core.node.watch.WatchCursor;
 import dev.kvorum.core.node.watch.WatchEffect;
 import dev.kvorum.core.node.watch.WatchInput;
 import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.memory.Budget;
@@ -89,6 +90,11 @@ final class EventStream {
     }
 
     private void step(WatchInput input) {
+        Failed deletion = Objects.requireNonNull(all.node.founded())
+                .deletion(Key.baseOf(wish.selection().bucket()));
+        if (isOpen() && deletion != null) {
+            fail(Problem.of(deletion));
+        }
         if (isOpen() && !wish.isAllowed().getAsBoolean()) {
             fail(REVOKED);
         }

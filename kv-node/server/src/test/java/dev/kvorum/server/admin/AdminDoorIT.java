@@ -2,6 +2,7 @@ package dev.kvorum.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.authority.rules.Rules;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.server.config.DoorSettings;
@@ -170,6 +171,7 @@ class AdminDoorIT {
 
     @Test
     void aNodeTellsWhoItIs() {
+        var state = Rules.found(FakeNode.DOCUMENT);
         String ids = "\"" + FakeNode.id(0) + "\",\"" + FakeNode.id(1) + "\",\"" + FakeNode.id(2) + "\"";
         assertThat(get("/admin/v1/node").body())
                 .isEqualTo("{\"id\":\"" + ID + "\"," + NAME_AND_ZONE
@@ -178,7 +180,8 @@ class AdminDoorIT {
                         + "\"clusterId\":\"cluster-1\",\"epoch\":1,"
                         + "\"ringHash\":\"" + FakeNode.RING.hashText() + "\","
                         + ADDRESSES + ",\"shards\":16,\"factor\":3,\"buckets\":[" + bucket("default") + ","
-                        + bucket("orders") + "],\"nodes\":[" + ids + "]," + SETTINGS + ",\"featureLevel\":0}");
+                        + bucket("orders") + "],\"bucketIds\":[\"" + state.bucketId(0) + "\",\"" + state.bucketId(1)
+                        + "\"],\"nodes\":[" + ids + "]," + SETTINGS + ",\"featureLevel\":0}");
     }
 
     @Test
@@ -196,7 +199,7 @@ class AdminDoorIT {
                         + "\"volumeId\":null,\"state\":\"starting\",\"reason\":null,"
                         + "\"steady\":true,\"clients\":{\"plain\":0,\"anonymous\":0},"
                         + "\"clusterId\":null,\"epoch\":0,\"ringHash\":null," + ADDRESSES
-                        + ",\"shards\":0,\"factor\":0,\"buckets\":[],\"nodes\":[]," + SETTINGS
+                        + ",\"shards\":0,\"factor\":0,\"buckets\":[],\"bucketIds\":[],\"nodes\":[]," + SETTINGS
                         + ",\"featureLevel\":0}");
     }
 

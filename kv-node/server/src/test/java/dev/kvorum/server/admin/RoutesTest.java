@@ -44,7 +44,8 @@ class RoutesTest {
     @Test
     void aPlaceholderStandsForOneSegment() {
         assertThat(pathsAt("/admin/v1/members/5b1f/lost")).containsExactly("/admin/v1/members/{id}/lost");
-        assertThat(pathsAt("/admin/v1/buckets/")).containsExactly("/admin/v1/buckets/{name}");
+        assertThat(pathsAt("/admin/v1/buckets/"))
+                .containsExactly("/admin/v1/buckets/{name}", "/admin/v1/buckets/{name}");
         assertThat(pathsAt("/admin/v1/members/a/b/lost")).isEmpty();
         assertThat(pathsAt("/admin/v1/members/lost")).isEmpty();
     }

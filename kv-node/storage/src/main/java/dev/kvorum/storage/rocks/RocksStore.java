@@ -251,9 +251,9 @@ public final class RocksStore implements AutoCloseable {
         try (Slice end = new Slice(toKey);
                 RocksIterator at = database.newIterator(
                         family(family), range.setIterateUpperBound(end).setFillCache(false))) {
-            boolean wanted = true;
-            for (at.seek(fromKey); wanted && at.isValid(); at.next()) {
-                wanted = visitor.visit(at);
+            at.seek(fromKey);
+            while (at.isValid() && visitor.visit(at)) {
+                at.next();
             }
             at.status();
         }

@@ -2,13 +2,20 @@ package dev.kvorum.operator.plan.spec;
 
 import static dev.kvorum.crds.spec.Bucket.PAIR_STANDARD_BYTES;
 
+import dev.kvorum.crds.status.BucketStatus;
+import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
+import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.plan.step.ConditionType;
+import dev.kvorum.operator.plan.step.Finding;
+import dev.kvorum.operator.plan.step.Reason;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -59,10 +66,80 @@ public final class Buckets {
     public static List<Bucket> altered(Observed seen) {
         Map<String, Bucket> held = held(seen);
         int factor = seen.ring().map(RingReport::factor).orElse(0);
-        return Founding.buckets(seen.spec()).stream()
+        Stream<Bucket> listed = Founding.buckets(seen.spec()).stream()
                 .filter(asked -> held.containsKey(asked.name()) && canBecome(held.get(asked.name()), asked, factor))
-                .map(asked -> mustLetGo(asked, held) ? asked.withoutDatabase() : asked)
+                .map(asked -> mustLetGo(asked, held) ? asked.withoutDatabase() : asked);
+        // A bucket that has left the spec keeps its database number only until a listed one asks for it.
+        Stream<Bucket> yielding = held.values().stream()
+                .filter(bucket -> !isListed(seen, bucket) && bucket.database() != null)
+                .filter(bucket -> seen.spec().buckets().stream()
+                        .anyMatch(asked -> Objects.equals(asked.database(), bucket.database())))
+                .map(Bucket::withoutDatabase);
+        return Stream.concat(yielding, listed).toList();
+    }
+
+    private static boolean isListed(Observed seen, Bucket bucket) {
+        return seen.spec().buckets().stream().anyMatch(asked -> asked.name().equals(bucket.name()));
+    }
+
+    /** The buckets that the nodes hold, by name; empty while no node reports any. */
+    public static List<BucketStatus> statuses(Observed seen) {
+        List<String> ids = newest(seen)
+                .flatMap(report -> report.bucketIds().stream())
+                .distinct()
                 .toList();
+        return held(seen).values().stream()
+                .map(bucket -> new BucketStatus(
+                        bucket.name(),
+                        ids.stream()
+                                .filter(id -> id.startsWith(bucket.name() + "."))
+                                .findFirst()
+                                .orElse(null),
+                        isListed(seen, bucket),
+                        bucket.mode(),
+                        bucket.conflict(),
+                        hasOneSlot(bucket),
+                        pairBytes(bucket)))
+                .toList();
+    }
+
+    /** The ids of the buckets that have left the spec, and whose deletion a person has asked for. */
+    public static List<String> toDelete(Observed seen) {
+        List<BucketStatus> unlisted = unlisted(seen);
+        return seen.advice().bucketsToDelete().stream()
+                .filter(id -> unlisted.stream().anyMatch(bucket -> id.equals(bucket.id())))
+                .distinct()
+                .toList();
+    }
+
+    private static List<BucketStatus> unlisted(Observed seen) {
+        return statuses(seen).stream().filter(bucket -> !bucket.listed()).toList();
+    }
+
+    /** Names the buckets that have left the spec, and the step that deletes one. */
+    public static Optional<Finding> unlistedFinding(Observed seen) {
+        List<BucketStatus> unlisted = unlisted(seen);
+        if (unlisted.isEmpty()) {
+            return Optional.empty();
+        }
+        String names = unlisted.stream().map(BucketStatus::name).collect(Collectors.joining(", "));
+        return Optional.of(new Finding(
+                ConditionType.UPDATE_AVAILABLE,
+                Reason.BUCKETS_UNLISTED,
+                "these buckets are not in the spec, and keep their data: " + names + "; "
+                        + nextStep(seen, unlisted.getFirst())));
+    }
+
+    private static String nextStep(Observed seen, BucketStatus first) {
+        List<String> asked = toDelete(seen);
+        if (!asked.isEmpty()) {
+            return "the operator deletes " + String.join(", ", asked) + " as soon as no backup or restore needs it";
+        }
+        return first.id() == null
+                ? "update the nodes before you delete one"
+                : "`kubectl -n " + seen.cluster().namespace() + " annotate --overwrite kvc/"
+                        + seen.cluster().name() + " " + ClusterRef.DELETE_BUCKETS + "=" + first.id() + "` deletes "
+                        + first.name() + " permanently";
     }
 
     /** Two buckets that swap their database numbers would wait for each other, so both give theirs up first. */
@@ -119,7 +196,7 @@ public final class Buckets {
                 .filter(bucket -> !altered.contains(bucket.name()))
                 .flatMap(bucket -> asked.containsKey(bucket.name())
                         ? difference(bucket, asked.get(bucket.name()))
-                        : Stream.of(bucket.name() + " is no longer in the spec"))
+                        : Stream.empty())
                 .toList();
     }
 
@@ -141,12 +218,18 @@ public final class Buckets {
     }
 
     /**
-     * The buckets that the nodes hold, by name. The reports of all nodes are combined, because some nodes may not know
+     * The buckets that the nodes hold, by name. The newest reports are combined, because some nodes may not know
      * a new bucket yet.
      */
     private static Map<String, Bucket> held(Observed seen) {
-        return seen.reports()
+        return newest(seen)
                 .flatMap(report -> report.buckets().stream())
                 .collect(Collectors.toMap(Bucket::name, bucket -> bucket, (first, same) -> first, TreeMap::new));
+    }
+
+    /** A deletion raises the epoch, so a node with a lower one may still report a deleted bucket. */
+    private static Stream<NodeReport> newest(Observed seen) {
+        long epoch = seen.reports().mapToLong(NodeReport::epoch).max().orElse(0);
+        return seen.reports().filter(report -> report.epoch() == epoch);
     }
 }

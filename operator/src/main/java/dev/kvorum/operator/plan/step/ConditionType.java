@@ -16,7 +16,7 @@ public enum ConditionType {
     SCALING_LIMITED("ScalingLimited"),
     /**
      * Some change is not applied to the running nodes, and will not be until the spec is edited again. Examples are a
-     * removed bucket, which the operator cannot apply, and the default image of a newer operator.
+     * bucket that has left the spec but is not deleted, and the default image of a newer operator.
      */
     UPDATE_AVAILABLE("UpdateAvailable"),
     /** The user has paused the KVCluster: the operator changes nothing. */

@@ -41,6 +41,7 @@ public sealed interface Command {
             case OpenSession ignored -> true;
             case DeclareBucket ignored -> true;
             case AlterBucket ignored -> true;
+            case DeleteBucket ignored -> true;
             case SetSetting ignored -> true;
             case RaiseFeatureLevel ignored -> true;
             case ChangeRing ignored -> true;
@@ -59,6 +60,9 @@ public sealed interface Command {
         }
         if (this instanceof AlterBucket(BucketSettings altered)) {
             return altered.neededFeature();
+        }
+        if (this instanceof DeleteBucket) {
+            return Feature.BUCKET_DELETION;
         }
         if (this instanceof DeclareLost lost && lost.cause() == Cause.IF_SAFE) {
             return Feature.REDIS;
@@ -147,6 +151,9 @@ public sealed interface Command {
 
     /** Changes the settings of an existing bucket, such as its read and write quorums. */
     record AlterBucket(BucketSettings settings) implements Command {}
+
+    /** Deletes the bucket with this id, and all its keys, unless it is deleted already. Needs feature level 12. */
+    record DeleteBucket(String id) implements Command {}
 
     /**
      * Adds or replaces a user. Needs feature level 8.

@@ -8,6 +8,7 @@ import dev.kvorum.core.authority.command.Command.ChangeRing;
 import dev.kvorum.core.authority.command.Command.ChooseVoters;
 import dev.kvorum.core.authority.command.Command.DeclareBucket;
 import dev.kvorum.core.authority.command.Command.DeclareLost;
+import dev.kvorum.core.authority.command.Command.DeleteBucket;
 import dev.kvorum.core.authority.command.Command.DeleteUser;
 import dev.kvorum.core.authority.command.Command.Found;
 import dev.kvorum.core.authority.command.Command.MoveHome;
@@ -56,6 +57,7 @@ final class CommandCodec {
     private static final int DELETE_USER = 19;
     private static final int MOVE_HOME = 20;
     private static final int CHANGE_JOBS = 21;
+    private static final int DELETE_BUCKET = 22;
 
     private static final int NO_PROOF = 0;
     private static final int COUNTER = 1;
@@ -78,6 +80,7 @@ final class CommandCodec {
             case OpenSession(String operator) -> out.putByte(OPEN_SESSION).putText(operator);
             case DeclareBucket(BucketSettings settings) -> settings.write(out.putByte(DECLARE_BUCKET));
             case AlterBucket(BucketSettings settings) -> settings.write(out.putByte(ALTER_BUCKET));
+            case DeleteBucket(String id) -> out.putByte(DELETE_BUCKET).putText(id);
             case SetSetting set -> write(set, out);
             case RaiseFeatureLevel raise -> write(raise, out);
             case ChooseVoters choice -> write(choice.voters(), write(choice.from(), out.putByte(CHOOSE_VOTERS)));
@@ -151,6 +154,7 @@ final class CommandCodec {
             case OPEN_SESSION -> new OpenSession(Texts.read(in, Texts.MOST_NAME_BYTES));
             case DECLARE_BUCKET -> new DeclareBucket(BucketSettings.read(in));
             case ALTER_BUCKET -> new AlterBucket(BucketSettings.read(in));
+            case DELETE_BUCKET -> new DeleteBucket(in.getText());
             case SET_SETTING -> new SetSetting(in.getEnum(ClusterSetting.values()), in.getVar());
             case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(Texts.smallNumber(in));
             case CHOOSE_VOTERS -> new ChooseVoters(readNodes(in), readNodes(in));

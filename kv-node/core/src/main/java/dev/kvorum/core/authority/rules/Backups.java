@@ -40,7 +40,9 @@ final class Backups {
         }
         JobOrder.Selection keys = ask.order().selection();
         if (keys != null
-                && draft.buckets.stream().noneMatch(bucket -> bucket.name().equals(keys.into()))) {
+                && draft.buckets.stream()
+                        .noneMatch(
+                                bucket -> !bucket.isDeleted() && bucket.name().equals(keys.into()))) {
             return new Refused(RefusalCode.BUCKET_UNKNOWN, "there is no bucket " + keys.into() + "; declare it");
         }
         return draft.jobs.unended().size() < Jobs.MOST_UNENDED

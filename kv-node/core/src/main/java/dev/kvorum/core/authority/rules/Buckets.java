@@ -5,6 +5,9 @@ import dev.kvorum.core.authority.command.Answer.Refused;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.backup.job.Job;
+import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Feature;
@@ -12,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for creating and altering buckets. A bucket keeps its number, name, mode, conflict and slots for ever.
+ * The rules for creating, altering and deleting buckets. A bucket keeps its number, name, mode, conflict and slots.
  * Its read quorum may change freely, but its write quorum may only fall. If that rose, reads and the detection of data
  * loss would assume more copies than earlier writes have.
  */
@@ -41,10 +44,16 @@ final class Buckets {
                             "bucket " + settings.name() + " is " + shown(draft.buckets.get(known))
                                     + "; alter it, or use another name");
         }
-        if (draft.buckets.size() >= AuthorityState.MOST_BUCKETS) {
+        if (draft.buckets.stream().filter(bucket -> !bucket.isDeleted()).count() >= AuthorityState.MOST_BUCKETS) {
             return refuse(
                     RefusalCode.BAD_REQUEST,
-                    "there are " + AuthorityState.MOST_BUCKETS + " buckets already; reuse one, they are never removed");
+                    "there are " + AuthorityState.MOST_BUCKETS + " buckets already; reuse or delete one");
+        }
+        if (draft.buckets.size() >= AuthorityState.MAX_BUCKET_NUMBERS) {
+            return refuse(
+                    RefusalCode.BAD_REQUEST,
+                    "this cluster has declared " + AuthorityState.MAX_BUCKET_NUMBERS
+                            + " buckets, including deleted ones; reuse one, or restore a backup into a new cluster");
         }
         return keep(draft, draft.buckets.size(), settings);
     }
@@ -72,6 +81,50 @@ final class Buckets {
         return fixed == null ? keep(draft, known, settings) : refuse(RefusalCode.BUCKET_FIXED, fixed);
     }
 
+    Answer delete(Draft draft, String id) {
+        int level = Feature.BUCKET_DELETION.level();
+        if (draft.featureLevel < level) {
+            return refuse(
+                    RefusalCode.BUILD_TOO_OLD, "deleting a bucket needs feature level " + level + "; update all nodes");
+        }
+        AuthorityState state = draft.toState();
+        for (int number = 0; number < draft.buckets.size(); number++) {
+            if (state.bucketId(number).equals(id)) {
+                return delete(draft, number);
+            }
+        }
+        return refuse(
+                RefusalCode.BUCKET_UNKNOWN,
+                "no bucket has the id " + id + "; use one of bucketIds in GET /admin/v1/node");
+    }
+
+    private Answer delete(Draft draft, int number) {
+        BucketSettings bucket = draft.buckets.get(number);
+        if (bucket.isDeleted()) {
+            return draft.done();
+        }
+        if (bucket.name().equals(Bootstrap.DEFAULT_BUCKET)) {
+            return refuse(
+                    RefusalCode.BUCKET_FIXED,
+                    "bucket default serves the requests that name no bucket; delete its keys instead");
+        }
+        for (Job job : draft.jobs.unended()) {
+            // The backup would silently lack the bucket, and the restore would go on in a later one of its name.
+            JobOrder.Selection keys = job.order().selection();
+            if (job.kind() == JobOrder.Kind.BACKUP
+                    || (keys != null && keys.into().equals(bucket.name()))) {
+                return refuse(
+                        RefusalCode.CHANGE_RUNNING,
+                        job.kind().word() + " " + job.id() + " needs bucket " + bucket.name()
+                                + "; wait for it, or cancel it");
+            }
+        }
+        draft.buckets.set(number, bucket.deleted());
+        // New epochs fence the nodes that have not heard of the deletion. They would report purged keys as absent.
+        shards.renewAll(draft);
+        return draft.done();
+    }
+
     private static @Nullable String fixedTrait(BucketSettings before, BucketSettings after) {
         if (before.oneSlot() != after.oneSlot()) {
             return "oneSlot of bucket " + before.name() + " stays " + before.oneSlot()
@@ -85,6 +138,7 @@ final class Buckets {
 
     private static @Nullable Answer refusal(Draft draft, BucketSettings settings) {
         try {
+            BucketSettings.requireName(settings.name());
             settings.requireWithin(draft.charter.factor());
             settings.requireOwnDatabase(draft.buckets);
         } catch (IllegalArgumentException unfit) {

@@ -13,6 +13,7 @@ import dev.kvorum.core.authority.command.Command.ChangeRing;
 import dev.kvorum.core.authority.command.Command.ChooseVoters;
 import dev.kvorum.core.authority.command.Command.DeclareBucket;
 import dev.kvorum.core.authority.command.Command.DeclareLost;
+import dev.kvorum.core.authority.command.Command.DeleteBucket;
 import dev.kvorum.core.authority.command.Command.DeleteUser;
 import dev.kvorum.core.authority.command.Command.Found;
 import dev.kvorum.core.authority.command.Command.MoveHome;
@@ -169,6 +170,7 @@ public final class Rules {
             case OpenSession(String operator) -> open(draft, operator);
             case DeclareBucket(BucketSettings settings) -> buckets.declare(draft, settings);
             case AlterBucket(BucketSettings settings) -> buckets.alter(draft, settings);
+            case DeleteBucket(String id) -> buckets.delete(draft, id);
             case PutUser put -> Accounts.put(draft, put);
             case DeleteUser(String name) -> Accounts.delete(draft, name);
             case SetSetting(ClusterSetting setting, long value) -> set(draft, setting, value);

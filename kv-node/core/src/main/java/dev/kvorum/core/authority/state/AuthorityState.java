@@ -16,6 +16,7 @@ import dev.kvorum.core.ring.change.Weights;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param epoch of the ring: grows with each change of a shard's replicas, of the set of nodes, or of a node's address
  * @param voters the nodes that should be Raft voters. A voter that loses its volume is removed, so the list can be
  *     empty for a moment
- * @param buckets by number; a bucket is never removed, since keys on disk carry its number
+ * @param buckets by number; a deleted bucket keeps its entry, so that no later one inherits keys with its number
  * @param weakestWrite the smallest write quorum W that any bucket ever had. An acknowledged write may lie on only so
  *     many replicas, so losing that many volumes of a shard can lose data
  */
@@ -72,6 +73,9 @@ public record AuthorityState(
 
     public static final int MOST_NODES = 1_024;
     public static final int MOST_BUCKETS = 1_024;
+
+    /** How many buckets a cluster can declare in its life, including the deleted ones. */
+    public static final int MAX_BUCKET_NUMBERS = 4_096;
 
     public AuthorityState {
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
@@ -119,6 +123,17 @@ public record AuthorityState(
     /** The value of a setting, or its default if no command has set it. */
     public long setting(ClusterSetting setting) {
         return settings.getOrDefault(setting, setting.standard(featureLevel));
+    }
+
+    /**
+     * The id by which a bucket is deleted, such as {@code shop.3f9a12bc}. A later bucket of that name has another id,
+     * also in a restored cluster, or after a recovery by force that gives out a forgotten number again.
+     */
+    public String bucketId(int number) {
+        int serial = (int) charter.generation() * MAX_BUCKET_NUMBERS + number;
+        // An odd factor keeps different serials apart, and spreads them so that a typo hits no other id.
+        int suffix = Long.hashCode(charter.documentHash()) + serial * 0x9e3779b1;
+        return buckets.get(number).declaredName() + "." + HexFormat.of().toHexDigits(suffix);
     }
 
     /** The row of each shard, in order of shard numbers. */

@@ -123,7 +123,8 @@ public final class Share {
                                 ? key
                                 : new Key(key.bucket() - former + numbers[former], key.bytes()));
             }
-            if (key.isHidden()) {
+            // A backup that was taken during a purge still has keys of the deleted bucket.
+            if (key.isHidden() || stored.get(former).isDeleted()) {
                 return Optional.empty();
             }
             throw new BackupFailure(

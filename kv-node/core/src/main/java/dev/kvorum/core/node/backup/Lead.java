@@ -145,7 +145,9 @@ final class Lead {
         Heading heading = manifest.heading();
         JobOrder.Selection keys = job().order().selection();
         if (keys != null
-                && manifest.buckets().stream().noneMatch(bucket -> bucket.name().equals(keys.bucket()))) {
+                && manifest.buckets().stream()
+                        .noneMatch(
+                                bucket -> !bucket.isDeleted() && bucket.name().equals(keys.bucket()))) {
             fail(new Setback(
                     Setback.BUCKET_UNKNOWN, "backup " + heading.ref().id() + " has no bucket " + keys.bucket()));
             return;

@@ -75,6 +75,7 @@ final class ObjectRouting implements LocalObjects.Listener {
     @Override
     public void onStoring(Key key, KvObject object) {
         machine.removal.onStoring(key, object);
+        machine.purge.onStoring(key, object);
     }
 
     @Override
@@ -87,6 +88,7 @@ final class ObjectRouting implements LocalObjects.Listener {
             case AfterStore.CountFetched(long fetchId) -> machine.repair.onFetchedMerged(fetchId);
             case AfterStore.CountSwept(long stepId) -> machine.removal.steps.onDurable(stepId);
             case AfterStore.CountLed(long id) -> machine.leaders.onDurable(id);
+            case AfterStore.CountPurged() -> machine.purge.onKeyDone();
         }
     }
 
@@ -99,6 +101,7 @@ final class ObjectRouting implements LocalObjects.Listener {
             case AfterStore.CountFetched(long fetchId) -> machine.repair.onFailed(fetchId);
             case AfterStore.CountSwept(long stepId) -> machine.removal.steps.onFailed(stepId);
             case AfterStore.CountLed(long id) -> machine.leaders.onNotDurable(id);
+            case AfterStore.CountPurged() -> machine.purge.onKeyFailed();
             case AfterStore.CountSelf(long operationId) -> machine.coordinator.onWriteNotDurable(operationId);
         }
     }

@@ -35,6 +35,7 @@ import dev.kvorum.core.leader.Leaders;
 import dev.kvorum.core.rebalance.Departures;
 import dev.kvorum.core.rebalance.Strays;
 import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.removal.BucketPurge;
 import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.removal.Removal;
 import dev.kvorum.core.repair.MissingShards;
@@ -87,6 +88,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     private final Settling settling;
     final Hints hints;
     final Removal removal;
+    final BucketPurge purge;
     final Strays strays;
     final Leaders leaders;
     final Watching watching;
@@ -115,6 +117,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         missingShards = repair.missingShards();
         settling = new Settling(here, this::hasEarlierWork, objects, replica);
         removal = new Removal(here, objects, settling, repair, leaders);
+        purge = new BucketPurge(here, objects, settling);
         departures = new Departures(here, settling, lane, strays);
         watching = new Watching(here, leaders);
         messages = new MessageRouting(this);
@@ -295,6 +298,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         replica.onScanned(page);
         repair.onScanned(page);
         removal.onScanned(page);
+        purge.onScanned(page);
         strays.onScanned(page);
         watching.onScanned(page);
     }
@@ -303,6 +307,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         replica.onScanFailed(scanId);
         repair.onFailed(scanId);
         removal.onScanFailed(scanId);
+        purge.onScanFailed(scanId);
         strays.onScanFailed(scanId);
         watching.onScanFailed(scanId);
     }
@@ -336,6 +341,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         hints.onTick();
         repair.onTick();
         removal.onTick();
+        purge.onTick();
         departures.onTick();
         strays.onTick();
         watching.onTick();
@@ -396,6 +402,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         coordinator.onEntryChanged(shard);
         repair.onEntryChanged(shard);
         removal.onEntryChanged(shard);
+        purge.onEntryChanged(shard);
     }
 
     private void reconsiderView() {

@@ -157,10 +157,11 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
             return;
         }
         Row row = observed().rowAt(page.reached());
-        Failed refusal = refusal(row, page.ageMs(nowMs));
+        BucketSettings bucket = settings(page.rest().bucket());
+        Failed refusal = bucket.isDeleted() ? Failed.deleted(bucket) : refusal(row, page.ageMs(nowMs));
         if (refusal != null) {
             end(page, new Listing.Unavailable(refusal), out);
-        } else if (settings(page.rest().bucket()).isLed() && !page.isFlushed()) {
+        } else if (bucket.isLed() && !page.isFlushed()) {
             flush(nowMs, page, row, out);
         } else {
             ask(nowMs, page, row, out);

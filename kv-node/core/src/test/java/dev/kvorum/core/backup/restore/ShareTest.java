@@ -102,6 +102,15 @@ class ShareTest {
         assertThat(share.content()).isNotEqualTo(new Share(document(DEFAULT), SELF).content());
     }
 
+    @Test
+    void theKeysOfADeletedBucketDoNotReachALaterOneOfItsName() {
+        var stored = new Manifest(MANIFEST.heading(), List.of(DEFAULT, CARTS.deleted(), CARTS), MANIFEST.ranges());
+        var keys = new Share(document(CARTS, DEFAULT).from(Share.originOf(stored)), SELF).renumbering(stored);
+
+        assertThat(keys.apply(new Key(1, NAME))).isEmpty();
+        assertThat(keys.apply(new Key(2, NAME))).contains(new Key(1, NAME));
+    }
+
     private static Bootstrap document(BucketSettings... buckets) {
         var node = new RingNode(SELF, "node", "zone", 1, "127.0.0.1", new Ports(1, 2, 3, 4, 5));
         return new Bootstrap(

@@ -134,6 +134,10 @@ public final class BlockedCall {
         client.broker.onBlocked(client.id, connection.userName(), command.topics());
     }
 
+    int bucket() {
+        return command.topics().getFirst().bucket();
+    }
+
     boolean hasJoined() {
         return command.hasJoined();
     }

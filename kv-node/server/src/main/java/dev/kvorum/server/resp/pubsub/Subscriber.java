@@ -12,6 +12,7 @@ import dev.kvorum.server.memory.TopicMemory;
 import dev.kvorum.server.resp.connection.Listening;
 import dev.kvorum.server.resp.connection.PendingReply;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
 import io.vertx.core.Context;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
     private final TopicMemory.Share memory;
     private final Map<Topic.Kind, Set<Topic>> topics = new TreeMap<>();
     private @Nullable Runnable whenSynced;
+    private boolean isEnding;
 
     private Subscriber(RespConnection connection, NodeView node) {
         this.connection = connection;
@@ -124,7 +127,16 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
 
     @Override
     public void checkRights() {
-        if (!all().stream().allMatch(topic -> isAdmitted() && rights(topic).maySubscribe(topic))) {
+        if (blocked != null) {
+            deletion(blocked.bucket()).map(Answer::error).ifPresent(this::unblock);
+        }
+        Optional<String> deleted = all().stream()
+                .flatMap(topic -> deletion(topic.bucket()).stream())
+                .findFirst();
+        if (deleted.isPresent()) {
+            endOnce(deleted.get());
+        } else if (!all().stream()
+                .allMatch(topic -> isAdmitted() && rights(topic).maySubscribe(topic))) {
             connection.visitor().audit("subscribe", null, "forbidden");
             connection.abort();
         }
@@ -198,6 +210,19 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
 
     boolean isAdmitted() {
         return connection.visitor().verdict() == Verdict.ADMITTED;
+    }
+
+    private void endOnce(String error) {
+        if (!isEnding) {
+            isEnding = true;
+            stopWaiting();
+            connection.refuseAndEnd(error);
+        }
+    }
+
+    private Optional<String> deletion(int bucket) {
+        return Optional.ofNullable(Objects.requireNonNull(node.founded()).deletion(bucket))
+                .map(ErrorLines::of);
     }
 
     private ChannelRights rights(Topic topic) {
