@@ -160,7 +160,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
 
     /** Sets the memory to which requests are charged. Must be called before the first {@link #step}. */
     public void chargeTo(NodeMemory memory) {
-        here.charges.limitTo(memory);
+        here.charges.limitTo(memory, links::isBehind);
     }
 
     /** The number of client requests that are not answered yet. */

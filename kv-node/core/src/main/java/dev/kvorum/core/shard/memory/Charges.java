@@ -1,5 +1,6 @@
 package dev.kvorum.core.shard.memory;
 
+import java.util.function.Predicate;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,11 +58,11 @@ public final class Charges {
     private final Map<Payer, Charge> charges = new HashMap<>();
     private final Map<QueueId, PriorityQueue<Waiter>> queues = new LinkedHashMap<>();
     private NodeMemory memory = NodeMemory.UNLIMITED;
-    private long lastNumber;
+    private Predicate<NodeId> isBehind = _ -> false; private long lastNumber;
     private int waiting;
 
-    /** Must be called before the first request. */
-    public void limitTo(NodeMemory shared) {
+    /** Must be called before the first request. Large requests wait while their receiver {@code lags}. */
+public void limitTo(NodeMemory shared, Predicate<NodeId> lags) { isBehind = lags;
         memory = shared;
     }
 
@@ -99,7 +100,7 @@ public final class Charges {
         charge.receiver = payer.receiver();
         boolean hasHadTurn = charge.bytes > (bytes <= NodeMemory.SMALL_BYTES ? 0 : NodeMemory.SMALL_BYTES);
         return (hasHadTurn || waiting == 0 || !queues.containsKey(QueueId.of(charge, bytes)))
-                && !memory.isBackedUp(payer.receiver(), bytes)
+                && !isBackedUp(payer.receiver(), bytes)
                 && (grow(charge, bytes) || (waiting == 0 && overdraw(charge)));
     }
 
@@ -128,7 +129,7 @@ public final class Charges {
         if (charge != null) {
             unload(charge);
         }
-        if (bytes <= FREE_BYTES || !memory.isBackedUp(target, bytes)) {
+        if (bytes <= FREE_BYTES || !isBackedUp(target, bytes)) {
             return true;
         }
         charge = chargeOf(payer);
@@ -171,7 +172,7 @@ public final class Charges {
     }
 
     private boolean mayStart(QueueId id, PriorityQueue<Waiter> queue) {
-        return !queue.isEmpty() && !memory.isBackedUp(id.receiver, queue.element().charge.wantedBytes);
+        return !queue.isEmpty() && !isBackedUp(id.receiver, queue.element().charge.wantedBytes);
     }
 
     /** Returns the queue whose first request is next in line for the overdraft. */
@@ -188,7 +189,9 @@ public final class Charges {
         return urgent;
     }
 
-    private Charge chargeOf(Payer payer) {
+    private boolean isBackedUp(@Nullable NodeId receiver, long bytes) { return memory.isBackedUp(receiver, bytes) || (receiver != null && bytes > NodeMemory.SMALL_BYTES && isBehind.test(receiver)); }
+
+private Charge chargeOf(Payer payer) {
         return charges.computeIfAbsent(payer, _ -> new Charge());
     }
 
