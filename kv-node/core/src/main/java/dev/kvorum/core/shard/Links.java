@@ -33,19 +33,19 @@ public final class Links {
     private static final int OWN_PAUSE_MS = 250;
 
     /** A peer that has not reached a probe after this long is still busy with the messages before it. */
-private static final int BEHIND_MS = 100;
+    private static final int BEHIND_MS = 100;
 
-private static final class Peer {
+    private static final class Peer {
         boolean open;
         boolean silent;
         Standing standing = Standing.STARTING;
         Pace pace = Pace.WARMING_UP;
         long waitingSinceMs = -1;
 
-/** When the probe {@link #timedId} was sent; -1 once it or a later one is answered. */
-long timedSinceMs = -1;
+        /** When the probe {@link #timedId} was sent; -1 once it or a later one is answered. */
+        long timedSinceMs = -1;
 
-long timedId;
+        long timedId;
     }
 
     private final LaneState here;
@@ -106,9 +106,15 @@ long timedId;
     }
 
     /** Whether the node lags behind this one's messages, many of which may lie in the buffers of the sockets. */
-public boolean isBehind(NodeId node) { long sinceMs = peer(node).timedSinceMs; return sinceMs >= 0 && here.nowMs() - sinceMs > BEHIND_MS; }
+    public boolean isBehind(NodeId node) {
+        long sinceMs = peer(node).timedSinceMs;
+        return sinceMs >= 0 && here.nowMs() - sinceMs > BEHIND_MS;
+    }
 
-public void onProbeAnswer(NodeId from, ProbeAnswer answer) { if (answer.id() >= peer(from).timedId) { peer(from).timedSinceMs = -1; }
+    public void onProbeAnswer(NodeId from, ProbeAnswer answer) {
+        if (answer.id() >= peer(from).timedId) {
+            peer(from).timedSinceMs = -1;
+        }
         here.clocks.onAnswer(from, here.nowMs(), answer.wallMs());
         become(peer(from), answer.standing(), answer.pace());
     }
@@ -208,8 +214,12 @@ public void onProbeAnswer(NodeId from, ProbeAnswer answer) { if (answer.id() >= 
         if (peer.waitingSinceMs < 0) {
             peer.waitingSinceMs = here.nowMs();
         }
-        long id = here.nextId(); if (peer.timedSinceMs < 0) { peer.timedSinceMs = here.nowMs(); peer.timedId = id; }
-here.send(node, new Probe(id, here.standing(), here.pace(), here.clocks.ownMs(here.nowMs())));
+        long id = here.nextId();
+        if (peer.timedSinceMs < 0) {
+            peer.timedSinceMs = here.nowMs();
+            peer.timedId = id;
+        }
+        here.send(node, new Probe(id, here.standing(), here.pace(), here.clocks.ownMs(here.nowMs())));
     }
 
     private Peer peer(NodeId node) {

@@ -1,11 +1,11 @@
 package dev.kvorum.core.leader;
 
-import dev.kvorum.core.lane.ReplicationMessage;
 import static dev.kvorum.core.leader.ReplicatedCallsTest.answer;
 import static dev.kvorum.core.leader.ReplicatedCallsTest.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.MemoryRedis;
+import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -124,14 +124,19 @@ class RequestMemoryTest {
     }
 
     @Test
-void aLargeAnswerWaitsUntilItsNodeHasWorkedOffEarlierMessages() { var nodes = open(ReplicatedCallsTest.LED);
-answer(nodes, call("SADD", "key", VALUE));
-nodes.lost = sent -> sent.from() == 2 && sent.message() instanceof ReplicationMessage.ProbeAnswer; nodes.run(250);
-long large = nodes.submit(2, call("SRANDMEMBER", "key", "-100"));
-assertThat(answer(nodes, call("SCARD", "key"))).isEqualTo(Answer.ONE); assertThat(nodes.isAnswered(large)).isFalse();
-nodes.lost = _ -> false; assertThat(nodes.reply(large).failure()).isNull(); }
+    void aLargeAnswerWaitsUntilItsNodeHasWorkedOffEarlierMessages() {
+        var nodes = open(ReplicatedCallsTest.LED);
+        answer(nodes, call("SADD", "key", VALUE));
+        nodes.lost = sent -> sent.from() == 2 && sent.message() instanceof ReplicationMessage.ProbeAnswer;
+        nodes.run(250);
+        long large = nodes.submit(2, call("SRANDMEMBER", "key", "-100"));
+        assertThat(answer(nodes, call("SCARD", "key"))).isEqualTo(Answer.ONE);
+        assertThat(nodes.isAnswered(large)).isFalse();
+        nodes.lost = _ -> false;
+        assertThat(nodes.reply(large).failure()).isNull();
+    }
 
-private ThreeLanes open(BucketSettings mode) {
+    private ThreeLanes open(BucketSettings mode) {
         var nodes = new ThreeLanes(mode);
         nodes.machine(0).chargeTo(memory);
         return nodes;

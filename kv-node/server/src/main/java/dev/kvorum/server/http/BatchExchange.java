@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One batch that waits for its results. Its operations begin in order, a few at a time, and never two on one key. They
@@ -50,6 +51,9 @@ final class BatchExchange {
     private int readBytes;
     private boolean beginning;
     private boolean late;
+
+    /** What all further reads get without being made, once there was no room for a value. */
+    private @Nullable ClientReply unread;
 
     BatchExchange(HttpServerRequest request, Batches door, List<BatchItem> items, ValueText.Form form) {
         this.request = request;
@@ -135,6 +139,8 @@ final class BatchExchange {
         };
         if (late) {
             sink.reply(TOO_LATE);
+        } else if (unread != null && item.operation().isRead()) {
+            sink.reply(unread);
         } else {
             submit(asked, sink);
         }
@@ -143,6 +149,7 @@ final class BatchExchange {
     /** The result, or an error in place of a value for which there is no room. That of a write is always kept. */
     private byte[] kept(BatchItem item, ClientReply reply) {
         if (reply instanceof ClientReply.Value && readBytes > READ_MOST_BYTES) {
+            unread = TOO_MUCH;
             return kept(item, TOO_MUCH);
         }
         byte[] result = item.result(reply, form);
@@ -151,7 +158,8 @@ final class BatchExchange {
         } else if (holding.tryResize(holding.bytes() + result.length)) {
             readBytes += result.length;
         } else {
-            return kept(item, ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, BodyReader.NO_ROOM.detail()));
+            unread = ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, BodyReader.NO_ROOM.detail());
+            return kept(item, unread);
         }
         return result;
     }

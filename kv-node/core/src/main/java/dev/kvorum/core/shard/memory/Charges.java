@@ -1,6 +1,5 @@
 package dev.kvorum.core.shard.memory;
 
-import java.util.function.Predicate;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,11 +58,13 @@ public final class Charges {
     private final Map<Payer, Charge> charges = new HashMap<>();
     private final Map<QueueId, PriorityQueue<Waiter>> queues = new LinkedHashMap<>();
     private NodeMemory memory = NodeMemory.UNLIMITED;
-    private Predicate<NodeId> isBehind = _ -> false; private long lastNumber;
+    private Predicate<NodeId> isBehind = _ -> false;
+    private long lastNumber;
     private int waiting;
 
     /** Must be called before the first request. Large requests wait while their receiver {@code lags}. */
-public void limitTo(NodeMemory shared, Predicate<NodeId> lags) { isBehind = lags;
+    public void limitTo(NodeMemory shared, Predicate<NodeId> lags) {
+        isBehind = lags;
         memory = shared;
     }
 
@@ -189,9 +191,12 @@ public void limitTo(NodeMemory shared, Predicate<NodeId> lags) { isBehind = lags
         return urgent;
     }
 
-    private boolean isBackedUp(@Nullable NodeId receiver, long bytes) { return memory.isBackedUp(receiver, bytes) || (receiver != null && bytes > NodeMemory.SMALL_BYTES && isBehind.test(receiver)); }
+    private boolean isBackedUp(@Nullable NodeId receiver, long bytes) {
+        return memory.isBackedUp(receiver, bytes)
+                || (receiver != null && bytes > NodeMemory.SMALL_BYTES && isBehind.test(receiver));
+    }
 
-private Charge chargeOf(Payer payer) {
+    private Charge chargeOf(Payer payer) {
         return charges.computeIfAbsent(payer, _ -> new Charge());
     }
 

@@ -233,7 +233,7 @@ public final class ManyKeysReply extends PendingReply {
         }
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
         PrimitiveIterator.OfInt places = IntStream.range(from, to).iterator();
-        Requests admitted = connection.loop().requests().admitted();
+        Requests admitted = this::submitUnlessInVain;
         Requests store = maySplitUnit() ? Portions.of(admitted, step -> take(places.nextInt(), step)) : admitted;
         connection.pipeline().submitProgram(request(steps.getFirst().key(), program), program.keys(), store, reply -> {
             while (places.hasNext()) {
@@ -241,6 +241,15 @@ public final class ManyKeysReply extends PendingReply {
                 take(place, reply instanceof ClientReply.Ran ran ? ran.steps().get(place - from) : reply);
             }
         });
+    }
+
+    /** A list of values that has failed reads no further portions. */
+    private void submitUnlessInVain(ClientRequest request, ReplySink sink) {
+        if (failure != null && readsValues()) {
+            sink.reply(failure);
+        } else {
+            connection.loop().requests().admitted().submit(request, sink);
+        }
     }
 
     private ClientRequest request(Key key, Operation operation) {
