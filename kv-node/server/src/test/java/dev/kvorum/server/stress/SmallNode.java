@@ -58,6 +58,7 @@ final class SmallNode implements AutoCloseable {
                         "KVORUM_REQUEST_TIMEOUT_MS",
                         System.getProperty("kvorum.stress.timeoutMs", "5000")));
         process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     }
 
     RingNode inRing() throws IOException {

@@ -179,6 +179,9 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
         if (standing.refusal() != null || ageMs <= config.patienceMs()) {
             return standing.refusal();
         }
+        if (reads >= READS_MOST / 2) {
+            return Failed.notApplied(ErrorCode.OVERLOADED, "other scans keep the replicas busy: ask again later");
+        }
         return Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "too few replicas of shard " + row.shard() + " answer");
     }
 

@@ -38,6 +38,7 @@ public final class RespLoop {
     private final RequestMeter meter;
     private final InputBuffer.Shared shared = new InputBuffer.Shared();
     private final Set<RespConnection> connections = new LinkedHashSet<>();
+    private final Set<Object> walks = new LinkedHashSet<>();
     private List<RespConnection> toFlush = new ArrayList<>();
     private List<RespConnection> flushing = new ArrayList<>();
     private @Nullable Context context;
@@ -96,6 +97,11 @@ public final class RespLoop {
 
     public InputBuffer.Shared shared() {
         return shared;
+    }
+
+    /** The commands that are walking over a whole bucket, the oldest first. */
+    public Set<Object> walks() {
+        return walks;
     }
 
     public Set<RespConnection> connections() {

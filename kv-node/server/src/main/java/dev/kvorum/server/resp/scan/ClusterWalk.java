@@ -18,6 +18,7 @@ import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.value.Options;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -45,6 +46,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
 
     private static final int NAME_OVERHEAD_BYTES = 32;
     private static final int DELETIONS_AT_ONCE = 128;
+    private static final int MAX_LONG_WALKS = 4;
     private static final ScanPosition START = ScanPosition.before(0);
 
     @Override
@@ -74,7 +76,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
     /** Counts the keys of the slots {@code first} to {@code last}. */
     public Future<Long> count(int first, int last) {
         AtomicLong counted = new AtomicLong();
-        return each(
+        return read(
                         ScanPosition.before(first),
                         visible.commonPrefix(),
                         found -> live(found).map(keys -> {
@@ -91,7 +93,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
         Glob glob = new Glob(pattern, Key.MAX_BYTES);
         Holding holding = new Holding(connection.loop().budget().clients());
         List<byte[]> names = new ArrayList<>();
-        return each(
+        return read(
                         START,
                         prefixOf(pattern),
                         found -> live(found).map(keys -> {
@@ -168,6 +170,24 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
         Promise<ScanPosition> ended = Promise.promise();
         walkOn(from, prefix, goesOn, ended);
         return ended.future();
+    }
+
+    /** Like {@link #each}. Walks slow each other down, so only a loop's oldest may outlast the request timeout. */
+    private Future<ScanPosition> read(ScanPosition from, byte[] prefix, Function<Found, Future<Boolean>> goesOn) {
+        Set<Object> walks = connection.loop().walks();
+        Object walk = new Object();
+        walks.add(walk);
+        long longFromMs = Clock.nowMs() + connection.loop().config().requestTimeoutMs();
+        return each(from, prefix, found -> {
+                    boolean mayGoOn = found.reached().isEnd()
+                            || Clock.nowMs() < longFromMs
+                            || walks.stream().limit(MAX_LONG_WALKS).anyMatch(walk::equals);
+                    return mayGoOn
+                            ? goesOn.apply(found)
+                            : Future.failedFuture(
+                                    new Refusal("BUSY overloaded other commands walk over whole buckets"));
+                })
+                .andThen(_ -> walks.remove(walk));
     }
 
     /** One promise serves all pages, because a chain of futures would grow with the bucket. */
