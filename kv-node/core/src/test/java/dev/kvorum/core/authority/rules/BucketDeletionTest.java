@@ -48,6 +48,15 @@ class BucketDeletionTest {
     }
 
     @Test
+    void aDeletionFencesTheNodesThatHaveNotHeardOfIt() {
+        long before = cluster.state.epoch();
+
+        cluster.apply(deletion(1));
+
+        assertThat(cluster.state.shards()).allMatch(shard -> shard.epoch() > before);
+    }
+
+    @Test
     void aDeletionFreesAPlace() {
         Draft draft = new Draft(cluster.state);
         while (draft.buckets.size() < AuthorityState.MOST_BUCKETS) {
