@@ -101,7 +101,11 @@ final class BatchExchange {
         long bytes = items.stream()
                 .mapToLong(item -> Gate.bytesOf(item.target().key(), item.operation()))
                 .sum();
-        if (!holding.tryResize(bytes)) {
+        // The values of a batch may all be in flight at once, and forwarding, journals and replicas copy them.
+        long valueBytes =
+                items.stream().mapToLong(item -> item.operation().sizeBytes()).sum();
+        long copiedBytes = Math.min(3 * valueBytes, door.config().budget().commandBytes() / 4);
+        if (!holding.tryResize(bytes + copiedBytes)) {
             throw new Refused(BodyReader.NO_ROOM);
         }
     }

@@ -63,6 +63,9 @@ public final class JsonDocument {
      * read them as other characters, so that different keys could become one.
      */
     public static byte[] strictUtf8(byte[] json) {
+        if (isAscii(json)) {
+            return json;
+        }
         Charset encoding = encoding(json);
         try {
             String text = encoding.newDecoder().decode(ByteBuffer.wrap(json)).toString();
@@ -74,6 +77,16 @@ public final class JsonDocument {
         } catch (CharacterCodingException broken) {
             throw new InvalidJson("the body is no JSON: it is not valid " + encoding);
         }
+    }
+
+    /** Such bytes need no decoding, which would copy them three times. */
+    private static boolean isAscii(byte[] json) {
+        for (byte each : json) {
+            if (each <= 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static byte[] withoutMark(String text) {

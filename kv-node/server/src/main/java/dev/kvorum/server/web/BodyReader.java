@@ -98,7 +98,7 @@ public final class BodyReader {
 
     /** Makes room for a body of this size. If the node has none, refuses the request and returns false. */
     private boolean grow(int length) {
-        int charge = WebMemory.MESSAGE_BYTES + length;
+        int charge = WebMemory.MESSAGE_BYTES + length + (memory == null ? 0 : memory.parsingBytes(length));
         if (memory != null && !memory.addToBodies(charge - chargedBytes)) {
             finish();
             refused.accept(new Refused(NO_ROOM));

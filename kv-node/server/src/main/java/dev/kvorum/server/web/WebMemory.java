@@ -1,5 +1,6 @@
 package dev.kvorum.server.web;
 
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
 import io.netty.channel.Channel;
@@ -81,6 +82,11 @@ final class WebMemory {
     /** Asks for more memory for bodies, before it is allocated. A negative number gives memory back. */
     boolean addToBodies(int bytes) {
         return closed || bodies.tryResizeFully(bodies.bytes() + bytes);
+    }
+
+    /** What a body that is longer than any value is charged for the copies that its parsing makes. */
+    int parsingBytes(int bodyBytes) {
+        return (int) Math.clamp(3L * (bodyBytes - 2 * BucketTraits.PAIR_MOST_BYTES), 0, budget.commandBytes() / 4);
     }
 
     /** Whether a large answer to a read may be kept. One always may while memory is to spare, whatever its size. */
