@@ -26,7 +26,7 @@ final class Events {
                 events.notices.addAll(
                         of(step.key(), step.operation(), ran.steps().get(at)));
             }
-        } else if (reply instanceof ClientReply.Written written) {
+        } else if (reply instanceof ClientReply.Written written && !key.isHidden()) {
             events.onWritten(key, operation.plain(), written);
         } else {
             return reply.notices();

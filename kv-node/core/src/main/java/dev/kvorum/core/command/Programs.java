@@ -4,7 +4,9 @@ import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestCodec;
 import dev.kvorum.core.request.RequestId;
@@ -20,6 +22,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,11 @@ public final class Programs {
 
     /** A receipt is one object, which replicas accept only up to {@link Limits#OBJECT_MOST_BYTES}. */
     private static final int RECEIPT_MOST_BYTES = Limits.OBJECT_MOST_BYTES / 2;
+
+    /** A fingerprint that no request has, without a reply. Older releases take it for another request's receipt. */
+    private static final byte[] RELEASED = new byte[Long.BYTES];
+
+    private static final long RELEASED_MS = 60_000;
 
     /**
      * The times of the shard.
@@ -98,7 +106,17 @@ public final class Programs {
         }
     }
 
-    private static @Nullable Key receiptKey(ClientRequest request) {
+    /**
+     * The request that gives up the receipt of an answered request whose id the node has made itself. An attempt may
+     * still be on its way through a former leader, so a few bytes stay to refuse it, until a sweep removes them.
+     */
+    public static ClientRequest release(ClientRequest answered) {
+        var put = new Operation.Put(Kind.BYTES, "", RELEASED, new Expiry.After(RELEASED_MS), new Condition.Present());
+        return new ClientRequest(
+                Objects.requireNonNull(receiptKey(answered)), put, answered.levels(), null, 0, answered.timeoutMs());
+    }
+
+    static @Nullable Key receiptKey(ClientRequest request) {
         RequestId id = request.id();
         return id == null || request.operation().isRead() ? null : request.key().hidden(id.identity());
     }
@@ -186,10 +204,17 @@ public final class Programs {
     /** A failed condition gets a receipt too. Otherwise a delayed first attempt could succeed after the "no". */
     private static Done applyOnce(ClientRequest request, Key receipt, Draft draft, LeaderKeys keys, Times times) {
         long fingerprint = RequestCodec.fingerprint(request);
+        if (keys.stored(receipt).valueBytes() == RELEASED.length) {
+            return unchanged(Receipts.MISMATCH);
+        }
         Sibling found = keys.object(receipt).newest(keys.nowMs);
         if (found != null) {
             WireReader in = new WireReader(found.value());
-            return unchanged(in.getLong() == fingerprint ? RequestCodec.readReply(in) : Receipts.MISMATCH);
+            boolean isSame = in.getLong() == fingerprint;
+            ClientReply former = RequestCodec.readReply(in);
+            if (!watchesAgain(request, former)) {
+                return unchanged(isSame ? former : Receipts.MISMATCH);
+            }
         }
         Done done = apply(request, draft, keys, times);
         if (request.operation() instanceof Operation.Call && draft.wouldBlock()) {
@@ -206,6 +231,17 @@ public final class Programs {
             done.changed().put(receipt, keys.holding(keys.stamped(edit)));
         }
         return done;
+    }
+
+    /**
+     * A broken watch has applied nothing, and stays broken for a delayed attempt. So the next attempt may run, also
+     * with other steps. One that watches nothing may only have lost its {@code WATCH} with its connection.
+     */
+    private static boolean watchesAgain(ClientRequest request, ClientReply former) {
+        return former instanceof ClientReply.Ran ran
+                && ran.end() == ClientReply.Ran.End.WATCH_BROKEN
+                && request.operation() instanceof Operation.Program program
+                && !program.watched().isEmpty();
     }
 
     private static Done unchanged(ClientReply reply) {

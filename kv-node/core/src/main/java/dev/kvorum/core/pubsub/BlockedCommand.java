@@ -138,6 +138,13 @@ public final class BlockedCommand {
         }
     }
 
+    /** Whether a try with an id has left a receipt. No later try has that id. */
+    public static boolean leavesReceipt(ClientReply reply) {
+        return reply instanceof ClientReply.Answered it
+                && !it.answer().equals(Answer.NIL)
+                && !it.answer().equals(Answer.NIL_ARRAY);
+    }
+
     public Next next(long nowMs) {
         if (end != null) {
             return end;

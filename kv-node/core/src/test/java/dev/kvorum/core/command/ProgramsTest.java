@@ -143,6 +143,43 @@ class ProgramsTest {
     }
 
     @Test
+    void attemptWithANewerWatchRunsOnceAndEarlierOnesNever() {
+        List<Step> steps = List.of(new Step(B, INCREMENT));
+        ClientRequest first = once("ann", new Operation.Program(steps, watchA(), OnUnmet.GO_ON));
+        run(INCREMENT);
+        ClientReply broken = run(first);
+        assertThat(run(first)).isEqualTo(broken);
+        assertThat(run(once("ann", new Operation.Program(steps, List.of(), OnUnmet.GO_ON))))
+                .isEqualTo(broken);
+
+        List<Step> recomputed = List.of(new Step(B, new Operation.Add(2)));
+        ClientReply done = run(once("ann", new Operation.Program(recomputed, watchA(), OnUnmet.GO_ON)));
+        assertThat(done)
+                .isInstanceOfSatisfying(Ran.class, ran -> assertThat(ran.end()).isEqualTo(Ran.End.DONE));
+        assertThat(run(once("ann", new Operation.Program(recomputed, watchA(), OnUnmet.GO_ON))))
+                .isEqualTo(done);
+        assertThat(run(first)).isEqualTo(Receipts.MISMATCH);
+    }
+
+    @Test
+    void releasedReceiptDropsItsReplyAndStillStopsADelayedAttempt() {
+        run(LOCK);
+        ClientRequest take = once("ann", new Operation.WithPrevious(new Operation.Delete(Condition.NONE)));
+        run(take);
+        ClientRequest release = Programs.release(take);
+        assertThat(object(release.key()).valueBytes()).isGreaterThan(10_000);
+        assertThat(Events.of(release.key(), release.operation(), run(release))).isEmpty();
+        assertThat(object(release.key()).sizeBytes()).isLessThan(100);
+        hlc = Hlc.plus(hlc, 60_001);
+        assertThat(object(release.key()).deadSinceMs()).isLessThan(Hlc.millis(hlc));
+        assertThat(run(take)).isEqualTo(Receipts.MISMATCH);
+    }
+
+    private List<Watched> watchA() {
+        return List.of(Watched.of(A, (ClientReply.Value) run(READ)));
+    }
+
+    @Test
     void programBeyondALimitChangesNothing() {
         run(many(0, 100, LOCK));
         run(many(100, 200, LOCK));

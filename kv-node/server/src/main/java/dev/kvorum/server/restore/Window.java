@@ -5,6 +5,7 @@ import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.restore.Rewrite;
 import dev.kvorum.core.backup.restore.Tally;
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
@@ -47,8 +48,11 @@ final class Window {
         openBytes += request.operation().sizeBytes();
     }
 
-    ClientReply ask(ClientRequest request) {
-        return await(send(request));
+    ClientReply askOnce(ClientRequest request) {
+        ClientReply reply = await(send(request));
+        // If this fails, the receipt expires.
+        requests.submit(Programs.release(request), _ -> {});
+        return reply;
     }
 
     void count(Tally more) {

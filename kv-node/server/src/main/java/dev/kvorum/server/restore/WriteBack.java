@@ -88,7 +88,7 @@ public final class WriteBack {
             case Rewrite.Single(Operation.Put put) -> window.add(request(key, put, into));
             case Rewrite.Paged(Operation.Put put) ->
                 window.count(new PagedCopy(key, put, pages, random.nextLong())
-                        .run(program -> window.ask(once(program, into))));
+                        .run(program -> window.askOnce(once(program, into))));
         }
     }
 

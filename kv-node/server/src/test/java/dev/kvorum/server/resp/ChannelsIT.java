@@ -98,6 +98,14 @@ class ChannelsIT extends RespTalk {
         }
     }
 
+    @Test
+    void blockingPopReleasesItsReceipt() {
+        fixture.node.defaultBucket(BucketSettings.led("default"));
+        assertThat(replies("RPUSH jobs a; BLPOP jobs 0")).endsWith("$1 a");
+        assertThat(fixture.requests.last())
+                .matches(last -> last != null && last.key().isHidden(), "is for the receipt");
+    }
+
     private void allow(String prefix) {
         List<Right> onKeys = List.of(new Right("orders", prefix, List.of(Access.READ)));
         fixture.node.users(FakeUsers.of(FakeUsers.user("shop", new Rights("orders", onKeys, AdminRole.NONE, 0))));

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 /** Runs one {@link BlockedCommand} on its connection's event loop. */
 public final class BlockedCall {
     private static final SecureRandom IDS = new SecureRandom();
+    private static final int RELEASE_ATTEMPTS = 3;
+    private static final int RELEASE_AGAIN_MS = 1_000;
 
     private final Subscriber client;
     private final RespConnection connection;
@@ -200,8 +202,20 @@ public final class BlockedCall {
         long startNs = System.nanoTime();
         connection.loop().requests().submit(request, reply -> {
             connection.loop().meter().finished(request.operation(), reply, startNs, System.nanoTime());
+            if (id != null && BlockedCommand.leavesReceipt(reply)) {
+                release(Programs.release(request), RELEASE_ATTEMPTS);
+            }
             command.onReply(Clock.nowMs(), reply);
             drive();
+        });
+    }
+
+    /** The receipt holds the popped element, and would keep it on the disks until it expires. */
+    private void release(ClientRequest release, int attempts) {
+        connection.loop().requests().submit(release, reply -> {
+            if (reply.failure() != null && attempts > 1) {
+                client.context().owner().setTimer(RELEASE_AGAIN_MS, due -> release(release, attempts - 1));
+            }
         });
     }
 
