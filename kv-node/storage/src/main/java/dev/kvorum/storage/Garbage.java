@@ -11,6 +11,7 @@ final class Garbage {
     static final long LEAST_BYTES = 32 << 20;
 
     private static final int TABLES_PER_GARBAGE = 4;
+    private static final int TABLES_PER_URGENT_GARBAGE = 64;
 
     /**
      * The levels above the last hold about a ninth of the data, and level 0 and level 1 up to this much. Once so much
@@ -24,10 +25,24 @@ final class Garbage {
 
     private final LongAdder bytes = new LongAdder();
     private long countedFromBytes;
+    private boolean hasFailed;
+
+    /** Whether the tables may hold deleted values that are not counted, such as those from before the open. */
+    private boolean hasUncounted = true;
 
     /** May be called from any thread. */
     void add(long deletedBytes) {
         bytes.add(deletedBytes);
+    }
+
+    long bytes() {
+        return bytes.sum();
+    }
+
+    /** Called when the compaction has failed, so that it is due again. */
+    void putBack(long takenBytes) {
+        bytes.add(takenBytes);
+        hasFailed = true;
     }
 
     /**
@@ -37,9 +52,32 @@ final class Garbage {
      */
     boolean takeIfDue(long tableBytes, long writtenBytes) {
         long counted = bytes.sum();
-        boolean isDue = counted >= Math.max(LEAST_BYTES, tableBytes / TABLES_PER_GARBAGE);
+        boolean isDue = hasFailed || counted >= Math.max(LEAST_BYTES, tableBytes / TABLES_PER_GARBAGE);
+        hasFailed = false;
         if (isDue || writtenBytes - countedFromBytes > UPPER_BYTES + tableBytes / TABLES_PER_UPPER) {
             bytes.add(-counted);
+            countedFromBytes = writtenBytes;
+            hasUncounted = !isDue;
+        }
+        return isDue;
+    }
+
+    /**
+     * The same on a full disk, where no further writes bring compactions about. There, overwritten values and the
+     * logs matter too.
+     *
+     * @param lackingBytes how much must be freed for writes to return
+     */
+    boolean takeIfUseful(long tableBytes, long writtenBytes, long lackingBytes) {
+        long counted = bytes.sum();
+        boolean isDue = hasFailed
+                || hasUncounted
+                || writtenBytes - countedFromBytes > Math.max(lackingBytes, tableBytes / TABLES_PER_GARBAGE)
+                || counted > Math.min(lackingBytes, tableBytes / TABLES_PER_URGENT_GARBAGE);
+        if (isDue) {
+            bytes.add(-counted);
+            hasUncounted = false;
+            hasFailed = false;
             countedFromBytes = writtenBytes;
         }
         return isDue;

@@ -1,5 +1,6 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.storage.commit.AwaitedCommit;
@@ -320,6 +321,10 @@ public final class NodeStorage implements AutoCloseable {
     /** Whether free disk space is below the reserve. Client writes are refused until space is freed. */
     public boolean full() {
         return open.space().full();
+    }
+
+    public Room room() {
+        return open.space().room();
     }
 
     /**

@@ -190,7 +190,7 @@ public final class Upkeep {
             whileOpen(() -> deleteTables(slots));
         }
         if (deleted.stream().anyMatch(slots -> sizeBytes(slots) > 0)) {
-            whileOpen(open.store()::flush);
+            whileOpen(this::flush);
         }
         int compacted = 0;
         IOException failed = null;
@@ -210,8 +210,16 @@ public final class Upkeep {
         return compacted;
     }
 
+    /** A flush begins a new log. If that finds no space, RocksDB refuses all writes until it is opened again. */
+    private void flush() throws RocksDBException, IOException {
+        if (open.space().isExhausted()) {
+            throw new IOException("too little room to flush");
+        }
+        open.store().flush();
+    }
+
     private void deleteTables(SlotRange slots) throws IOException {
-        if (open.store().hasTablesWithin(slots)) {
+        if (open.store().hasTablesWithin(slots) && !open.space().isExhausted()) {
             var awaited = new AwaitedCommit("the deletion of tables");
             var change = new Change.FreeSlots(slots.first(), slots.end());
             awaited.await(committer.submitAnyway(new WriteOp(change, Durability.FSYNC, 0, awaited)));
@@ -236,13 +244,25 @@ public final class Upkeep {
     public void reclaimDeleted() throws IOException {
         whileOpen(() -> {
             long tableBytes = open.store().tableBytes();
-            if (garbage.takeIfDue(tableBytes, committer.stats().bytes()) || garbage.purged.takeIfDue(tableBytes)) {
+
+            long writtenBytes = committer.stats().bytes();
+            long deletedBytes = garbage.bytes();
+            long lackingBytes = open.space().reserveBytes() - open.space().freeBytes();
+            boolean isDue = lackingBytes > 0
+                    ? !open.space().isExhausted() && garbage.takeIfUseful(tableBytes, writtenBytes, lackingBytes)
+                    : garbage.takeIfDue(tableBytes, writtenBytes);
+            if (isDue || (!open.space().isExhausted() && garbage.purged.takeIfDue(tableBytes))) {
                 try {
-                    open.store().flush();
+                    flush();
+                    if (lackingBytes > 0) {
+                        open.sink().room().lendReserve(deletedBytes);
+                    }
                     open.store().compact(SlotRange.ALL);
                 } catch (RocksDBException failure) {
-                    garbage.add(Math.max(Garbage.LEAST_BYTES, tableBytes));
+                    garbage.putBack(deletedBytes);
                     throw failure;
+                } finally {
+                    open.sink().room().keepReserve();
                 }
             }
         });

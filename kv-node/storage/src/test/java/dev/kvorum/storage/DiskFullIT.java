@@ -1,6 +1,7 @@
 package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kvorum.core.ring.Durability;
@@ -11,6 +12,8 @@ import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.RecordedAnswers;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
+import dev.kvorum.storage.files.IdentityFile;
+import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.storage.rocks.StorageConfig;
 import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
@@ -81,6 +84,7 @@ class DiskFullIT {
         try (NodeStorage storage = open(new Volume(mounted), RESERVE)) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
             fill(64);
+            assertThatIOException().isThrownBy(() -> storage.upkeep().reclaim(List.of(SlotRange.ALL)));
             await(() -> storage.full() && storage.metrics().freeBytes() == 0);
             assertThat(storage.submit(write(21))).isEqualTo(Submitted.DISK_FULL);
             assertThat(storage.group(1).store(new Order(1, answers), new byte[100_000], 1, List.of()))
@@ -194,24 +198,69 @@ class DiskFullIT {
         return group;
     }
 
+    /** Without a reserve nothing warns the committer, as when the space goes between its check and its write. */
     @Test
-    void aWriteThatTheDiskRefusedBreaksTheStorageAndARestartFindsAllThatWasAcknowledged() throws Exception {
+    void aWriteThatMeetsTheLastByteWaitsForRoom() throws Exception {
+        Volume volume = new Volume(mounted);
+        // With small memtables each write begins a new log, and only the committer's check protects that.
+        StorageConfig config = volume.config().with(NONE).with(StorageConfig.Memory.DEFAULT);
+        try (NodeStorage storage = Volume.storage(NodeStorage.open(config))) {
+            Volume.write(storage, 1, 20, Durability.FSYNC);
+            Path ballast = fill(64);
+
+            // This is more than RocksDB has allocated for its log in advance.
+            storage.group(1).store(new Order(1, answers), new byte[6 * MIB], 1, List.of());
+            await(() -> storage.full() || storage.broken().isPresent());
+            assertThat(storage.broken()).isEmpty();
+            Volume.assertHolds(storage, 1, 20);
+
+            Files.delete(ballast);
+            await(() -> !storage.full());
+            answers.await(1);
+            assertThat(answers.failed()).isEmpty();
+            Volume.write(storage, 21, 40, Durability.FSYNC);
+        }
+        assertCleanUpTo(volume, 40);
+    }
+
+    @Test
+    void aStopWhileAWriteWaitsForRoomLosesNothingThatWasAcknowledged() throws Exception {
         Volume volume = new Volume(mounted);
         Path ballast;
-        long acknowledged;
         try (NodeStorage storage = open(volume, NONE)) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
-            ballast = fill((int) (Files.getFileStore(mounted).getUsableSpace() / MIB));
-            acknowledged = writeUntilBroken(storage);
-            assertThat(storage.broken()).isPresent();
-            assertThat(storage.submit(write(9))).isEqualTo(Submitted.BROKEN);
-            assertThat(answers.failed()).isNotEmpty();
+            ballast = fill(64);
+            storage.upkeep().raiseFormat(IdentityFile.FORMAT);
+            storage.group(1).store(new Order(1, answers), new byte[6 * MIB], 1, List.of());
+            await(storage::full);
         }
+        assertThat(answers.failed()).isNotEmpty();
+        assertThat(IdentityFile.format(new StoreFiles(volume.config().dataDir()).identity()))
+                .isEqualTo(IdentityFile.FORMAT);
         Files.delete(ballast);
-        Recovery verdict = NodeStorage.open(volume.config());
+        assertCleanUpTo(volume, 20);
+    }
+
+    private static void assertCleanUpTo(Volume volume, long last) {
+        Recovery verdict = volume.recover();
         assertThat(verdict).isInstanceOf(Recovery.Clean.class);
         try (NodeStorage storage = Volume.storage(verdict)) {
-            Volume.assertHolds(storage, 1, acknowledged);
+            Volume.assertHolds(storage, 1, last);
+        }
+    }
+
+    /** A restart forgets how much was deleted. If that is known, the tables may be larger than the free space. */
+    @ParameterizedTest
+    @CsvSource({"0, 23", "19, 8"})
+    void deletedValuesGiveTheirSpaceBackOnAFullDisk(long countedMib, int freeMib) throws Exception {
+        try (NodeStorage storage = open(withTwentyMegabytesInTheLastLevel(), RESERVE)) {
+            fill((int) (Files.getFileStore(mounted).getUsableSpace() / MIB) - freeMib);
+            await(storage::full);
+            drop(storage, SlotRange.ALL);
+            storage.upkeep().onDeleted(countedMib * MIB);
+            storage.upkeep().reclaimDeleted();
+            assertThat(storage.metrics().tableBytes()).isLessThan(MIB);
+            await(() -> !storage.full());
         }
     }
 
@@ -229,17 +278,6 @@ class DiskFullIT {
         try (NodeStorage storage = Volume.storage(verdict)) {
             Volume.assertHolds(storage, 1, 20);
         }
-    }
-
-    private long writeUntilBroken(NodeStorage storage) {
-        long last = 20;
-        while (answers.failed().isEmpty()) {
-            if (storage.submit(write(last + 1)) == Submitted.ACCEPTED) {
-                answers.await(1);
-                last += answers.failed().isEmpty() ? 1 : 0;
-            }
-        }
-        return last;
     }
 
     private WriteOp write(long number) {

@@ -211,4 +211,17 @@ class UpkeepIT {
             assertThat(next.upkeep().deleteFormer()).isEqualTo(objects > 0);
         }
     }
+
+    @Test
+    void fullDiskIsCompactedOnlyIfThatMayHelp() {
+        Garbage garbage = new Garbage();
+        assertThat(garbage.takeIfUseful(6_400, 0, 10)).as("after the open").isTrue();
+        assertThat(garbage.takeIfUseful(6_400, 100, 10)).isFalse();
+        garbage.add(11);
+        assertThat(garbage.takeIfUseful(6_400, 100, 10)).as("after deletions").isTrue();
+        assertThat(garbage.takeIfUseful(6_400, 2_000, 10))
+                .as("after overwrites")
+                .isTrue();
+        assertThat(garbage.takeIfUseful(6_400, 2_000, 10)).isFalse();
+    }
 }

@@ -48,6 +48,12 @@ public final class Orphans {
         return key.isHidden() && PageId.named(key.bytes()) != null;
     }
 
+    /** Whether a changed object is an orphan list. Nothing else is stored after it has expired. */
+    static boolean isList(KvObject changed) {
+        Sibling value = changed.latest();
+        return value != null && value.expiresAtMs() == LONG_AGO_MS;
+    }
+
     /**
      * A hidden key that links the pages of a collection while a restore writes them. It expires if the restore dies,
      * and so takes them along. Only a program that begins with it may write both pages and a client's key.

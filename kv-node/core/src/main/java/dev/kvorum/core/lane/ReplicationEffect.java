@@ -32,7 +32,7 @@ public sealed interface ReplicationEffect {
      *
      * @param object {@link KvObject#ABSENT} to remove the key from the disk
      * @param hashChange to XOR into the key's leaf of the {@link HashTree}, atomically with the object
-     * @param deletedBytes about how much space the write frees, if it deletes or removes the key; otherwise 0
+     * @param deletedBytes about how much space the write frees, if that is worth a compaction; otherwise 0
      */
     record Store(long storeId, Key key, KvObject object, Durability durability, long hashChange, int deletedBytes)
             implements ReplicationEffect {}

@@ -191,11 +191,26 @@ public sealed interface ReplicationInput {
      */
     record WasAway() implements ReplicationInput {}
 
+    /** How much space a node's disk has left. With all but {@link #AMPLE} the disk counts as full. */
+    enum Room {
+        AMPLE,
+        /** Only the reserve is free. Clients may delete, and the node may fetch the writes that it has missed. */
+        RESERVE,
+        /** The rest of the reserve is needed for deletions and the compactions that follow them. */
+        LOW,
+        /** No object can be stored. */
+        NONE
+    }
+
     /** A change in whether the disk has room. */
     sealed interface OfRoom extends ReplicationInput {}
 
-    /** The disk ran full. */
-    record DiskFull() implements OfRoom {}
+    /** The disk ran full, or what is left of its reserve has changed. */
+    record DiskFull(Room room) implements OfRoom {
+        public DiskFull() {
+            this(Room.RESERVE);
+        }
+    }
 
     /** The disk has room again. */
     record DiskFreed() implements OfRoom {}

@@ -2,6 +2,7 @@ package dev.kvorum.core.leader;
 
 import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.command.Shrinking;
 import dev.kvorum.core.lane.Journal;
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
@@ -13,6 +14,7 @@ import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Key;
@@ -151,7 +153,7 @@ final class Leader {
         job.reply = done.reply();
         if (done.changed().isEmpty()) {
             confirms.await(job);
-        } else if (majority.lacksRoom() && !job.call.request().operation().isRead()) {
+        } else if (majority.lacksRoom() && !mayUseReserve(job, done)) {
             job.call.answer(Failed.notApplied(
                     ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full"));
         } else if (rounds.hasRoom()) {
@@ -168,6 +170,12 @@ final class Leader {
             return;
         }
         keys.release(job);
+    }
+
+    private boolean mayUseReserve(Job job, Programs.Done done) {
+        ClientRequest request = job.call.request();
+        return request.operation().isRead()
+                || (!here.disks.isExhausted() && Shrinking.holds(request, done.changed(), key -> keys.show(job, key)));
     }
 
     private List<Notice> expired(Job job, Programs.Done done, long nowMs) {

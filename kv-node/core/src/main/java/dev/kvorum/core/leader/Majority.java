@@ -95,9 +95,8 @@ final class Majority {
         return Math.min(row.toSeeAll(row.majority()), row.voters().size());
     }
 
-    /** Whether full disks would keep a write from being published. */
+    /** Whether a write could only be published into the reserve of a full disk. */
     boolean lacksRoom() {
-        return here.disks.isAnyFull(here.nowMs())
-                && (here.isDiskFull() || row.count(node -> !here.isDiskFull(node)) < row.majority());
+        return here.isDiskFull() || here.disks.blockMajority(row, here.view(), here.nowMs());
     }
 }

@@ -59,7 +59,7 @@ final class Publication implements LocalObjects.Task {
     }
 
     private void storeOwn() {
-        if (isStoring || isHeldHere() || here.isDiskFull()) {
+        if (isStoring || isHeldHere() || here.disks.isExhausted()) {
             return;
         }
         isStoring = true;

@@ -10,7 +10,7 @@ public enum Obstacle {
     REPLICA_MOVING,
     /** A replica cannot be reached, or does not answer reads at present. */
     REPLICA_AWAY,
-    /** The disk of a replica is full. */
+    /** A full replica has too little of its reserve left to take part. */
     REPLICA_FULL,
     /**
      * A replica refuses the requested horizon, because its own clock has not reached that time. So it is behind by more

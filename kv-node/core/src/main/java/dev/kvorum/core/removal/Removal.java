@@ -123,6 +123,8 @@ public final class Removal {
                         && (next < 0 || plan.begunMs() < plan(next).begunMs())) {
                     next = shard;
                 }
+            } else {
+                giveUp(shard);
             }
         }
         obstacles = found;
@@ -144,11 +146,15 @@ public final class Removal {
         Optional.ofNullable(obstacle == null ? plan.lastFailure : obstacle).ifPresent(found::add);
         // The first replica becomes the leader as soon as it is steady.
         boolean canFlush = !here.table().hasLeaderBucket() || leading.leads(shard);
-        return obstacle == null && canFlush && plan.hasRested(here.nowMs(), horizonMs);
+        boolean isUrgent =
+                here.entry(shard).replicas().stream().anyMatch(here::isDiskFull) && plan.mayHurry(here.nowMs());
+        return obstacle == null && canFlush && (isUrgent || plan.hasRested(here.nowMs(), horizonMs));
     }
 
+    /** Only the leader can flush. So it stands in for a first replica that has given up its homes as full. */
     private boolean leads(int shard) {
-        return here.entry(shard).replicas().getFirst().equals(here.self);
+        NodeId first = here.entry(shard).replicas().getFirst();
+        return first.equals(here.self) || (here.isDiskFull(first) && leading.leads(shard));
     }
 
     private @Nullable Obstacle obstacle(int shard) {
@@ -167,7 +173,7 @@ public final class Removal {
                 return Obstacle.REPLICA_AWAY;
             }
         }
-        return row.replicas().stream().anyMatch(here::isDiskFull) ? Obstacle.REPLICA_FULL : null;
+        return here.disks.isExhausted() ? Obstacle.REPLICA_FULL : null;
     }
 
     private void goOn(Sweep running) {
@@ -211,8 +217,15 @@ public final class Removal {
             abort(sweep);
         }
         if (!leads(shard)) {
-            plans.remove(shard);
+            giveUp(shard);
         }
+    }
+
+    private void giveUp(int shard) {
+        if (sweep != null && sweep.shard == shard) {
+            end();
+        }
+        plans.remove(shard);
     }
 
     public void onScanned(Scanned page) {
@@ -247,7 +260,11 @@ public final class Removal {
     public void onRefused(Refused refused) {
         fail(
                 refused.id(),
-                refused.reason() == Refused.Reason.CLOCK_BEHIND ? Obstacle.CLOCK_BEHIND : Obstacle.ATTEMPT_FAILED);
+                switch (refused.reason()) {
+                    case CLOCK_BEHIND -> Obstacle.CLOCK_BEHIND;
+                    case STORAGE_FULL -> Obstacle.REPLICA_FULL;
+                    default -> Obstacle.ATTEMPT_FAILED;
+                });
     }
 
     private void answer(NodeId leader, ReplicationMessage answer) {

@@ -78,6 +78,8 @@ public final class Steps {
         Step step = new Step(here.nextId(), leader, asked);
         if (!mayGoOn(asked)) {
             refuse(step, Refused.Reason.NOT_COMPLETE);
+        } else if (here.disks.isExhausted()) {
+            refuse(step, Refused.Reason.STORAGE_FULL);
         } else if (!here.clocks.isSure() || !here.horizons.hasPassed(asked.shard(), here.wallMs(), asked.horizonMs())) {
             refuse(step, Refused.Reason.CLOCK_BEHIND);
         } else {

@@ -39,6 +39,7 @@ final class SweepPlan {
     private long begunMs = Long.MIN_VALUE;
     private long restsUntilMs;
     private long retriesFromMs = Long.MIN_VALUE;
+    private long hurriesFromMs = Long.MIN_VALUE;
     private int patienceMs = FIRST_PATIENCE_MS;
 
     @Nullable
@@ -70,6 +71,11 @@ final class SweepPlan {
         return nowMs >= restsUntilMs || (nowMs >= retriesFromMs && deaths.dueBytes(horizonMs) >= worthBytes);
     }
 
+    /** Whether a full disk may end the rest. Such sweeps take at most half of the time. */
+    boolean mayHurry(long nowMs) {
+        return nowMs >= Math.max(retriesFromMs, hurriesFromMs);
+    }
+
     /** When the last sweep began. Of the shards that have rested, the one with the earliest time is next. */
     long begunMs() {
         return begunMs;
@@ -95,6 +101,7 @@ final class SweepPlan {
         lastFailure = null;
         patienceMs = Math.max(FIRST_PATIENCE_MS, patienceMs / 4 * 3);
         isUnread = false;
+        hurriesFromMs = nowMs + Math.max(FIRST_PATIENCE_MS, nowMs - begunMs);
         stayedBytes = stayed;
         deaths = Objects.requireNonNull(left);
         left = null;

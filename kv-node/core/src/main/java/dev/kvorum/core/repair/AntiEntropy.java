@@ -57,6 +57,9 @@ final class AntiEntropy {
     private long nextRoundMs = Long.MIN_VALUE;
     private long comparisons;
 
+    /** A catch-up that has failed for lack of room would fail again at once. */
+    private long nextUrgentMs = Long.MIN_VALUE;
+
     AntiEntropy(LaneState here, LocalObjects objects, Lane lane, Rehashes rehashes) {
         this.here = here;
         this.objects = objects;
@@ -116,7 +119,7 @@ final class AntiEntropy {
     private boolean beginUrgent() {
         for (var shard : urgent.entrySet()) {
             for (NodeId peer : shard.getValue()) {
-                if (mayCompare(peer) && !here.isDiskFull()) {
+                if (mayCompare(peer) && here.nowMs() >= nextUrgentMs) {
                     hurried = shard.getValue();
                     descend(peer, List.of(SlotRange.of(here.ring(), shard.getKey())));
                     return true;
@@ -215,7 +218,7 @@ final class AntiEntropy {
         known.onCompared(descent.found, here.nowMs());
         known.doubt(here.nowMs(), slot -> rehashes.add(SlotRange.ofSlot(slot)));
         var work = new Fetch.Work(known.due(here.nowMs()), slot -> known.onFetched(slot, here.nowMs()));
-        exchange = here.isDiskFull() ? null : new Fetch(here, descent.peer, objects, work);
+        exchange = here.disks.mayFetch() ? new Fetch(here, descent.peer, objects, work) : null;
     }
 
     void onScanned(Scanned page) {
@@ -239,6 +242,9 @@ final class AntiEntropy {
     void onFailed(long id) {
         if (exchange != null && exchange.awaits(id)) {
             exchange = null;
+            if (!here.disks.mayFetch()) {
+                nextUrgentMs = here.nowMs() + BETWEEN_ROUNDS_MS;
+            }
         }
     }
 }

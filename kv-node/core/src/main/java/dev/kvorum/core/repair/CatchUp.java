@@ -123,7 +123,7 @@ final class CatchUp {
 
     void onFetchAnswer(FetchAnswer answer) {
         if (exchange instanceof Fetch fetch && fetch.awaits(answer.id())) {
-            if (counts(fetch) && here.serves() && (answer.objects().isEmpty() || !here.isDiskFull())) {
+            if (counts(fetch) && here.serves()) {
                 fetch.onAnswer(answer);
                 vouchIfDone(fetch);
             } else {

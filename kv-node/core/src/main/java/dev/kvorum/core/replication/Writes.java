@@ -1,6 +1,7 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.command.Effort;
+import dev.kvorum.core.command.Shrinking;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
@@ -73,11 +74,13 @@ final class Writes {
         here.timers.at(write.deadlineMs, write.id, Timers.Cause.DEADLINE);
         write.tenure = here.homes.tenure(write.shard);
         here.homes.countRequest(write.shard);
-        if (here.isDiskFull() && !write.operation.onlyReads()) {
+        boolean needsRoom =
+                Shrinking.isRuledOut(write.request) || (here.disks.isExhausted() && !write.operation.onlyReads());
+        if (here.isDiskFull() && needsRoom) {
             end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, "the disk of node " + here.self + " is full"));
         } else if (!quorums.canReach(write)) {
             end(write, Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, tooFew(write)));
-        } else if (quorums.lacksRoom(write) && !write.operation.onlyReads()) {
+        } else if (needsRoom && quorums.lacksRoom(write)) {
             end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, tooFull(write)));
         } else {
             here.explanations.of(write.origin).awaitOwn();
@@ -229,6 +232,9 @@ final class Writes {
                 write.phase = Phase.CONDITION_FAILED;
                 write.reply = reply;
             }
+            case Mutations.Result.Written written
+            when (here.isDiskFull() || quorums.lacksRoom(write)) && !Shrinking.holds(write.base, written.object()) ->
+                end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, tooFull(write)));
             case Mutations.Result.Written(KvObject object, ClientReply reply) -> {
                 here.explanations.of(write.origin).follow(lead == null ? write.id : lead.id);
                 write.phase = Phase.ACKING;

@@ -1,7 +1,9 @@
 package dev.kvorum.core.shard;
 
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.Row;
 import java.util.TreeMap;
 
 /**
@@ -25,7 +27,7 @@ public final class FullDisks {
     private final NodeId self;
     private final TreeMap<NodeId, Long> fullUntilMs = new TreeMap<>();
     private long anyFullUntilMs = Long.MIN_VALUE;
-    private boolean isOwnFull;
+    private Room room = Room.AMPLE;
     private long freedMs = Long.MIN_VALUE / 2;
     private long waitMs;
     private long waitsUntilMs = Long.MIN_VALUE;
@@ -36,22 +38,22 @@ public final class FullDisks {
 
     public void onRoom(ReplicationInput.OfRoom change, long nowMs) {
         switch (change) {
-            case ReplicationInput.DiskFull() -> onFull(nowMs);
+            case ReplicationInput.DiskFull(Room left) -> onFull(left, nowMs);
             case ReplicationInput.DiskFreed() -> onFreed(nowMs);
         }
     }
 
-    private void onFull(long nowMs) {
-        if (!isOwnFull) {
-            isOwnFull = true;
+    private void onFull(Room left, long nowMs) {
+        if (room == Room.AMPLE) {
             boolean again = nowMs - freedMs < FORGIVEN_AFTER_MS;
             waitMs = again ? Math.min(2 * waitMs, LONGEST_WAIT_MS) : SHORTEST_WAIT_MS;
         }
+        room = left;
     }
 
     private void onFreed(long nowMs) {
-        if (isOwnFull) {
-            isOwnFull = false;
+        if (room != Room.AMPLE) {
+            room = Room.AMPLE;
             freedMs = nowMs;
             waitsUntilMs = nowMs + waitMs;
         }
@@ -68,15 +70,36 @@ public final class FullDisks {
     }
 
     public boolean isFull(NodeId node, long nowMs) {
-        return node.equals(self) ? isOwnFull : nowMs < fullUntilMs.getOrDefault(node, Long.MIN_VALUE);
+        return node.equals(self) ? room != Room.AMPLE : nowMs < fullUntilMs.getOrDefault(node, Long.MIN_VALUE);
+    }
+
+    /** Whether this node cannot even store a deletion. */
+    public boolean isExhausted() {
+        return room == Room.NONE;
+    }
+
+    /** Whether this node has room for writes that it has missed. Sweeps and backups need them on a full disk too. */
+    public boolean mayFetch() {
+        return room == Room.AMPLE || room == Room.RESERVE;
+    }
+
+    /** Whether a majority of the shard can only be had with a full replica. */
+    public boolean blockMajority(Row row, LiveView view, long nowMs) {
+        return isAnyFull(nowMs)
+                && row.replicas().stream().anyMatch(node -> isFull(node, nowMs))
+                && !row.isEnoughToWrite(
+                        row.replicas().stream()
+                                .filter(node -> !isFull(node, nowMs) && (node.equals(self) || view.isOpen(node)))
+                                .toList(),
+                        row.majority());
     }
 
     public boolean isAnyFull(long nowMs) {
-        return isOwnFull || nowMs < anyFullUntilMs;
+        return room != Room.AMPLE || nowMs < anyFullUntilMs;
     }
 
     /** Whether this node leaves its homes to other replicas, because its disk is full or was so a moment ago. */
     boolean givesUpHomes(long nowMs) {
-        return isOwnFull || nowMs < waitsUntilMs;
+        return room != Room.AMPLE || nowMs < waitsUntilMs;
     }
 }

@@ -316,11 +316,19 @@ public final class LocalObjects {
         here.emit(store);
     }
 
-    private static int deletedBytes(KvObject former, KvObject object) {
+    /** Tells whoever waits for an object that it is not stored. */
+    void refuse(AfterStore after) {
+        listener.onNotDurable(after);
+    }
+
+    /** While the disk has room, further writes make the store compact the values that have only become smaller. */
+    private int deletedBytes(KvObject former, KvObject object) {
         if (object.isAbsent()) {
             return former.sizeBytes();
         }
-        return object.valueBytes() == 0 ? former.valueBytes() : 0;
+        return object.valueBytes() == 0 || here.isDiskFull()
+                ? Math.max(0, former.valueBytes() - object.valueBytes())
+                : 0;
     }
 
     /**

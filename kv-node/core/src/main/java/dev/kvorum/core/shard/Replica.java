@@ -1,5 +1,6 @@
 package dev.kvorum.core.shard;
 
+import dev.kvorum.core.command.Shrinking;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
@@ -101,7 +102,7 @@ public final class Replica {
             refuse(from, write.id(), Reason.NOT_COMPLETE);
             return false;
         }
-        if (here.isDiskFull()) {
+        if (here.disks.isExhausted() || (here.isDiskFull() && !here.isComplete(here.shardOf(write.key())))) {
             refuse(from, write.id(), Reason.STORAGE_FULL);
             return false;
         }
@@ -134,10 +135,35 @@ public final class Replica {
         } else if (merge.after() instanceof AfterStore.AckTo ack
                 && here.horizons.mayRevive(ack.shard(), object, merge.incoming(), here.wallMs())) {
             refuse(ack.node(), ack.id(), Reason.BEFORE_HORIZON);
+        } else if (here.isDiskFull() && !mayUseReserve(merge, object, merged)) {
+            refuseAsFull(merge.after());
         } else {
             store(merge, object, merged);
         }
         objects.finish(merge.key());
+    }
+
+    /**
+     * A decided write must reach a majority, or no scan, sweep or backup of its shard would end. That takes little
+     * room, because a leader that depends on a full replica decides no further writes that add data.
+     */
+    private boolean mayUseReserve(Merge merge, KvObject former, KvObject merged) {
+        if (Shrinking.holds(former, merged)) {
+            return true;
+        }
+        if (merge.after() instanceof AfterStore.AckTo ack) {
+            return here.table().isLed(merge.key())
+                    && here.disks.blockMajority(here.table().row(ack.shard()), here.view(), here.nowMs());
+        }
+        return merge.after() instanceof AfterStore.CountFetched && here.disks.mayFetch();
+    }
+
+    private void refuseAsFull(AfterStore after) {
+        if (after instanceof AfterStore.AckTo ack) {
+            refuse(ack.node(), ack.id(), Reason.STORAGE_FULL);
+        } else {
+            objects.refuse(after);
+        }
     }
 
     private void store(Merge merge, KvObject former, KvObject merged) {

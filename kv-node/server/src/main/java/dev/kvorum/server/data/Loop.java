@@ -4,6 +4,7 @@ import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamEffect;
@@ -130,7 +131,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private long tickTimer = -1;
     private long tickedMs = Clock.nowMs();
     private long falls;
-    private boolean diskFull;
+    private Room room = Room.AMPLE;
 
     /**
      * Creates a loop, which refuses client requests until {@link #begin} is called.
@@ -430,10 +431,10 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         step(new ReplicationInput.Tick(Clock.wallMs()));
         tellBroker(new BrokerInput.Tick());
         sayFalls();
-        boolean full = store().isFull();
-        if (full != diskFull) {
-            diskFull = full;
-            step(full ? new ReplicationInput.DiskFull() : new ReplicationInput.DiskFreed());
+        Room left = store().room();
+        if (left != room) {
+            room = left;
+            step(left == Room.AMPLE ? new ReplicationInput.DiskFreed() : new ReplicationInput.DiskFull(left));
         }
         if (store().isBroken()) {
             node.onStoreTrouble();

@@ -6,6 +6,7 @@ import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.LoadFailed;
 import dev.kvorum.core.lane.ReplicationInput.Loaded;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.lane.ReplicationInput.ScanFailed;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationInput.StoreFailed;
@@ -290,8 +291,8 @@ final class StoreAccess {
         return cache;
     }
 
-    boolean isFull() {
-        return storage.full();
+    Room room() {
+        return storage.room();
     }
 
     /** Whether any thread of this node has found damaged data in the store, or met a failure of the disk. */

@@ -100,7 +100,7 @@ class ChannelsIT extends RespTalk {
 
     @Test
     void blockingPopReleasesItsReceipt() {
-        fixture.node.defaultBucket(BucketSettings.led("default"));
+        fixture.node.defaultBucket(BucketSettings.led("default").with(new BucketTraits(false, true, 10_240, false)));
         assertThat(replies("RPUSH jobs a; BLPOP jobs 0")).endsWith("$1 a");
         assertThat(fixture.requests.last())
                 .matches(last -> last != null && last.key().isHidden(), "is for the receipt");

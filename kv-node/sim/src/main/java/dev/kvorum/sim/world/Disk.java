@@ -7,6 +7,7 @@ import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
@@ -45,7 +46,7 @@ public final class Disk {
     /** The faults that this disk has at the moment. */
     static final class Ailments {
         int slowness = 1;
-        boolean full;
+        Room room = Room.AMPLE;
         int failedReadPerMille;
         boolean nextSyncFails;
         boolean broken;
@@ -199,19 +200,24 @@ public final class Disk {
         ailments.failedReadPerMille = perMille;
     }
 
-    /** Makes the disk full. Writes fail from now on, and the process notices a little later that the disk is full. */
+    /** Makes the disk full, with some or none of its reserve left. The process notices that a little later. */
     public void fill() {
-        ailments.full = true;
+        // The kept seeds of planted bugs rely on a disk that fails all writes.
+        boolean hasNoBug = node.world().settings().flaws().equals(WorldSettings.Flaws.NONE);
+        ailments.room = hasNoBug ? dice.pick(List.of(Room.RESERVE, Room.LOW, Room.NONE, Room.NONE)) : Room.NONE;
         node.later(dice.between(0L, 300_000L), this::tellProcess);
     }
 
     public void free() {
-        ailments.full = false;
+        ailments.room = Room.AMPLE;
         node.later(0, this::tellProcess);
     }
 
     private void tellProcess() {
-        node.tell(ailments.full ? new ReplicationInput.DiskFull() : new ReplicationInput.DiskFreed());
+        node.tell(
+                ailments.room != Room.AMPLE
+                        ? new ReplicationInput.DiskFull(ailments.room)
+                        : new ReplicationInput.DiskFreed());
     }
 
     public void failNextSync() {
@@ -281,7 +287,7 @@ public final class Disk {
             busy = false;
             return;
         }
-        if (ailments.full || ailments.broken) {
+        if (ailments.room == Room.NONE || ailments.broken) {
             failed.addAll(batch);
             node.later(50, this::finish);
             return;

@@ -6,6 +6,7 @@ import dev.kvorum.core.lane.ReplicationInput.NotesFailed;
 import dev.kvorum.core.lane.ReplicationInput.NotesRead;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.shard.Horizons;
 import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
@@ -40,12 +41,12 @@ final class Notes {
         write(new ReplicationEffect.WriteNotes(write.id(), write.notes()), true, out);
     }
 
-    private void write(ReplicationEffect.WriteNotes write, boolean usesReserve, Consumer<OfNotes> out) {
+    private void write(ReplicationEffect.WriteNotes write, boolean isJournal, Consumer<OfNotes> out) {
         write.notes().stream().filter(note -> note.name()[0] == Note.HORIZON).forEach(highest::restore);
         long nowUs = node.world().schedule().nowUs();
         busyUntilUs = Math.max(busyUntilUs, nowUs + disk.syncUs());
         node.later(busyUntilUs - nowUs, () -> {
-            if ((disk.ailments.full && !usesReserve) || disk.ailments.broken) {
+            if ((disk.ailments.room == Room.NONE && !isJournal) || disk.ailments.broken) {
                 out.accept(new NotesFailed(write.id()));
                 return;
             }

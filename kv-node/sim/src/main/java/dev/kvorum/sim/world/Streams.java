@@ -1,6 +1,7 @@
 package dev.kvorum.sim.world;
 
 import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.lane.StreamEffect;
 import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.ring.Key;
@@ -103,7 +104,7 @@ final class Streams {
 
     private void onConfirmed(Stream stream, long horizonMs) {
         long id = stream.pull.id();
-        if (node.disk().ailments.full) {
+        if (node.disk().ailments.room != Room.AMPLE) {
             fail(id, StreamInput.Cause.DISK_FULL);
         } else if (streams.containsKey(id)) {
             stream.isPulled = true;
@@ -132,9 +133,9 @@ final class Streams {
         if (!disk.isEmpty(stream.pull.slots())) {
             throw new Violation("copy: " + node + " ingests into a range that holds objects");
         }
-        if (disk.ailments.full || disk.ailments.broken) {
+        if (disk.ailments.room != Room.AMPLE || disk.ailments.broken) {
             return new StreamInput.Failed(
-                    id, disk.ailments.full ? StreamInput.Cause.DISK_FULL : StreamInput.Cause.BROKEN);
+                    id, disk.ailments.room != Room.AMPLE ? StreamInput.Cause.DISK_FULL : StreamInput.Cause.BROKEN);
         }
         stream.objects.forEach((key, object) -> {
             world.witness().onStore(node, key, KvObject.decode(object), 0);

@@ -18,6 +18,7 @@ public interface CommitSink {
      * ones have the requested durability.
      *
      * @param number one more than that of the batch before
+     * @throws NoSpaceException the one failure after which the batch is kept, and this call may be repeated
      */
     void commit(long number, Durability durability) throws IOException;
 

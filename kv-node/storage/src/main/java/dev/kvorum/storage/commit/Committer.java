@@ -1,5 +1,6 @@
 package dev.kvorum.storage.commit;
 
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.ring.Durability;
 import java.io.IOException;
 import java.lang.invoke.VarHandle;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>After a failed write nothing is written any more, because after a failed sync nobody knows what the disk holds.
  * That batch and all operations that are still queued are answered with {@code failed}. An {@link Error} counts as a
  * failed write too. Each batch updates a memory-mapped file, and the JVM throws {@link InternalError} if a mapped page
- * cannot be read or written.
+ * cannot be read or written. Only a batch that found no space is tried again, until there is some.
  */
 public final class Committer implements AutoCloseable {
 
@@ -28,6 +29,9 @@ public final class Committer implements AutoCloseable {
 
     private static final int QUEUE_CHUNK = 1024;
     private static final long IDLE_LOOK_NANOS = 100_000_000;
+
+    /** RocksDB tries to recover every 5 s. If it has not after 30 s with free space, only a new open helps. */
+    private static final int MAX_ATTEMPTS_WITH_SPACE = 300;
 
     private final MpscUnboundedVarHandleArrayQueue<WriteOp> queue = new MpscUnboundedVarHandleArrayQueue<>(QUEUE_CHUNK);
     private final AtomicLong queuedBytes = new AtomicLong();
@@ -63,21 +67,22 @@ public final class Committer implements AutoCloseable {
 
     /** Queues an operation, from any thread, without ever blocking; it is written soon. */
     public Submitted submit(WriteOp op) {
-        Submitted submitted = queue(op);
+        Submitted submitted = space.full() ? Submitted.DISK_FULL : queue(op);
         wake();
         return submitted;
     }
 
     /**
      * Queues an operation like {@link #submit}, but does not wake the committer's thread. A caller with several
-     * operations calls {@link #wake} after the last one, so that they can share a batch.
+     * operations calls {@link #wake} after the last one, so that they can share a batch. It may use most of the
+     * reserve, because the lanes decide what a full disk still takes.
      */
     public Submitted queue(WriteOp op) {
         if (!submitting.enter()) {
             return Submitted.CLOSED;
         }
         try {
-            return space.full() ? Submitted.DISK_FULL : offer(op, queueLimitBytes);
+            return space.room() == Room.NONE ? Submitted.DISK_FULL : offer(op, queueLimitBytes);
         } finally {
             submitting.exit();
         }
@@ -183,17 +188,25 @@ public final class Committer implements AutoCloseable {
     }
 
     private void turn() throws IOException {
-        boolean mustWait = !stopping && broken.isEmpty() && space.isExhausted();
-        WriteOp op = mustWait ? null : queue.poll();
-        if (mustWait) {
-            // A write would fail and end the node. This way it serves reads, and goes on once the volume has grown.
-            LockSupport.parkNanos(this, IDLE_LOOK_NANOS);
-        } else if (op != null) {
-            letOthersQueue();
-            commitFrom(op);
-        } else {
+        if (queue.isEmpty()) {
             park();
+        } else {
+            letOthersQueue();
+            commitUnlessExhausted();
         }
+        lookAtSpace();
+    }
+
+    /** Checks before each batch, because RocksDB cannot recover if it finds no space to begin its next log. */
+    private void commitUnlessExhausted() throws IOException {
+        if (!stopping && broken.isEmpty() && space.isExhausted()) {
+            LockSupport.parkNanos(this, IDLE_LOOK_NANOS);
+        } else {
+            commitFrom(queue.remove());
+        }
+    }
+
+    private void lookAtSpace() throws IOException {
         if (space.lookAgain(System.nanoTime(), sink)) {
             sink.hasRoom(space.freeBytes());
         }
@@ -245,11 +258,28 @@ public final class Committer implements AutoCloseable {
 
     private void commit(Durability durability) throws IOException {
         long startNanos = System.nanoTime();
-        sink.commit(number + 1, durability);
+        commitOnceThereIsSpace(durability);
         long nanos = System.nanoTime() - startNanos;
         number++;
         sink.reached(number, durability);
         stats = stats.plus(answers.operations(), takenBytes, durability, nanos);
+    }
+
+    private void commitOnceThereIsSpace(Durability durability) throws IOException {
+        for (int withSpace = 0; ; withSpace = space.freeBytes() > space.reserveBytes() / 2 ? withSpace + 1 : 0) {
+            try {
+                sink.commit(number + 1, durability);
+                space.onWritten();
+                return;
+            } catch (NoSpaceException noSpace) {
+                if (stopping || withSpace == MAX_ATTEMPTS_WITH_SPACE) {
+                    throw noSpace;
+                }
+            }
+            space.onNoSpace();
+            LockSupport.parkNanos(this, IDLE_LOOK_NANOS);
+            lookAtSpace();
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.kvorum.storage.commit;
 
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -29,7 +30,8 @@ public final class DiskSpace {
     private volatile long freeBytes;
     private volatile long volumeBytes;
     private volatile long tableBytes;
-    private volatile boolean full;
+    private volatile Room room = Room.AMPLE;
+    private volatile boolean isStalled;
 
     /**
      * @param directory any directory on the file system to watch
@@ -46,12 +48,25 @@ public final class DiskSpace {
 
     /** Whether client writes must be refused, because free disk space is below the reserve. */
     public boolean full() {
-        return full;
+        return room() != Room.AMPLE;
     }
 
-    /** Whether other files have used up the reserve too. On a full disk this looks anew, so only the committer asks. */
-    boolean isExhausted() throws IOException {
-        return full && volume.getUsableSpace() < LAST_BYTES;
+    public Room room() {
+        return isStalled ? Room.NONE : room;
+    }
+
+    /** From a write that found no space until {@link #onWritten}, there is no room, whatever the file system says. */
+    void onNoSpace() {
+        isStalled = true;
+    }
+
+    void onWritten() {
+        isStalled = false;
+    }
+
+    /** Whether other files have used up the reserve too. This asks the file system, and may block. */
+    public boolean isExhausted() throws IOException {
+        return volume.getUsableSpace() < Math.min(LAST_BYTES, reserveBytes);
     }
 
     /** The disk space that this process may still use, as of the last refresh. */
@@ -93,6 +108,17 @@ public final class DiskSpace {
         long total = volume.getTotalSpace();
         freeBytes = free;
         volumeBytes = total;
-        full = free < reserveBytes();
+        room = room(free, reserveBytes());
+    }
+
+    /** A backup needs half of the reserve. The last part is for a flush, for Raft and for the journals. */
+    private static Room room(long free, long reserve) {
+        if (free < reserve / 16) {
+            return Room.NONE;
+        }
+        if (free < reserve / 8 * 5) {
+            return Room.LOW;
+        }
+        return free < reserve ? Room.RESERVE : Room.AMPLE;
     }
 }

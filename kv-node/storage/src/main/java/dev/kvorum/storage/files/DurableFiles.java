@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 /** File operations that are durable on return, and checks that tell a missing file from one that cannot be read. */
 public final class DurableFiles {
 
+    /** A file system may refuse a new file while it still reports this much as free. */
+    public static final long LAST_BYTES = 1 << 20;
+
     private DurableFiles() {}
 
     /**
@@ -59,6 +62,26 @@ public final class DurableFiles {
             out.force(true);
         }
         move(fresh, file);
+    }
+
+    /**
+     * Like {@link #replace}, for a file of one sector. Without space for a second file it is overwritten in place,
+     * which disks do atomically for one sector.
+     */
+    static void replaceSector(Path file, ByteBuffer sector) throws IOException {
+        try {
+            replace(file, sector.duplicate());
+        } catch (IOException failed) {
+            if (!exists(file) || Files.getFileStore(file).getUsableSpace() >= LAST_BYTES) {
+                throw failed;
+            }
+            try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                while (sector.hasRemaining()) {
+                    out.write(sector);
+                }
+                out.force(true);
+            }
+        }
     }
 
     /** Renames a file or directory within its directory, and syncs that directory. */

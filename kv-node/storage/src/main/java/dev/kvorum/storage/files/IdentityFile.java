@@ -58,7 +58,7 @@ public final class IdentityFile {
     public static void write(Path file, Identity identity, int format) throws IOException {
         ByteBuffer sector = Sector.begin(MAGIC);
         identity.write(sector);
-        DurableFiles.replace(file, Sector.seal(sector.putInt(format)));
+        DurableFiles.replaceSector(file, Sector.seal(sector.putInt(format)));
     }
 
     /** Reads the node's id and name, and the volume id; empty when the file is missing or damaged. */

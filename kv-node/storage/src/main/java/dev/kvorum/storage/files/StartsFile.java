@@ -23,7 +23,7 @@ public final class StartsFile {
         ByteBuffer sector = Sector.begin(MAGIC);
         starts.owner().write(sector);
         sector.putLong(starts.boot()).put(starts.trust() == Trust.BELIEVED ? BELIEVED : FORSAKEN);
-        DurableFiles.replace(file, Sector.seal(sector));
+        DurableFiles.replaceSector(file, Sector.seal(sector));
     }
 
     /** Reads the count of starts and the damage flag; empty when the file is missing or damaged. */

@@ -35,12 +35,10 @@ final class BatchBytes {
         change(DELETE_RANGE, family).putBytes(from).putBytes(to);
     }
 
-    /** Ends the batch and begins the next one. The caller must close the result. */
-    WriteBatch finish() {
+    /** The changes since {@link #begin}. The caller must close the result. */
+    WriteBatch build() {
         out.setInt(Long.BYTES, Integer.reverseBytes(count));
-        WriteBatch batch = new WriteBatch(out.toBytes());
-        begin();
-        return batch;
+        return new WriteBatch(out.toBytes());
     }
 
     private WireWriter change(int type, int family) {
@@ -48,7 +46,7 @@ final class BatchBytes {
         return out.putByte(type).putVar(family);
     }
 
-    private void begin() {
+    void begin() {
         out.reset();
         out.putLong(0).putInt(0);
         count = 0;

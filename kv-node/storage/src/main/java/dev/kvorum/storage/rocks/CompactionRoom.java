@@ -38,8 +38,20 @@ public final class CompactionRoom implements AutoCloseable {
         this.largest = FileSizes.flushing(memtableBytes);
         this.sizes = largest;
         this.manager = new SstFileManager(Env.getDefault());
-        manager.setCompactionBufferSize(ABOVE + reserveBytes / PARTS * PARTS_KEPT);
+        keepReserve();
         follow(freeBytes);
+    }
+
+    /**
+     * Lets compactions use nearly all free space, until {@link #keepReserve}. RocksDB expects one to write as much as
+     * it reads, so the values that it will drop count as free.
+     */
+    public void lendReserve(long deletedBytes) {
+        manager.setCompactionBufferSize(ABOVE + reserveBytes / PARTS / 2 - deletedBytes);
+    }
+
+    public void keepReserve() {
+        manager.setCompactionBufferSize(ABOVE + reserveBytes / PARTS * PARTS_KEPT);
     }
 
     SstFileManager manager() {

@@ -59,6 +59,12 @@ public final class RocksErrors {
         return code(failure) == Code.Corruption && !text(failure).contains(NOT_SEEN);
     }
 
+    /** Whether the file system had no space left. RocksDB recovers from that by itself. */
+    public static boolean isNoSpace(RocksDBException failure) {
+        Status status = failure.getStatus();
+        return status != null && status.getSubCode() == Status.SubCode.NoSpace;
+    }
+
     public static Code code(RocksDBException failure) {
         Status status = failure.getStatus();
         return status == null ? Code.Undefined : status.getCode();

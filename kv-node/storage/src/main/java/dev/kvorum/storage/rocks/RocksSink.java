@@ -5,6 +5,8 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.CommitSink;
 import dev.kvorum.storage.commit.Family;
+import dev.kvorum.storage.commit.NoSpaceException;
+import dev.kvorum.storage.files.DurableFiles;
 import dev.kvorum.storage.files.VolumeFiles;
 import dev.kvorum.storage.files.Witnesses;
 import java.io.IOException;
@@ -36,6 +38,7 @@ public final class RocksSink implements CommitSink, AutoCloseable {
     private final WriteOptions synced = handles.own(new WriteOptions()).setSync(true);
     private final WriteOptions unsynced = handles.own(new WriteOptions());
     private volatile long syncedNumber;
+    private boolean isSealed;
 
     public RocksSink(
             RocksStore store, VolumeFiles volume, DamageLog damages, Witnesses witnesses, CompactionRoom room) {
@@ -54,6 +57,10 @@ public final class RocksSink implements CommitSink, AutoCloseable {
 
     public StoredTree tree() {
         return tree;
+    }
+
+    public CompactionRoom room() {
+        return room;
     }
 
     public Witnesses witnesses() {
@@ -92,20 +99,29 @@ public final class RocksSink implements CommitSink, AutoCloseable {
 
     @Override
     public void commit(long number, Durability durability) throws IOException {
-        witnesses.changes().forEach(this::add);
-        add(tree.seal(number));
-        BatchMark.number(mark, number);
-        batch.put(id(Family.META), RocksStore.commitKey(), mark);
+        if (!isSealed) {
+            witnesses.changes().forEach(this::add);
+            add(tree.seal(number));
+            BatchMark.number(mark, number);
+            batch.put(id(Family.META), RocksStore.commitKey(), mark);
+            isSealed = true;
+        }
         WriteOptions options = switch (durability) {
             case FSYNC -> synced;
             case OS -> unsynced;
         };
-        try (WriteBatch whole = batch.finish()) {
+        try (WriteBatch whole = batch.build()) {
             store.database().write(options, whole);
         } catch (RocksDBException failure) {
+            if (RocksErrors.isNoSpace(failure)) {
+                // RocksDB refuses all writes until it has room to flush its memtables. It then drops the torn log.
+                throw new NoSpaceException("batch " + number + " found no space: " + failure.getMessage(), failure);
+            }
             damages.metWhileWriting(failure);
             throw new IOException("batch " + number + " was not written: " + failure.getMessage(), failure);
         }
+        batch.begin();
+        isSealed = false;
         tree.onWritten(number);
     }
 
@@ -136,7 +152,9 @@ public final class RocksSink implements CommitSink, AutoCloseable {
             store.deleteTables(new SlotRange(slots.first(), slots.end()));
         } catch (RocksDBException failure) {
             damages.metWhileWriting(failure);
-            throw new IOException("the tables of " + slots + " were not deleted: " + failure.getMessage(), failure);
+            if (!RocksErrors.isNoSpace(failure)) {
+                throw new IOException("the tables of " + slots + " were not deleted: " + failure.getMessage(), failure);
+            }
         }
     }
 
@@ -153,6 +171,10 @@ public final class RocksSink implements CommitSink, AutoCloseable {
     @Override
     public void hasRoom(long freeBytes) {
         room.follow(freeBytes);
+        if (freeBytes < DurableFiles.LAST_BYTES) {
+            // RocksDB writes each change of its options to a file.
+            return;
+        }
         try {
             store.resize(room.sizes());
         } catch (RocksDBException failure) {

@@ -27,7 +27,8 @@ class BatchBytesTest {
                     for (int i = 0; i < changes; i++) {
                         addToBoth(expected, family);
                     }
-                    try (WriteBatch built = tested.finish()) {
+                    try (WriteBatch built = tested.build()) {
+                        tested.begin();
                         assertThat(built.data()).isEqualTo(expected.data());
                         assertThat(built.count()).isEqualTo(changes);
                     }

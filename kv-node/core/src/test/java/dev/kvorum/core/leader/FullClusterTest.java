@@ -1,0 +1,146 @@
+package dev.kvorum.core.leader;
+
+import static dev.kvorum.core.leader.ThreeLanes.KEY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationMessage.End;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Condition;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Grant;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests that a cluster with full disks gets rid of data, in both modes. */
+class FullClusterTest {
+    private static final BucketSettings LED = BucketSettings.led("default");
+    private static final String VALUE = "x".repeat(1_000);
+
+    static List<BucketSettings> buckets() {
+        return List.of(LED, ThreeLanes.QUORUM);
+    }
+
+    @ParameterizedTest
+    @MethodSource("buckets")
+    void onlyWritesThatAddNothingAreTaken(BucketSettings bucket) {
+        var nodes = new ThreeLanes(bucket);
+        run(nodes, call("RPUSH key" + (" " + VALUE).repeat(bucket.isLed() ? 40 : 8)));
+        fill(nodes, 0, 1, 2);
+        for (String grows : List.of("RPUSH key a", "LSET key 0 y" + VALUE)) {
+            assertThat(run(nodes, call(grows))).isEqualTo(ErrorCode.STORAGE_FULL);
+        }
+        for (String shrinks : List.of("LPOP key", "LTRIM key 1 3", "EXPIRE key 100", "BRPOP key 0", "LSET key 0 y")) {
+            RequestId id = new RequestId(shrinks.hashCode(), 0, 0, 0);
+            assertThat(run(nodes, call(shrinks).withId(id))).as(shrinks).isNull();
+        }
+        assertThat(run(nodes, ThreeLanes.request(KEY, new Operation.Delete(Condition.NONE))))
+                .isNull();
+        nodes.run(3_000);
+        assertThat(nodes.disks)
+                .allMatch(disk -> valueBytes(disk) < 3_000 && stored(disk).valueBytes() == 0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("buckets")
+    void oneFullReplicaTakesDeletionsButDoesNotGrow(BucketSettings bucket) {
+        var nodes = new ThreeLanes(bucket);
+        run(nodes, call("SET key a"));
+        fill(nodes, 1);
+        assertThat(run(nodes, call("SET key " + VALUE))).isNull();
+        assertThat(valueBytes(nodes.disks.get(1))).isOne();
+        run(nodes, call("DEL key"));
+        assertThat(valueBytes(nodes.disks.get(1))).isZero();
+    }
+
+    @Test
+    void writeThatWasDecidedBeforeTheDisksFilledIsPublished() {
+        var nodes = new ThreeLanes(LED);
+        nodes.disks.forEach(disk -> disk.refusesObjects = true);
+        run(nodes, call("SET key " + VALUE));
+        fill(nodes, 0, 1, 2);
+        nodes.disks.forEach(disk -> disk.refusesObjects = false);
+        nodes.run(5_000);
+        assertThat(nodes.disks).allMatch(disk -> valueBytes(disk) == VALUE.length());
+    }
+
+    @Test
+    void deadReplicaDoesNotCountAsHavingRoom() {
+        var nodes = new ThreeLanes(LED);
+        nodes.kill(0);
+        fill(nodes, 1);
+        assertThat(run(nodes, call("SET key a"))).isEqualTo(ErrorCode.STORAGE_FULL);
+    }
+
+    /** The first replica has missed the key, and has left its homes to the only node with room. */
+    @ParameterizedTest
+    @MethodSource("buckets")
+    void expiredKeysAreRemoved(BucketSettings bucket) {
+        ThreeLanes nodes = sweeping(bucket);
+        fill(nodes, 0);
+        run(nodes, call("SET key " + VALUE + " EX 10"));
+        fill(nodes, 1);
+        assertThat(valueBytes(nodes.disks.get(1))).isPositive();
+        nodes.run(330_000);
+        assertThat(nodes.disks).allMatch(disk -> stored(disk).isAbsent());
+    }
+
+    private static ThreeLanes sweeping(BucketSettings bucket) {
+        var nodes = new ThreeLanes(bucket);
+        var ring = ThreeLanes.ring(bucket, 2, 0);
+        var withAllFeatures = new ReplicationInput.RingChanged(
+                ring.ring(), List.of(bucket), ring.rows(), new TreeSet<>(), Feature.upTo(Feature.KNOWN_LEVEL));
+        IntStream.range(0, 3).forEach(node -> nodes.tell(node, withAllFeatures));
+        nodes.others = (node, effect) -> {
+            if (effect instanceof ReplicationEffect.WriteNotes write) {
+                nodes.tell(node, new ReplicationInput.NotesWritten(write.id()));
+            } else if (effect instanceof ReplicationEffect.Scan scan) {
+                List<StoredObject> page = nodes.disks.get(node).objects.entrySet().stream()
+                        .filter(it -> scan.slots().contains(it.getKey().slot())
+                                && !it.getValue().isAbsent())
+                        .sorted(Map.Entry.comparingByKey(Key.STORE_ORDER))
+                        .map(it -> new StoredObject(it.getKey(), it.getValue()))
+                        .toList();
+                nodes.tell(node, new ReplicationInput.Scanned(scan.scanId(), page, End.LAST));
+            }
+        };
+        return nodes;
+    }
+
+    private static void fill(ThreeLanes nodes, int... full) {
+        IntStream.of(full).forEach(node -> nodes.tell(node, new ReplicationInput.DiskFull()));
+        nodes.run(3_000);
+    }
+
+    private static KvObject stored(ThreeLanes.Disk disk) {
+        return disk.objects.getOrDefault(KEY, KvObject.ABSENT);
+    }
+
+    private static int valueBytes(ThreeLanes.Disk disk) {
+        return disk.objects.values().stream().mapToInt(KvObject::valueBytes).sum();
+    }
+
+    private static @Nullable ErrorCode run(ThreeLanes nodes, ClientRequest request) {
+        return nodes.reply(nodes.submit(2, request)) instanceof ClientReply.Failed failed ? failed.code() : null;
+    }
+
+    private static ClientRequest call(String line) {
+        return ThreeLanes.request(KEY, new Operation.Call(Words.of(line.split(" ")), List.of(KEY), false, Grant.ALL));
+    }
+}
