@@ -50,7 +50,7 @@ class UpgradeE2E {
         ground.kubectl("delete", "kvbackup,kvrestore", CLUSTER, "--ignore-not-found");
         ground.kubectl("delete", SecuredCluster.USER, "secret/s3-keys", "secret/backup-key", "--ignore-not-found");
         ground.kubectl("delete", "kvc/" + CLUSTER, "--ignore-not-found");
-        ground.kubectl("delete", "pvc", "-l", ITS_OWN, "--wait=false");
+        ground.kubectl("delete", "pvc,secret", "-l", ITS_OWN, "--wait=false");
         if (!operator.equals(head)) {
             install(head);
         }
