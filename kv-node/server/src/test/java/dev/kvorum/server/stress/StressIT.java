@@ -29,8 +29,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Every command and route against nodes with the least memory. {@code docs/internals/testing.md} has the options. */
+@Isolated
 class StressIT {
 
     private static final long SEED = Long.getLong("kvorum.stress.seed", 1);
