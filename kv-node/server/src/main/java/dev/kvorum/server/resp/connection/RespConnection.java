@@ -311,7 +311,8 @@ public final class RespConnection {
     private boolean work() {
         try {
             while (!ending && !input.isEmpty()) {
-                if (mustHold() || turnWait.begins(held) || !admission.mayParse()) {
+                // Before it is admitted, a connection that waited with its pipeline would be closed for keeping it.
+                if (mustHold() || !admission.mayParse() || (admission.isAdmitted() && turnWait.begins(held))) {
                     return true;
                 }
                 if (step()) {
