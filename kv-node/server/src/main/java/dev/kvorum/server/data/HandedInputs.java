@@ -5,6 +5,7 @@ import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.node.data.LoopInput;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.shard.memory.Charges;
 import dev.kvorum.server.memory.Allowance;
 import java.util.Queue;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The inputs that other event loops have passed to one loop. The answers among them are charged, so that lanes compute
  * no more while this loop is behind. Other nodes do not notice that, so far beyond the limit large answers are dropped,
- * and their requests time out. May be used from any thread.
+ * and their requests fail. May be used from any thread.
  */
 final class HandedInputs {
 
@@ -37,6 +38,10 @@ final class HandedInputs {
         } else if (work.usedBytes() < MAX_OVERDRAW_FACTOR * work.mostBytes()) {
             work.add(bytes);
             queue.add(new Handed(input, bytes));
+        } else if (input instanceof LoopInput.Answer answer) {
+            // The lane has ended this request, so no time-out would answer its client.
+            var lost = ClientReply.Failed.unknown(ErrorCode.OVERLOADED, "this node has no memory for the reply");
+            queue.add(new Handed(new LoopInput.Answer(answer.requestId(), lost), 0));
         }
     }
 
