@@ -1,5 +1,6 @@
 package dev.kvorum.server.web;
 
+import dev.kvorum.core.access.PasswordHash;
 import dev.kvorum.server.access.Verdict;
 import dev.kvorum.server.access.Visitor;
 import io.vertx.core.http.HttpHeaders;
@@ -59,6 +60,11 @@ final class Credentials {
 
     boolean isBasic() {
         return name != null;
+    }
+
+    /** False if no user can have this password, whatever users there are. */
+    boolean mayBeOfUser() {
+        return password.length >= PasswordHash.LEAST_CHARACTERS && password.length <= PasswordHash.MOST_BYTES;
     }
 
     Verdict logIn(Visitor visitor) {

@@ -59,9 +59,11 @@ public record Entrance(HttpServerRequest request, Visitor visitor, String action
      * policy allows those. Gateways send credentials of their own, and the authority may have no leader for long.
      */
     public Principal admitOrPresume(Verdict verdict) {
-        return verdict == Verdict.STARTING && visitor.withoutPassword() == Verdict.ADMITTED && visitor.user() == null
-                ? new Principal(visitor, null, null, action, true)
-                : admit(verdict);
+        if (verdict == Verdict.STARTING && visitor.withoutPassword() == Verdict.ADMITTED && visitor.user() == null) {
+            Credentials shown = Credentials.of(request);
+            return new Principal(visitor, null, null, action, shown == null || shown.mayBeOfUser());
+        }
+        return admit(verdict);
     }
 
     static Refused starting() {

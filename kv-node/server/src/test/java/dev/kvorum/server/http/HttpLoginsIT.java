@@ -56,6 +56,21 @@ class HttpLoginsIT extends HttpTalk {
     }
 
     @Test
+    void aNodeThatDoesNotKnowTheUsersIgnoresWhatCannotBeAPasswordOnEveryPath() {
+        fixture.node.users(null);
+        for (String header : List.of(
+                "Negotiate " + "x".repeat(40),
+                WebUsers.basic("gateway", "x".repeat(19)),
+                "Bearer " + "x".repeat(1_025))) {
+            var put = request("POST", "/api/v1/put", "{\"key\":\"k\",\"value\":1}", "Authorization", header);
+            fixture.node.policy(Policy.OPEN);
+            assertThat(send(client, put).statusCode()).isBetween(200, 204);
+            fixture.node.policy(WebUsers.NO_ANONYMOUS);
+            assertProblem(send(client, put), 503, "starting", "");
+        }
+    }
+
+    @Test
     void aNodeThatDoesNotKnowTheUsersIgnoresCredentialsUnlessTheyChangeTheEffect() {
         String batch = "/v1/buckets/default/batch";
         String delete = "{\"operations\":[{\"op\":\"delete\",\"key\":\"k\"%s}]}";
@@ -69,7 +84,7 @@ class HttpLoginsIT extends HttpTalk {
         for (var ofUser : List.of(
                 request("GET", "/api/v1/getValue?key=k", "", bearer("shop")),
                 request("POST", "/api/v1/put", "{\"key\":\"k\",\"value\":1}", bearer("shop")),
-                request("PUT", KEY, "v", "Authorization", "Bearer any", "Idempotency-Key", "1"),
+                request("PUT", KEY, "v", "Authorization", "Bearer " + "x".repeat(20), "Idempotency-Key", "1"),
                 request("POST", batch, delete.formatted(",\"idempotencyKey\":\"1\""), bearer("shop")))) {
             assertProblem(send(client, ofUser), 503, "starting", "");
         }

@@ -192,12 +192,12 @@ public record AuthorityState(
     /**
      * The users by which this process of a node judges logins. Null if there are none here, but the first may have been
      * added while the node was down: ignoring credentials would then send a user's writes to the wrong bucket.
-     * Below the feature level of users, credentials are ignored at once, as release 0.1.0 did.
+     * The cluster's feature level may have risen meanwhile too, unless this node's former build held it back.
      */
     public @Nullable Users usersKnownTo(NodeId node, VolumeStart process) {
         NodeEntry own = users.isEmpty() ? nodes.get(node) : null;
         boolean mayHaveMissed = own != null
-                && featureLevel >= Feature.SECURITY.level()
+                && own.featureLevel() >= Feature.SECURITY.level()
                 && own.registered() != null
                 && !own.registered().isSameProcess(process);
         return mayHaveMissed ? null : users;

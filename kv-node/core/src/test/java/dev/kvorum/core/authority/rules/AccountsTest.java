@@ -146,9 +146,9 @@ class AccountsTest {
     }
 
     @Test
-    void aRestartedProcessExpectsNoUsersBelowTheirFeatureLevel() {
+    void aRestartedProcessMayHaveMissedTheFeatureLevelOfUsersToo() {
         Cluster updated = Cluster.running(3);
         IntStream.range(0, 3).forEach(node -> update(updated, node));
-        assertThat(updated.state.usersKnownTo(Cluster.id(0), process(0, 3))).isEqualTo(Users.NONE);
+        assertThat(updated.state.usersKnownTo(Cluster.id(0), process(0, 3))).isNull();
     }
 }
