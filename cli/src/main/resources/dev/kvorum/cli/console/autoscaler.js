@@ -44,7 +44,7 @@ function targetsCard({targets = {}, scaleUp, scaleDown}, latest) {
     targets.p99Milliseconds && ['p99', `${targets.p99Milliseconds} ms`],
     scaleUp && ['Grows after', duration(scaleUp.stabilizationSeconds)],
     scaleDown && ['Shrinks after', duration(scaleDown.stabilizationSeconds)],
-    latest && ['At present', latest.reason]));
+    latest && ['Last decision', latest.reason]));
 }
 
 export async function autoscalerPage(parameters, about) {
