@@ -50,18 +50,14 @@ class RestoreIT {
 
     @BeforeAll
     static void backUp() throws Exception {
-        var keys = new KeysDirectory(directory.resolve("keys")).write(0, 0, 1);
-        Files.writeString(
-                keys.path().resolve("backup.yaml"),
-                "clusterName: prod/demo\ndirectory: " + Files.createDirectory(directory.resolve("store")));
-        variables = Map.of("KV_NODE_KEYS", keys.path().toString(), "KVORUM_REQUEST_TIMEOUT_MS", "10000");
+        variables = withStoreIn(directory);
         source = new LoopbackNodes(directory.resolve("source"), variables, 1);
         source.found(
                 0, BootstrapJson.read(document(source, "first", 4).toBuffer().getBytes()));
         source.awaitLinked();
-        declare(BucketSettings.named("typo"));
-        declare(WIDE);
-        declare(CARTS);
+        declare(source, BucketSettings.named("typo"));
+        declare(source, WIDE);
+        declare(source, CARTS);
         awaitLeaders(source);
         redis(
                 source,
@@ -70,7 +66,7 @@ class RestoreIT {
         source.http(0, "PUT", "default/keys/typed", "Content-Type", "text/csv");
         collections = redis(source, READS);
         assertThat(collections).noneMatch(reply -> reply.startsWith("-") || reply.equals("*0"));
-        assertThat(job("backups", "{}").getString("phase")).isEqualTo("completed");
+        assertThat(job(source, "backups", "{}").getString("phase")).isEqualTo("completed");
     }
 
     @AfterAll
@@ -136,6 +132,61 @@ class RestoreIT {
         assertThat(restore("'bucket':'default','prefix':'k'").getString("note")).contains(KEYS + " keys exist");
     }
 
+    @Test
+    void anIncrementAcrossTheDeletionOfABucketRestoresOnlyTheLaterBucketOfItsName(@TempDir Path own) throws Exception {
+        Map<String, String> withStore = withStoreIn(own);
+        try (var nodes = new LoopbackNodes(own.resolve("source"), withStore, 1);
+                var admin = new Administrator(nodes)) {
+            admin.ask(0, "POST", "cluster", document(nodes, "first", 4).encode());
+            nodes.awaitLinked();
+            declare(nodes, CARTS);
+            declare(nodes, WIDE);
+            awaitLeaders(nodes);
+            redis(nodes, "SELECT 2;SET word kept;SELECT 1;SET word old;RPUSH list" + each(5_000, " element#"));
+            String full = job(nodes, "backups", "{}").getString("id");
+            admin.ask(0, "DELETE", "buckets/" + admin.get(0, "node").getJsonArray("bucketIds").getString(1), "");
+            awaitTrue("it is gone", () -> !admin.column(0, "node", "buckets", "name").contains("carts"));
+            declare(nodes, CARTS);
+            awaitLeaders(nodes);
+            redis(nodes, "SELECT 1;SET word new");
+            assertThat(job(nodes, "backups", "{}").getMap())
+                    .containsEntry("phase", "completed")
+                    .containsEntry("parent", full);
+
+            job(nodes, "restores", JsonObject.of("bucket", "carts").encode());
+            assertThat(redis(nodes, "SELECT 1;LLEN list")).endsWith(":0");
+            job(nodes, "restores", JsonObject.of("bucket", "carts", "backup", full).encode());
+            assertThat(redis(nodes, "SELECT 1;LLEN list")).endsWith(":5000");
+        }
+        assertANewClusterHasOnlyTheLaterBucket(own.resolve("restored"), withStore);
+    }
+
+    private static void assertANewClusterHasOnlyTheLaterBucket(Path volumes, Map<String, String> withStore)
+            throws Exception {
+        try (var nodes = new LoopbackNodes(volumes, withStore, 1);
+                var admin = new Administrator(nodes)) {
+            nodes.buckets.addAll(List.of(CARTS, WIDE));
+            JsonObject origin = await(admin, 0, "search", new JsonObject(), "found").getJsonObject("origin");
+            JsonObject document =
+                    document(nodes, "second", 2).put("origin", origin.put("restoredAtMs", System.currentTimeMillis()));
+            load(admin, 0, document);
+            assertThat(objects(nodes, 0)).isEqualTo(2);
+            admin.ask(0, "POST", "cluster", document.encode());
+            nodes.awaitLinked();
+            awaitLeaders(nodes);
+            assertThat(redis(nodes, "SELECT 2;GET word;SELECT 1;GET word;LLEN list"))
+                    .containsExactly("+OK", "$4 kept", "+OK", "$3 new", ":0");
+        }
+    }
+
+    private static Map<String, String> withStoreIn(Path parent) throws IOException {
+        var keys = new KeysDirectory(parent.resolve("keys")).write(0, 0, 1);
+        Files.writeString(
+                keys.path().resolve("backup.yaml"),
+                "clusterName: prod/demo\ndirectory: " + Files.createDirectory(parent.resolve("store")));
+        return Map.of("KV_NODE_KEYS", keys.path().toString(), "KVORUM_REQUEST_TIMEOUT_MS", "10000");
+    }
+
     /** The second piece is damaged at first, and afterwards the first one, which must not be needed again. */
     private static void loadThroughDamageAndRestart(LoopbackNodes nodes, Administrator admin, JsonObject document)
             throws Exception {
@@ -174,7 +225,7 @@ class RestoreIT {
         try (var admin = new Administrator(source)) {
             JsonObject latest = admin.get(0, "backups/latest");
             assertThat(latest.getMap()).containsEntry("clusterId", "first").containsEntry("clusterName", "prod/demo");
-            assertThat(job("backups/latest/rehearsals", "{}").getString("backup"))
+            assertThat(job(source, "backups/latest/rehearsals", "{}").getString("backup"))
                     .isEqualTo(latest.getString("id"));
             awaitTrue("the copy is noticed", () -> admin.get(0, "jobs").encode().contains("\"clusterId\":\"second\""));
         }
@@ -242,8 +293,8 @@ class RestoreIT {
     }
 
     /** So the buckets' numbers do not follow their names. */
-    private static void declare(BucketSettings bucket) throws Exception {
-        NodeProcess node = source.server(0).process();
+    private static void declare(LoopbackNodes nodes, BucketSettings bucket) throws Exception {
+        NodeProcess node = nodes.server(0).process();
         awaitTrue(
                 "all features are on",
                 () -> Objects.requireNonNull(node.founded()).has(Feature.RESTORE_NOTES));
@@ -263,11 +314,11 @@ class RestoreIT {
     }
 
     private static JsonObject restore(String fields) {
-        return job("restores", "{" + fields.replace('\'', '"') + "}");
+        return job(source, "restores", "{" + fields.replace('\'', '"') + "}");
     }
 
-    private static JsonObject job(String path, String body) {
-        try (var admin = new Administrator(source)) {
+    private static JsonObject job(LoopbackNodes nodes, String path, String body) {
+        try (var admin = new Administrator(nodes)) {
             String job = "jobs/" + admin.ask(0, "POST", path, body).getString("id");
             awaitTrue(job + " ends", () -> admin.get(0, job).getValue("endedAtMs") != null);
             return admin.get(0, job);
