@@ -144,8 +144,14 @@ class RestoreIT {
             awaitLeaders(nodes);
             redis(nodes, "SELECT 2;SET word kept;SELECT 1;SET word old;RPUSH list" + each(5_000, " element#"));
             String full = job(nodes, "backups", "{}").getString("id");
-            admin.ask(0, "DELETE", "buckets/" + admin.get(0, "node").getJsonArray("bucketIds").getString(1), "");
-            awaitTrue("it is gone", () -> !admin.column(0, "node", "buckets", "name").contains("carts"));
+            admin.ask(
+                    0,
+                    "DELETE",
+                    "buckets/" + admin.get(0, "node").getJsonArray("bucketIds").getString(1),
+                    "");
+            awaitTrue(
+                    "it is gone",
+                    () -> !admin.column(0, "node", "buckets", "name").contains("carts"));
             declare(nodes, CARTS);
             awaitLeaders(nodes);
             redis(nodes, "SELECT 1;SET word new");
@@ -155,7 +161,10 @@ class RestoreIT {
 
             job(nodes, "restores", JsonObject.of("bucket", "carts").encode());
             assertThat(redis(nodes, "SELECT 1;LLEN list")).endsWith(":0");
-            job(nodes, "restores", JsonObject.of("bucket", "carts", "backup", full).encode());
+            job(
+                    nodes,
+                    "restores",
+                    JsonObject.of("bucket", "carts", "backup", full).encode());
             assertThat(redis(nodes, "SELECT 1;LLEN list")).endsWith(":5000");
         }
         assertANewClusterHasOnlyTheLaterBucket(own.resolve("restored"), withStore);
@@ -166,7 +175,8 @@ class RestoreIT {
         try (var nodes = new LoopbackNodes(volumes, withStore, 1);
                 var admin = new Administrator(nodes)) {
             nodes.buckets.addAll(List.of(CARTS, WIDE));
-            JsonObject origin = await(admin, 0, "search", new JsonObject(), "found").getJsonObject("origin");
+            JsonObject origin =
+                    await(admin, 0, "search", new JsonObject(), "found").getJsonObject("origin");
             JsonObject document =
                     document(nodes, "second", 2).put("origin", origin.put("restoredAtMs", System.currentTimeMillis()));
             load(admin, 0, document);

@@ -63,13 +63,21 @@ public record Catalogue(List<Summary> backups, List<Unreadable> unreadable, List
                 .orElseThrow(() -> new BackupFailure(Code.NO_BACKUP, "the store has no backup " + id));
     }
 
+    /** Like {@link #find}, but if several clusters have drawn this id, that of this name counts. */
+    public Summary findFor(String clusterName, String id) {
+        return backups.stream()
+                .filter(each -> each.ref().id().equals(id) && each.clusterName().equals(clusterName))
+                .findFirst()
+                .orElseGet(() -> find(id));
+    }
+
     /**
      * The latest backup for a new cluster of this name, see {@link Succession}. Throws {@link BackupFailure}.
      *
      * @param beforeMs only backups count that began before this time of day
      */
     public Summary latestFor(String clusterName, OptionalLong beforeMs) {
-        return requireLatest(new Succession(this, clusterName).choose(newestOfEach(beforeMs)), beforeMs, "");
+        return new Succession(this, clusterName).latest(beforeMs);
     }
 
     /** The newest completed backup of each cluster that began before this time. */
@@ -92,7 +100,7 @@ public record Catalogue(List<Summary> backups, List<Unreadable> unreadable, List
                 () -> new BackupFailure(Code.NO_BACKUP, "the store has no completed backup" + when + ifNone));
     }
 
-    private void refuseUnreadable(Predicate<String> ids) {
+    void refuseUnreadable(Predicate<String> ids) {
         for (Unreadable each : unreadable) {
             if (ids.test(each.ref().id())) {
                 throw new BackupFailure(each.code(), each.message());

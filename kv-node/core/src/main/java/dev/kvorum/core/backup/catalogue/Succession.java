@@ -3,6 +3,7 @@ package dev.kvorum.core.backup.catalogue;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
@@ -15,12 +16,16 @@ import java.util.stream.Collectors;
 record Succession(Catalogue all, String name) {
     /** One cluster, with the backup that it offers, and the times of the first and last that the store has of it. */
     private record Writer(Summary offer, String name, long firstMs, long lastMs, boolean wasAlwaysEmpty) {
+        String id() {
+            return offer.ref().clusterId();
+        }
+
         boolean isRestored() {
             return !offer.heading().ancestors().isEmpty();
         }
 
         boolean descendsFrom(Writer other) {
-            return offer.heading().ancestors().contains(other.offer.ref().clusterId());
+            return offer.heading().ancestors().contains(other.id());
         }
 
         boolean follows(Writer other) {
@@ -28,9 +33,51 @@ record Succession(Catalogue all, String name) {
         }
     }
 
-    /** Takes one backup of each cluster. Empty if there is none; throws {@link BackupFailure} if several remain. */
-    Optional<Summary> choose(List<Summary> offers) {
-        List<Writer> writers = offers.stream().map(this::writer).toList();
+    /** Throws {@link BackupFailure} if no backup began before this time, or if the choice is in doubt. */
+    Summary latest(OptionalLong beforeMs) {
+        List<Writer> writers =
+                all.newestOfEach(beforeMs).stream().map(this::writer).toList();
+        if (writers.isEmpty()) {
+            return all.requireLatest(Optional.empty(), beforeMs, "");
+        }
+        Writer chosen = choose(writers);
+        if (!isOwn(chosen)) {
+            requireNoOtherPredecessor(chosen);
+        }
+        List<String> strangers = writers.stream()
+                .filter(each -> isOwn(chosen) && !mayContinue(each, List.of(chosen)))
+                .map(Writer::id)
+                .toList();
+        return all.only(ref -> !strangers.contains(ref.clusterId()))
+                .requireLatest(Optional.of(chosen.offer), beforeMs, "");
+    }
+
+    /** The predecessor offers nothing if its backups are too late, partial or unreadable. No stranger stands in. */
+    private void requireNoOtherPredecessor(Writer chosen) {
+        List<Heading> own = all.backups().stream()
+                .filter(each -> !name.isEmpty() && each.clusterName().equals(name))
+                .map(Summary::heading)
+                .toList();
+        if (own.stream().anyMatch(each -> each.ancestors().contains(chosen.id()))) {
+            return;
+        }
+        List<String> ancestors = chosen.offer.heading().ancestors();
+        if (chosen.name.isEmpty()) {
+            if (own.stream().anyMatch(each -> ancestors.contains(each.ref().clusterId()))) {
+                throw doubt(List.of(chosen));
+            }
+        } else if (own.isEmpty()) {
+            List<String> known = all.backups().stream()
+                    .map(each -> each.ref().clusterId())
+                    .distinct()
+                    .toList();
+            all.only(ref -> !known.contains(ref.clusterId())).refuseUnreadable(_ -> true);
+        } else {
+            throw doubt(List.of(chosen));
+        }
+    }
+
+    private Writer choose(List<Writer> writers) {
         List<Writer> filled = writers.stream()
                 .filter(each -> !each.wasAlwaysEmpty
                         || each.isRestored()
@@ -46,16 +93,19 @@ record Succession(Catalogue all, String name) {
         List<Writer> left = last.stream()
                 .filter(each -> own.isEmpty() || mayContinue(each, own))
                 .toList();
-        if (left.size() != 1 && !offers.isEmpty()) {
-            throw new BackupFailure(
-                    Code.UNRELATED_CLUSTERS,
-                    "several clusters have written to this prefix; name a backup by its id. Their latest are "
-                            + (left.isEmpty() ? writers : left)
-                                    .stream()
-                                            .map(each -> each.offer.description())
-                                            .collect(Collectors.joining(", ")));
+        if (left.size() != 1) {
+            throw doubt(left.isEmpty() ? writers : left);
         }
-        return left.stream().map(Writer::offer).findFirst();
+        return left.getFirst();
+    }
+
+    private static BackupFailure doubt(List<Writer> candidates) {
+        return new BackupFailure(
+                Code.UNRELATED_CLUSTERS,
+                "several clusters have written to this prefix; name a backup by its id. The latest that fit are "
+                        + candidates.stream()
+                                .map(each -> each.offer.description())
+                                .collect(Collectors.joining(", ")));
     }
 
     private Writer writer(Summary offer) {

@@ -35,8 +35,9 @@ public record BackupChoice(String backup, OptionalLong beforeMs, IfNone ifNone) 
         if (ifNone == IfNone.EMPTY && catalogue.isEmpty() && backup.equals(Catalogue.LATEST)) {
             return Optional.empty();
         }
-        Summary found =
-                backup.equals(Catalogue.LATEST) ? catalogue.latestFor(clusterName, beforeMs) : catalogue.find(backup);
+        Summary found = backup.equals(Catalogue.LATEST)
+                ? catalogue.latestFor(clusterName, beforeMs)
+                : catalogue.findFor(clusterName, backup);
         return Optional.of(found.ref());
     }
 }

@@ -3,6 +3,7 @@ package dev.kvorum.core.backup.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.core.backup.restore.BackupChoice;
 import dev.kvorum.core.ring.Bootstrap;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,6 +154,60 @@ class CatalogueTest {
 
         add("stranger-blank", 5, 0);
         assertThatThrownBy(() -> latestFor("stranger")).hasMessageContaining("several clusters");
+    }
+
+    @Test
+    void aNewClusterWhosePredecessorHasNoBackupEarlyEnoughTakesOnlyThatOfAnAncestor() {
+        Summary ancestor = add("former-1", 1, 0);
+        add("prod-1", 9, 0, "former-1");
+        assertThat(catalogue().latestFor("prod", OptionalLong.of(5_000))).isEqualTo(ancestor);
+
+        backups.remove(ancestor);
+        for (String copy : List.of("staging-1", "nameless")) {
+            Summary other = add(copy, 2, 0, "former-1", "prod-1");
+            assertThatThrownBy(() -> catalogue().latestFor("prod", OptionalLong.of(5_000)))
+                    .hasMessageContainingAll(
+                            "name a backup by its id", other.ref().id());
+            backups.remove(other);
+        }
+    }
+
+    @Test
+    void aPredecessorWithOnlyPartialBackupsIsNotPassedOverForAStranger() {
+        add(new Heading(ref("prod-1", 1), "", 1, 1_000, null, List.of(), 11, true));
+        add("staging-1", 2, 0);
+
+        assertThatThrownBy(() -> latestFor("prod")).hasMessageContaining("name a backup by its id");
+    }
+
+    @Test
+    void anUnreadableManifestOfAClusterWithAnotherNameBlocksNoBootstrap() {
+        add("staging-1", 1, 0);
+        Summary own = add("prod-1", 2, 0);
+        unreadable.add(new Catalogue.Unreadable(ref("staging-1", 3), BackupFailure.Code.NEWER_FORMAT, "newer"));
+        assertThat(latestFor("prod")).isEqualTo(own);
+        assertThatThrownBy(() -> latestFor("staging")).hasMessage("newer");
+
+        unreadable.add(new Catalogue.Unreadable(ref("unknown", 4), BackupFailure.Code.FILE_DAMAGED, "flipped"));
+        assertThatThrownBy(() -> latestFor("prod")).hasMessage("flipped");
+    }
+
+    @Test
+    void aClusterWithoutAnyReadableManifestMayBeThePredecessor() {
+        unreadable.add(new Catalogue.Unreadable(ref("prod-1", 1), BackupFailure.Code.NEWER_FORMAT, "newer"));
+        Summary staging = add("staging-1", 2, 0);
+
+        assertThatThrownBy(() -> latestFor("prod")).hasMessage("newer");
+        assertThat(latestFor("staging")).isEqualTo(staging);
+    }
+
+    @Test
+    void anIdThatTwoClustersHaveDrawnMeansTheBackupOfTheOwnName() {
+        add("dev-1", 1, 0);
+        Summary own = add("prod-1", 1, 0);
+        var choice = new BackupChoice(own.ref().id(), OptionalLong.empty(), BackupChoice.IfNone.FAIL);
+
+        assertThat(choice.in(catalogue(), "prod")).contains(own.ref());
     }
 
     private Summary latestFor(String name) {
