@@ -36,7 +36,7 @@ class OperatorSessionE2E {
 
     @BeforeEach
     void aClusterOfItsOwn() {
-        ground.apply(ground.example(CLUSTER, 3));
+        ground.apply(ShortLivedNodes.in(ground.example(CLUSTER, 3)));
         ground.awaitReady(CLUSTER, READY_LIMIT);
     }
 
@@ -44,12 +44,12 @@ class OperatorSessionE2E {
     void nothingStays() {
         http.close();
         ground.kubectl("delete", "kvc", CLUSTER, "--wait=false").mustSucceed();
-        ground.kubectl("delete", "pvc", "-l", "kvorum.dev/cluster=" + CLUSTER, "--wait=false")
+        ground.kubectl("delete", "pvc,secret", "-l", "kvorum.dev/cluster=" + CLUSTER, "--wait=false")
                 .mustSucceed();
     }
 
     /**
-     * Checks the KVCluster's status, adds a bucket to its spec, and then poses as a second operator. That last step
+     * Checks the KVCluster's status, adds and deletes buckets, and then poses as a second operator. That last step
      * locks the real operator out of the cluster for good, so the order matters.
      */
     @Test
@@ -57,6 +57,7 @@ class OperatorSessionE2E {
         try (AdminClient admin = new AdminClient(ground, CLUSTER)) {
             theStatusSaysWhoDecides(admin);
             aBucketThatIsNewInTheSpecBecomesWritable();
+            aBucketThatLeftTheSpecStaysUntilItIsDeleted();
             whoIsSupersededSaysSoAndDeclaresNothing(admin);
         }
     }
@@ -89,6 +90,34 @@ class OperatorSessionE2E {
                 .until(() ->
                         condition("UpdateAvailable").path("reason").asText().equals("UpToDate"));
         assertThat(ground.nodes(CLUSTER)).isEqualTo(nodes);
+    }
+
+    private void aBucketThatLeftTheSpecStaysUntilItIsDeleted() throws Exception {
+        Node node = ground.nodes(CLUSTER).getFirst();
+        addBucket("typo");
+        Awaitility.await().atMost(LIMIT).until(() -> put(node, "typo") < 300);
+
+        ground.kubectl(
+                        "patch",
+                        "kvc",
+                        CLUSTER,
+                        "--type=json",
+                        "-p",
+                        "[{\"op\":\"remove\",\"path\":\"/spec/buckets/2\"}]")
+                .mustSucceed();
+        String unlisted = "jsonpath={.status.buckets[?(@.listed==false)].id}";
+        String id = Awaitility.await()
+                .atMost(LIMIT)
+                .until(
+                        () -> ground.kubectl("get", "kvc", CLUSTER, "-o", unlisted)
+                                .out(),
+                        ids -> ids.startsWith("typo."));
+        ground.awaitReady(CLUSTER, LIMIT);
+        assertThat(put(node, "typo")).isLessThan(300);
+
+        ground.kubectl("annotate", "kvc", CLUSTER, "kvorum.dev/delete-buckets=" + id)
+                .mustSucceed();
+        Awaitility.await().atMost(LIMIT).until(() -> put(node, "typo") == BUCKET_UNKNOWN);
     }
 
     private void whoIsSupersededSaysSoAndDeclaresNothing(AdminClient admin) throws Exception {

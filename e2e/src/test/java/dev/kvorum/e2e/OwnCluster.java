@@ -55,8 +55,8 @@ final class OwnCluster implements AutoCloseable {
              'metadata':{'name':'%1$s','labels':{'%2$s':'%1$s'}},
              'spec':{'replicas':3,'shards':%3$d,'zones':[{'name':'zone-a'},{'name':'zone-b'},{'name':'zone-c'}],
                      'storage':{'size':'1Gi','whenDeleted':'Delete','whenScaled':'Delete'},
-                     'resources':{'requests':{'cpu':'100m','memory':'384Mi'},'limits':{'memory':'1Gi'}}}}
-            """.formatted(name, ClusterObjects.LABEL, SHARDS));
+                     'resources':{'requests':{'cpu':'100m','memory':'384Mi'},'limits':{'memory':'1Gi'}},'pod':%4$s}}
+            """.formatted(name, ClusterObjects.LABEL, SHARDS, ShortLivedNodes.POD));
         merge(manifest.withObjectProperty("spec"), json(spec));
         ground.apply(manifest.toString(), "-n", namespace);
         awaitWhole(manifest.at("/spec/replicas").asInt());

@@ -60,7 +60,8 @@ final class ScaledCluster implements AutoCloseable {
     }
 
     private static String disposable(String manifest, int shards) {
-        return manifest.replace("storage: {", "shards: " + shards + "\n  storage: {whenDeleted: Delete, ");
+        return ShortLivedNodes.in(manifest)
+                .replace("storage: {", "shards: " + shards + "\n  storage: {whenDeleted: Delete, ");
     }
 
     String name() {

@@ -28,7 +28,7 @@ record SecuredCluster(Ground ground, String name) {
 
     /** Applies the example for production under this cluster's name. */
     void found() throws IOException {
-        ground.apply(Files.readString(ground.home().resolve("examples/production.yaml"))
+        ground.apply(ShortLivedNodes.in(Files.readString(ground.home().resolve("examples/production.yaml")))
                 .replace("name: demo", "name: " + name));
     }
 

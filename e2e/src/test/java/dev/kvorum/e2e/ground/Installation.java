@@ -75,7 +75,7 @@ final class Installation {
      */
     void remove() {
         kubectl.run("delete", "kvclusters", "--all", "--wait=false");
-        kubectl.run("delete", "pvc", "-l", "app.kubernetes.io/name=kvorum", "--wait=false");
+        kubectl.run("delete", "pvc,secret", "-l", "app.kubernetes.io/name=kvorum", "--wait=false");
         delivery.remove();
     }
 
