@@ -169,8 +169,8 @@ class RolesIT {
             administrator.join(PATIENCE);
             assertThat(lacking).as("%s was missed, and then granted", grant).isEmpty();
             assertThat(operator.exits()).isZero();
-            cluster.delete();
         }
+        cluster.deleteNamespace();
     }
 
     /**

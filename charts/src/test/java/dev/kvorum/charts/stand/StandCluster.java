@@ -52,6 +52,11 @@ public record StandCluster(Agent user, String namespace, String name) {
         live().ifPresent(cluster -> user.delete(CLUSTERS, cluster, DeleteOptions.now(Meta.uid(cluster))));
     }
 
+    /** Also removes the events and PVCs, which the controllers would otherwise look at after every change. */
+    public void deleteNamespace() {
+        user.delete("namespaces", user.find("namespaces", "", namespace).orElseThrow(), DeleteOptions.plain());
+    }
+
     public Optional<ObjectNode> live() {
         return user.find(CLUSTERS, namespace, name);
     }

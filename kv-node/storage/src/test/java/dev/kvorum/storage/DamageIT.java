@@ -46,7 +46,7 @@ import org.rocksdb.RocksDBException;
 class DamageIT {
 
     private static final long SEED = 20_261_218;
-    private static final int PLACES = 3;
+    private static final int PLACES = "all".equals(System.getenv("GROUNDS")) ? 3 : 2;
 
     /** A case spends most of its time waiting for syncs, which the file system can do for several cases together. */
     private static final int CASES_AT_ONCE = 8;
