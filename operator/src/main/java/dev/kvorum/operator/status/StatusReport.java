@@ -98,7 +98,7 @@ public final class StatusReport {
             judgeAvailable();
         });
         judgeProgress();
-        conditions.raise(ConditionType.DEGRADED, allWrong(), Reason.HEALTHY, "nothing is wrong");
+        raise(ConditionType.DEGRADED, Reason.HEALTHY, "nothing is wrong");
         judgeRing();
         raise(ConditionType.SCALING_LIMITED, Reason.AS_ASKED, "nothing limits the number or the places of the nodes");
         raise(ConditionType.UPDATE_AVAILABLE, Reason.UP_TO_DATE, "the nodes were made from this spec");
@@ -124,7 +124,7 @@ public final class StatusReport {
     }
 
     private void raise(ConditionType type, Reason calm, String calmMessage) {
-        conditions.raise(type, finding(type), calm, calmMessage);
+        conditions.raise(type, combined(type), calm, calmMessage);
     }
 
     private void judgeReady() {
@@ -222,16 +222,16 @@ public final class StatusReport {
     }
 
     /**
-     * The reason and message for the condition Degraded; empty if nothing is wrong. The reason is that of the first
-     * problem found. The message lists all problems, because one of the others may be the cause of the first.
+     * The reason of the condition's first finding, with the messages of all. One of the others may be the cause of the
+     * first, and a first one that lasts for months must not hide them.
      */
-    private Optional<Finding> allWrong() {
+    private Optional<Finding> combined(ConditionType type) {
         String messages = findings.stream()
-                .filter(finding -> finding.type() == ConditionType.DEGRADED)
+                .filter(finding -> finding.type() == type)
                 .map(Finding::message)
                 .distinct()
                 .collect(Collectors.joining("; "));
-        return finding(ConditionType.DEGRADED).map(gravest -> new Finding(gravest.type(), gravest.reason(), messages));
+        return finding(type).map(gravest -> new Finding(gravest.type(), gravest.reason(), messages));
     }
 
     private Optional<Finding> finding(ConditionType type) {

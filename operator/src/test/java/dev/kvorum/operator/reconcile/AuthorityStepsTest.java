@@ -102,6 +102,21 @@ class AuthorityStepsTest {
     }
 
     @Test
+    void aLastingNoticeDoesNotHideAnUnlistedBucketOrAFailedRequest() {
+        Ground ground = Ground.ofThree();
+        ground.change(TWO_BUCKETS);
+        ground.api.volumes.limitTo("1Ti");
+        ground.runUntilIdle().updateOperator("kvorum/kv-node:9.9.9");
+        ground.change("storage: {size: 200Ti}");
+        ground.runUntilIdle().change("storage: {size: 10Gi}\nbuckets: [{name: default}]");
+
+        assertThat(ground.runUntilIdle()
+                        .condition(ConditionType.UPDATE_AVAILABLE)
+                        .message())
+                .contains("9.9.9", "requests 200Ti", "kvorum.dev/delete-buckets=orders.00000000");
+    }
+
+    @Test
     void aMisspeltBucketCanBeTakenBackWithItsDatabaseNumber() {
         Ground ground = Ground.ofThree().runUntilIdle();
         for (String name : List.of("shop", "shpo", "shop")) {
