@@ -110,6 +110,14 @@ class HttpNodeAdminIT {
     }
 
     @Test
+    void aBucketIsDeletedByItsIdUnderTheSession() {
+        admin.order(door(), 7, new RingOrder.DeleteBucket("orders.3f9a12bc"));
+
+        assertThat(heard).isEqualTo("DELETE /admin/v1/buckets/orders.3f9a12bc Bearer secret ");
+        assertThat(heardSession).isEqualTo("7");
+    }
+
+    @Test
     void settingsAreSentAsAPatchInWhichNullIsTheDefault() {
         answer = "{}";
         Map<String, @Nullable String> settings = new TreeMap<>();
