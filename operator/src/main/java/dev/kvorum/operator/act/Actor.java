@@ -153,7 +153,8 @@ public class Actor {
 
     private void perform(Action action, Observed seen) {
         switch (action) {
-            case Action.Create(HasMetadata object) -> api.applyGently(object);
+            // Later reconciles share the desired object, so the client gets a copy.
+            case Action.Create(HasMetadata object) -> api.applyGently(Serialization.clone(object));
             case Action.CreateSecret(Secret secret, var _) -> create(secret, seen.cluster());
             case Action.ChangeSecret change -> api.overwrite(change.patch());
             case Action.Touch(Pod patch) -> touch(patch);

@@ -76,6 +76,10 @@ public record ZoneSettings(
     /** The annotation in {@code spec.pod} that {@code kvorum restart} sets. */
     private static final String RESTARTED_AT = "kvorum.dev/restarted-at";
 
+    private static final Memo<String, ZoneSettings> PARSED =
+            new Memo<>(json -> Serialization.unmarshal(json, ZoneSettings.class));
+    private static final Memo<ZoneSettings, String> MARKS = new Memo<>(Stamp::hash);
+
     public ZoneSettings {
         config = new TreeMap<>(config);
         zones = List.copyOf(zones);
@@ -113,7 +117,7 @@ public record ZoneSettings(
      */
     public static Optional<ZoneSettings> read(@Nullable String json) {
         try {
-            return json == null ? Optional.empty() : Optional.of(Serialization.unmarshal(json, ZoneSettings.class));
+            return json == null ? Optional.empty() : Optional.of(PARSED.get(json));
         } catch (RuntimeException e) {
             return Optional.empty();
         }
@@ -246,7 +250,7 @@ public record ZoneSettings(
                 null,
                 null,
                 storeClaims);
-        return Stamp.hash(pods);
+        return MARKS.get(pods);
     }
 
     /**

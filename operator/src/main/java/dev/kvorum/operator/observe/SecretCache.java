@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the Secrets of KVClusters by name, and keeps them for a short time. An informer would need the right to list
@@ -29,14 +30,17 @@ final class SecretCache {
     /** Passes are at most 30 s apart too, so a changed Secret is seen within a minute. */
     private static final Duration FRESH = Duration.ofSeconds(30);
 
+    /** A reading of this age belongs to a KVCluster that was deleted. */
+    private static final Duration ABANDONED = Duration.ofMinutes(2);
+
     private final Map<ClusterRef, Reading> readings = new ConcurrentHashMap<>();
 
     Reading of(KVCluster resource, ClusterView view, Instant now) {
-        readings.values().removeIf(old -> Duration.between(old.at(), now).abs().compareTo(FRESH) >= 0);
         ClusterRef cluster = ClusterRef.of(resource);
         Reading reading = readings.get(cluster);
-        if (reading == null || !reading.serves(resource)) {
-            reading = read(resource, view, now);
+        readings.values().removeIf(old -> old.hasAge(ABANDONED, now));
+        if (reading == null || reading.hasAge(FRESH, now) || !reading.serves(resource)) {
+            reading = read(resource, view, now, reading);
             readings.put(cluster, reading);
         }
         return reading;
@@ -46,13 +50,15 @@ final class SecretCache {
         readings.remove(cluster);
     }
 
-    private static Reading read(KVCluster resource, ClusterView view, Instant now) {
+    private static Reading read(KVCluster resource, ClusterView view, Instant now, @Nullable Reading former) {
         ClusterRef cluster = ClusterRef.of(resource);
         List<Secret> secrets = ClusterSecrets.names(cluster).stream()
                 .flatMap(name -> get(cluster, name, view).stream())
                 .toList();
-        Optional<KeySet> stored =
-                keys(cluster, secrets, cluster.caSecret()).or(() -> keys(cluster, secrets, cluster.keysSecret()));
+        // Parsing is expensive, because it tests each private key with a signature.
+        Optional<KeySet> stored = former != null && former.secrets().equals(secrets)
+                ? former.keys().stored()
+                : keys(cluster, secrets, cluster.caSecret()).or(() -> keys(cluster, secrets, cluster.keysSecret()));
         Security security = Security.of(resource.getSpec());
         var supplied = new TreeMap<String, Supplied>();
         Stream.concat(Stream.ofNullable(security.certificateSecret()), Stream.ofNullable(security.clientCaSecret()))
@@ -100,6 +106,10 @@ final class SecretCache {
                     && keys.annotations().equals(annotations(resource))
                     && secrets.stream().filter(cluster::owns).count()
                             == ClusterSecrets.names(cluster).size();
+        }
+
+        private boolean hasAge(Duration age, Instant now) {
+            return Duration.between(at, now).abs().compareTo(age) >= 0;
         }
 
         @Override

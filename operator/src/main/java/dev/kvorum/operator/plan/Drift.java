@@ -30,6 +30,9 @@ final class Drift {
     }
 
     private static Optional<String> field(String path, String name, JsonNode desired, JsonNode live) {
+        if (desired.equals(live)) {
+            return Optional.empty();
+        }
         String below = below(path, name);
         return switch (MergeRule.of(name, desired)) {
             case FIELDS -> fields(below, desired, live);

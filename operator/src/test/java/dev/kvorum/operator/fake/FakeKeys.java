@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.security.cert.X509Certificate;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +34,7 @@ public final class FakeKeys {
     public static final String WITHOUT_TLS = "kvorum/kv-node:plain";
 
     private final Map<String, Optional<Loaded>> loaded = new TreeMap<>();
+    private final IdentityHashMap<Secret, Loaded> parsed = new IdentityHashMap<>();
     private final Set<String> late = new HashSet<>();
     private final Set<String> behind = new HashSet<>();
     private boolean maySplit;
@@ -47,7 +49,8 @@ public final class FakeKeys {
                 || container.getEnv().stream().noneMatch(each -> each.getName().equals("KV_NODE_KEYS"))) {
             loaded.put(address, Optional.empty());
         } else if (!late.contains(address)) {
-            secret.map(ClusterSecrets::files).ifPresent(files -> loaded.put(address, Optional.of(Loaded.of(files))));
+            secret.map(version -> parsed.computeIfAbsent(version, _ -> Loaded.of(ClusterSecrets.files(version))))
+                    .ifPresent(keys -> loaded.put(address, Optional.of(keys)));
         }
     }
 

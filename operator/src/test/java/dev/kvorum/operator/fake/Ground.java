@@ -303,7 +303,7 @@ public final class Ground {
     public boolean passOnce() {
         now = now.plus(Duration.ofSeconds(1));
         try {
-            api.all(KVCluster.class).forEach(cluster -> loop.pass(cluster, api));
+            api.shared(KVCluster.class).forEach(cluster -> loop.pass(cluster, api));
             return true;
         } catch (PassFailedException | KubernetesClientException | NotLeadingException e) {
             return false;
@@ -383,11 +383,11 @@ public final class Ground {
 
     /** The fake API server has no clock, so objects get the time of their creation here. */
     private <T extends HasMetadata> Optional<List<Wish>> watched(Class<T> kind, Function<T, Wish> reading) {
-        api.all(kind)
+        api.shared(kind)
                 .map(HasMetadata::getMetadata)
                 .filter(metadata -> metadata.getCreationTimestamp() == null)
                 .forEach(fresh -> api.edit(
                         kind, fresh.getName(), made -> made.getMetadata().setCreationTimestamp(now.toString())));
-        return Optional.of(api.all(kind).map(reading).toList()).filter(_ -> api.isInstalled(kind));
+        return Optional.of(api.shared(kind).map(reading).toList()).filter(_ -> api.isInstalled(kind));
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class RestTest {
 
-    private static final int MANY = 25;
+    private static final int MANY = "all".equals(System.getenv("GROUNDS")) ? 25 : 5;
 
     @Test
     void nothingIsWrittenAtRest() {

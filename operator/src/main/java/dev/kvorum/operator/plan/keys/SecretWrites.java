@@ -1,6 +1,7 @@
 package dev.kvorum.operator.plan.keys;
 
 import dev.kvorum.crds.spec.Security;
+import dev.kvorum.keys.Pem;
 import dev.kvorum.operator.desired.AdminSecret;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.ClusterSecrets;
@@ -13,8 +14,10 @@ import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.Reason;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -99,10 +102,15 @@ final class SecretWrites {
 
     /** Whether the {@code ca.crt} that applications have got so far refuses the next certificate. */
     private boolean locksClientsOut() {
-        Optional<KeySet> published = seen.secret(cluster.keysSecret())
-                .map(ClusterSecrets::files)
-                .flatMap(KeySet::read)
-                .or(seen.keys()::stored);
+        Optional<SortedMap<String, byte[]>> files =
+                seen.secret(cluster.keysSecret()).map(ClusterSecrets::files);
+        byte[] bundle = Pem.text(next.trusted()).getBytes(StandardCharsets.UTF_8);
+        // Reading the keys costs more than all the rest of a reconcile.
+        if (files.filter(live -> Arrays.equals(live.getOrDefault(ClusterSecrets.CA_BUNDLE, new byte[0]), bundle))
+                .isPresent()) {
+            return false;
+        }
+        Optional<KeySet> published = files.flatMap(KeySet::read).or(seen.keys()::stored);
         if (published.isEmpty()) {
             return seen.claims().stream().anyMatch(ClaimSeen::isSecured)
                     && Security.of(seen.spec()).certificateSecret() == null;

@@ -4,6 +4,7 @@ import dev.kvorum.crds.spec.Security;
 import dev.kvorum.operator.desired.Blueprint;
 import dev.kvorum.operator.desired.ClientService;
 import dev.kvorum.operator.desired.ClusterObjects;
+import dev.kvorum.operator.desired.Memo;
 import dev.kvorum.operator.desired.NodeNetworkPolicy;
 import dev.kvorum.operator.desired.monitor.Monitor;
 import dev.kvorum.operator.desired.monitor.ServiceMonitor;
@@ -27,12 +28,13 @@ import java.util.stream.Stream;
 public final class Reach {
 
     private static final String UNWANTED = "the spec no longer asks for it";
+    private static final Memo<Blueprint, List<HasMetadata>> OBJECTS = new Memo<>(ClusterObjects::of);
 
     private Reach() {}
 
     /** The objects that every cluster has, and those of these that are to exist now. */
     public static List<HasMetadata> objects(Observed seen, Blueprint blueprint) {
-        var objects = new ArrayList<>(ClusterObjects.of(blueprint));
+        var objects = new ArrayList<>(OBJECTS.get(blueprint));
         new ExternalAccess(seen).granted().ifPresent(external -> {
             objects.replaceAll(object ->
                     object instanceof NetworkPolicy ? NodeNetworkPolicy.admitting(blueprint, external) : object);

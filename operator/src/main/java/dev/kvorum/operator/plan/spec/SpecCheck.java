@@ -2,6 +2,7 @@ package dev.kvorum.operator.plan.spec;
 
 import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.crds.spec.SpecRules;
+import dev.kvorum.operator.desired.Memo;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
@@ -14,11 +15,12 @@ import java.util.List;
 final class SpecCheck {
 
     private static final KubernetesSerialization JSON = new KubernetesSerialization();
+    private static final Memo<KVClusterSpec, List<String>> BROKEN = new Memo<>(SpecRules::broken);
 
     private SpecCheck() {}
 
     static List<String> broken(KVClusterSpec spec) {
-        var broken = new ArrayList<>(SpecRules.broken(spec));
+        var broken = new ArrayList<>(BROKEN.get(spec));
         if (spec.pod().affinity() != null) {
             try {
                 JSON.convertValue(spec.pod().affinity(), Affinity.class);

@@ -21,11 +21,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests each rule of a replacement: that it holds the deletion up, and that the status names it. */
+@Tag("slow")
 class ReplacementTest {
 
     private static final String POD = "demo-zone-c-0";
