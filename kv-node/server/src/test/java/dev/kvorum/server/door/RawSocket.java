@@ -9,6 +9,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
 
 /** A client that writes and reads bytes as they are; strings are encoded as Latin-1. */
 public final class RawSocket implements AutoCloseable {
@@ -39,11 +41,15 @@ public final class RawSocket implements AutoCloseable {
     }
 
     public RawSocket send(byte[] bytes) {
+        // A write has no timeout and ignores interrupts, so a server that never reads again would hang the test.
+        var giveUp = ForkJoinPool.commonPool().schedule(this::close, 2, TimeUnit.MINUTES);
         try {
             socket.getOutputStream().write(bytes);
             return this;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            giveUp.cancel(false);
         }
     }
 

@@ -12,15 +12,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 
 /** The process of a node, with the memory that it has in a container of 512 MiB. */
 final class SmallNode implements AutoCloseable {
+
+    private static final Pattern ERROR = Pattern.compile("ERROR|OutOf\\w*Memory");
 
     final String host;
     private final String name;
     private final Path log;
     private final Process process;
+    private int knownErrors;
 
     SmallNode(Path directory, int number) throws IOException {
         host = "127.68.0." + (number + 1);
@@ -113,16 +118,23 @@ final class SmallNode implements AutoCloseable {
         return process.info().totalCpuDuration().orElseThrow().toMillis();
     }
 
-    void checkAlive() throws IOException {
-        assertThat(Files.readAllLines(log))
-                .as("%s", log)
-                .filteredOn(line -> line.matches(".*(ERROR|OutOf\\w*Memory).*"))
-                .isEmpty();
+    /** The errors that the node has logged since the last call. */
+    List<String> newErrors() throws IOException {
+        List<String> errors = Files.readAllLines(log).stream()
+                .filter(ERROR.asPredicate())
+                .skip(knownErrors)
+                .map(line -> log + ": " + line)
+                .toList();
+        knownErrors += errors.size();
+        return errors;
+    }
+
+    void checkAlive() {
         assertThat(process.isAlive()).as("the node of %s runs", log).isTrue();
     }
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.destroyForcibly().onExit().orTimeout(1, TimeUnit.MINUTES).join();
     }
 }

@@ -15,6 +15,7 @@ import dev.kvorum.server.thread.Clock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -23,9 +24,11 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,30 +44,40 @@ class StressIT {
     private static final String ONLY = System.getProperty("kvorum.stress.only", "");
     private static final int CASES_IN_A_WAVE = 100;
 
+    /** The start and one pass over the cases normally take a fraction of this. */
+    private static final int MAX_PASS_MINUTES = 4 * NODES;
+
     private final SplittableRandom random = new SplittableRandom(SEED);
-    private final List<SmallNode> nodes = new ArrayList<>();
-    private final List<String> faults = new ArrayList<>();
+    private final List<SmallNode> nodes = new CopyOnWriteArrayList<>();
+    private final List<String> faults = new CopyOnWriteArrayList<>();
 
     @Test
-    @Timeout(value = 1, unit = TimeUnit.DAYS) // each wait has its own limit
+    @Timeout(value = 1, unit = TimeUnit.DAYS) // the limit depends on the options
     void noRequestCrashesStallsOrFillsANode(@TempDir Path directory) throws Exception {
         System.out.println("stress: -Dkvorum.stress.seed=" + SEED);
         try {
-            start(directory);
-            List<Template> templates = Template.covering(names()).stream()
-                    .filter(template -> ONLY.isEmpty() || template.name().matches(ONLY))
-                    .sorted(Comparator.comparing(Template::clears))
-                    .toList();
-            tryAlone(templates);
-            stress(templates.stream()
-                    .flatMap(template -> Stream.of(Bucket.values()).map(bucket -> new Case(template, bucket)))
-                    .toList());
-            for (SmallNode node : nodes) {
-                System.out.println("stress: " + node.cpuMs() + " ms of CPU, " + node.metrics(".*stood_still"));
-            }
-            assertThat(faults).as("faults of seed %d", SEED).isEmpty();
+            // A write to a socket has no timeout and ignores interrupts. It fails when the nodes are killed.
+            Assertions.assertTimeoutPreemptively(Duration.ofMinutes(MINUTES + MAX_PASS_MINUTES), () -> run(directory));
+        } catch (Exception | AssertionError fatal) {
+            throw new AssertionError("seed " + SEED + " ended early, after these faults: " + faults, fatal);
         } finally {
             nodes.forEach(SmallNode::close);
+        }
+        assertThat(faults).as("faults of seed %d", SEED).isEmpty();
+    }
+
+    private void run(Path directory) throws Exception {
+        start(directory);
+        List<Template> templates = Template.covering(names()).stream()
+                .filter(template -> ONLY.isEmpty() || template.name().matches(ONLY))
+                .sorted(Comparator.comparing(Template::clears))
+                .toList();
+        tryAlone(templates);
+        stress(templates.stream()
+                .flatMap(template -> Stream.of(Bucket.values()).map(bucket -> new Case(template, bucket)))
+                .toList());
+        for (SmallNode node : nodes) {
+            System.out.println("stress: " + node.cpuMs() + " ms of CPU, " + node.metrics(".*stood_still"));
         }
     }
 
@@ -153,9 +166,10 @@ class StressIT {
                         .allMatch(line -> line.matches(".* 0(\\.0)?")));
             }
         } catch (Exception | AssertionError failure) {
-            System.out.println("stress: FAULT in the wave of " + cases);
-            checkAlive();
-            throw failure;
+            report("the wave of " + Wave.title(cases) + " broke off: " + failure);
+            if (MINUTES == 0 && ONLY.isEmpty()) {
+                throw failure;
+            }
         }
         checkAlive();
     }
@@ -179,6 +193,7 @@ class StressIT {
 
     private void checkAlive() throws IOException {
         for (SmallNode node : nodes) {
+            node.newErrors().forEach(this::report);
             node.checkAlive();
         }
     }

@@ -34,6 +34,10 @@ final class Wave {
         this.random = random;
     }
 
+    static String title(List<Case> cases) {
+        return cases.size() == 1 ? cases.getFirst().toString() : cases.size() + " cases";
+    }
+
     /** Returns what went wrong. */
     Set<String> run(List<Case> cases) throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
@@ -46,7 +50,7 @@ final class Wave {
             for (int number = 0; number < CONNECTIONS; number++) {
                 callers.add(new Caller(anyHost(), cases.get(number % cases.size()), random.split()));
             }
-            call(threads, cases.size() == 1 ? cases.getFirst().toString() : cases.size() + " cases");
+            call(threads, title(cases));
         } finally {
             isOver = true;
             threads.shutdown();
@@ -105,7 +109,8 @@ final class Wave {
             faults.add(title + ": a PING waited for " + worstMs + " ms of CPU time");
         }
         System.out.printf(
-                "stress: %5d ms, PING %3d ms of CPU, %3d refused, %d faults: %s%n",
+                "stress: %tT, %5d ms, PING %3d ms of CPU, %3d refused, %d faults: %s%n",
+                Clock.wallMs(),
                 Clock.nowMs() - startMs,
                 worstMs,
                 callers.stream().filter(Caller::isRefused).count(),
