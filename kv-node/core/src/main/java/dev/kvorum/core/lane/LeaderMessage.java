@@ -17,7 +17,16 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
     record Promised(long id, int shard, Term term, Journal journal, long leastTime) implements LeaderMessage {}
 
     /** Asks a replica to keep this journal in place of an earlier one. */
-    record Propose(long id, int shard, Journal journal) implements LeaderMessage {}
+    record Propose(long id, int shard, Journal journal) implements LeaderMessage {
+        @Override
+        public long valueBytes() {
+            long bytes = 0;
+            for (StoredObject stored : journal.objects()) {
+                bytes += stored.object().valueBytes();
+            }
+            return bytes;
+        }
+    }
 
     /** Answer to {@link Propose}: this round, or a later one of its term, is synced. */
     record Accepted(long id, int shard, Term term, long round) implements LeaderMessage {}
@@ -35,7 +44,12 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
      * Answers a forwarded request that wrote nothing, and is its {@link Confirm} too. The receiver and the leader are a
      * majority, so the receiver passes the reply on if it would still accept the term, and else routes it anew.
      */
-    record Unconfirmed(long id, int shard, Term term, ClientReply reply) implements LeaderMessage {}
+    record Unconfirmed(long id, int shard, Term term, ClientReply reply) implements LeaderMessage {
+        @Override
+        public long valueBytes() {
+            return reply.heapBytes();
+        }
+    }
 
     /**
      * The leader of {@code term} has got the journal decided that it adopted. In these slots, the rounds of the term

@@ -51,6 +51,18 @@ public sealed interface ReplicationMessage {
         };
     }
 
+    /** About the heap for the values that the message carries for a client request; 0 for background work. */
+    default long valueBytes() {
+        return switch (this) {
+            case WriteReplica write -> write.object().valueBytes();
+            case HashedWrite hashed -> hashed.write().valueBytes();
+            case ReadAnswer(long _, long _, long _, KvObject object) -> object == null ? 0 : object.valueBytes();
+            case Forward forward -> forward.request().operation().sizeBytes();
+            case Forwarded forwarded -> forwarded.reply().heapBytes();
+            default -> 0;
+        };
+    }
+
     private static int left(int remainingMs, long ageMs) {
         return (int) Math.max(0, remainingMs - ageMs);
     }

@@ -6,6 +6,8 @@ import dev.kvorum.core.explain.Recorder;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayList;
@@ -17,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class Job {
     /** About the heap for the bookkeeping of one key. */
     private static final int KEY_BYTES = 256;
+
+    private static final Failed TOO_MANY_WRITES = Failed.notApplied(
+            ErrorCode.OVERLOADED,
+            "the request waited too long behind other requests for its shard: send fewer at once");
 
     final Leading.Call call;
     final Recorder recorder;
@@ -59,6 +65,13 @@ final class Job {
 
     boolean isAnswered() {
         return call.isAnswered();
+    }
+
+    /** For a request that is queued at a leader which makes progress. If it ran this late, it might time out. */
+    void refuseIfLate(long nowMs) {
+        if (!isAnswered() && call.givesUpAtMs() <= nowMs) {
+            call.answer(TOO_MANY_WRITES);
+        }
     }
 
     /** Charges the loaded keys, and expects the missing ones to be like the last. Returns whether they fit. */

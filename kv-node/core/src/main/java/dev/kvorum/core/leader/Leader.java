@@ -202,6 +202,7 @@ final class Leader {
         if (rounds.decided() == 1) {
             start(achieved);
         }
+        queued.forEach(job -> job.refuseIfLate(here.nowMs()));
         for (int left = undecided.size(); left > 0; left--) {
             answerWhenDecided(undecided.remove(), achieved);
         }
@@ -262,6 +263,7 @@ final class Leader {
     private void runQueued() {
         while (dequeued == null && !queued.isEmpty() && rounds.hasRoom()) {
             Job job = queued.remove();
+            job.refuseIfLate(here.nowMs());
             run(job);
             dequeued = deferred.contains(job) ? job : null;
         }

@@ -79,6 +79,7 @@ final class Precedence {
     void resume() {
         while (current == null && !waiting.isEmpty()) {
             current = waiting.remove();
+            current.refuseIfLate(leader.here.nowMs());
             leader.run(current);
         }
     }

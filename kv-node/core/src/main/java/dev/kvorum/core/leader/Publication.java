@@ -54,7 +54,7 @@ final class Publication implements LocalObjects.Task {
 
     void begin() {
         leader.shared.publications.put(id, this);
-        retry.begin(here.nowMs());
+        retry.begin(here.nowMs(), leader.shared.journalBytes);
         storeOwn();
     }
 

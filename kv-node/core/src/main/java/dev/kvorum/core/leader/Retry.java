@@ -4,13 +4,19 @@ package dev.kvorum.core.leader;
 final class Retry {
     private static final int FIRST_MS = 100;
     private static final int LONGEST_MS = 800;
+    private static final int BYTES_PER_FIRST_WAIT = 64 << 10;
 
     private long sentMs;
     private int waitMs = FIRST_MS;
 
     void begin(long nowMs) {
+        begin(nowMs, 0);
+    }
+
+    /** Waits longer if the link has many bytes to carry, because copies of them would delay the answer further. */
+    void begin(long nowMs, long bytes) {
         sentMs = nowMs;
-        waitMs = FIRST_MS;
+        waitMs = (int) Math.min(LONGEST_MS, FIRST_MS * (1 + bytes / BYTES_PER_FIRST_WAIT));
     }
 
     /** Whether the wait is over. If so, the next one begins. */

@@ -135,7 +135,7 @@ final class Rounds {
         sentMs = here.nowMs();
         sentBytes = bytes;
         inFlight.add(sent);
-        retry.begin(sentMs);
+        retry.begin(sentMs, leader.shared.journalBytes);
         leader.send(Majority.ALL, new Propose(here.nextId(), leader.shard, sent));
     }
 

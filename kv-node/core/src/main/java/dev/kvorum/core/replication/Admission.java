@@ -83,19 +83,34 @@ final class Admission {
      * it later starts from the beginning.
      */
     void hold(Origin origin, ClientRequest request, long deadlineMs) {
-
+        here.charges.onUnloaded(origin);
         here.explanations.of(origin).onHeld();
         early.add(new Early(origin, request, deadlineMs));
     }
 
-    /** Lets a request that has had no effect wait for memory. It keeps a third of its time for its work. */
+    /** Lets a request that has had no effect wait for memory. It keeps half of its time for its work. */
     void awaitMemory(Origin origin, ClientRequest request, long deadlineMs) {
         here.explanations.of(origin).onHeld();
+        boolean wasHome = isHome(request);
         here.charges.await(
                 origin,
                 here.charges.givesUpAtMs(origin, deadlineMs, request.timeoutMs()),
-                () -> restart.enter(origin, request.withTimeoutMs(here.remainingMs(deadlineMs))),
+                () -> onMemory(new Early(origin, request, deadlineMs), wasHome),
                 () -> origin.answer(here, NO_MEMORY));
+    }
+
+    /** A long queue does not follow its shard to the next home, where it would wait again until it timed out. */
+    private void onMemory(Early waited, boolean wasHome) {
+        int leftMs = here.remainingMs(waited.deadlineMs);
+        if (leftMs < waited.request.timeoutMs() / 8 * 7 && wasHome && !isHome(waited.request)) {
+            waited.origin.answer(here, NO_MEMORY);
+        } else {
+            restart.enter(waited.origin, waited.request.withTimeoutMs(leftMs));
+        }
+    }
+
+    private boolean isHome(ClientRequest request) {
+        return here.homes.isSelf(here.shardOf(request.key()));
     }
 
     /** Tries the waiting requests again. Called at each tick, and when more replicas may be live. */

@@ -184,7 +184,8 @@ public final class Coordinator implements Settling.Requests {
         switch (operations.get(refused.id())) {
             case ReadOperation read -> reads.onRepairRefused(read, from);
             case ForwardOperation forward -> forwards.onRefused(forward, from, refused.reason());
-            case WriteOperation _, LedOperation _ -> {}
+            case WriteOperation write -> writes.onRefused(write, refused.reason());
+            case LedOperation _ -> {}
             case null -> gathers.onFailed(refused.id(), from);
         }
     }
@@ -211,10 +212,12 @@ public final class Coordinator implements Settling.Requests {
         }
     }
 
-    /** Handles a retry timer, which ends a read's wait for read repair. */
+    /** Handles a retry timer, which ends a read's wait for read repair, or repeats a refused write. */
     public void onRetry(long operationId) {
         if (operations.get(operationId) instanceof ReadOperation read) {
             reads.onRepairLate(read);
+        } else if (operations.get(operationId) instanceof WriteOperation write) {
+            writes.onRetry(write);
         }
     }
 
@@ -243,6 +246,7 @@ public final class Coordinator implements Settling.Requests {
                 case LedOperation _ -> {}
             }
         }
+        here.charges.onViewChanged(here::isLive);
         requests.retryWaiting();
     }
 

@@ -107,6 +107,9 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
      */
     boolean isHeldHere;
 
+    /** Whether a timer will send the write again, because a replica had no memory for it. */
+    boolean awaitsRetry;
+
     /** Whether this is a retry that has found its receipt. */
     boolean isRepeated;
 

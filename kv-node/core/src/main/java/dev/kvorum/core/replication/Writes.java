@@ -8,6 +8,7 @@ import dev.kvorum.core.lane.ReplicationEffect.Store;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
+import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.replication.WriteOperation.Phase;
@@ -24,6 +25,9 @@ import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.shard.Timers;
+import dev.kvorum.core.shard.memory.Charges;
+import dev.kvorum.core.shard.memory.NodeMemory;
+import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
 import java.util.Objects;
@@ -39,6 +43,8 @@ final class Writes {
 
     /** The most queued writes of one key that are applied together. The event loop does nothing else meanwhile. */
     private static final int GROUP_MOST = 256;
+
+    private static final int RETRY_MS = 200;
 
     private final LaneState here;
     private final LocalObjects objects;
@@ -93,7 +99,10 @@ final class Writes {
             String why = "node " + here.self + " was fenced before the write's turn";
             end(write, Failed.notApplied(ErrorCode.FENCED, why));
         }
-        if (!write.hold(here, object.heapBytes())) {
+        if (isTooLate(write, object)) {
+            end(write, Deferrals.TOO_BUSY);
+        }
+        if (!write.hold(here, object.heapBytes() + copiedBytes(write))) {
             end(write, Effort.CROWDED);
         }
         if (write.isAnswered()) {
@@ -112,6 +121,18 @@ final class Writes {
         write.phase = Phase.TAKING_OVER;
         here.trace(Event.TAKE_OVER_READ, write.shard);
         gathers.start(write, Detail.OBJECT, othersToRead, false);
+    }
+
+    /** Writes of a large object can queue for long. One that began just before its deadline would end as unknown. */
+    private boolean isTooLate(WriteOperation write, KvObject object) {
+        return here.remainingMs(write.deadlineMs) < write.request.timeoutMs() / 2
+                && object.heapBytes() > NodeMemory.SMALL_BYTES;
+    }
+
+    /** A large value is copied for the store and for each link. Without a charge, new keys would overflow both. */
+    private static long copiedBytes(WriteOperation write) {
+        long bytes = write.operation.sizeBytes();
+        return bytes > Charges.FREE_BYTES ? 3 * bytes : 0;
     }
 
     void onTurnFailed(WriteOperation write) {
@@ -191,7 +212,10 @@ final class Writes {
         WriteOperation last = first;
         for (int size = 1; size < GROUP_MOST; size++) {
             WriteOperation next = (WriteOperation) objects.nextWrite(first.key());
-            if (next == null || !mayFollow(next, lead) || !here.deferrals.admits(next.request)) {
+            if (next == null
+                    || isTooLate(next, first.local)
+                    || !mayFollow(next, lead)
+                    || !here.deferrals.admits(next.request)) {
                 break;
             }
             objects.takeNextWrite(first.key());
@@ -289,6 +313,19 @@ final class Writes {
         if (!replica.equals(here.self) && !write.acked.contains(replica) && write.mayBeSentAgain()) {
             here.send(replica, message(write));
         }
+    }
+
+    /** A replica that is short of memory has some again when it has stored the writes before this one. */
+    void onRefused(WriteOperation write, Reason reason) {
+        if (reason == Reason.OVERLOADED && write.isSent() && !write.awaitsRetry) {
+            write.awaitsRetry = true;
+            here.timers.at(here.nowMs() + RETRY_MS, write.id, Timers.Cause.RETRY);
+        }
+    }
+
+    void onRetry(WriteOperation write) {
+        write.awaitsRetry = false;
+        here.entry(write.shard).replicas().forEach(replica -> send(write, replica));
     }
 
     private WriteReplica message(WriteOperation write) {

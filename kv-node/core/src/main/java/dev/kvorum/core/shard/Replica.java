@@ -36,6 +36,7 @@ public final class Replica {
     private static final int SMALL_OBJECT_BYTES = 512;
 
     private static final int MOST_PARKED = 4_096;
+    private static final int MAX_PARKED_BYTES = 1 << 20;
 
     /** So much may wait to be merged even if this node's own clients take all its memory. */
     private static final int FREE_MERGING_BYTES = 1 << 20;
@@ -59,6 +60,7 @@ public final class Replica {
     private final LongMap<PageFor> scans = new LongMap<>();
     private final TreeMap<Integer, ArrayDeque<Parked>> parked = new TreeMap<>();
     private int parkedCount;
+    private long parkedBytes;
     private long mergingBytes;
 
     public Replica(LaneState here, LocalObjects objects) {
@@ -324,11 +326,12 @@ public final class Replica {
     }
 
     private void park(Parked message, int shard, long epoch) {
-        if (parkedCount >= MOST_PARKED) {
+        if (parkedCount >= MOST_PARKED || parkedBytes >= MAX_PARKED_BYTES) {
             refuse(message.from(), message.message().id(), Reason.OVERLOADED);
             return;
         }
         parkedCount++;
+        parkedBytes += message.message().valueBytes();
         parked.computeIfAbsent(shard, number -> new ArrayDeque<>()).add(message);
         here.trace(Event.EPOCH_AWAITED, shard);
         here.emit(new ReplicationEffect.RingBehind(message.from(), shard, epoch));
@@ -344,6 +347,7 @@ public final class Replica {
     public void onRingChanged(Again again) {
         TreeMap<Integer, ArrayDeque<Parked>> waiting = new TreeMap<>(parked);
         parked.clear();
+        parkedBytes = 0;
         parkedCount = 0;
         for (ArrayDeque<Parked> messages : waiting.values()) {
             for (Parked message : messages) {
@@ -358,9 +362,11 @@ public final class Replica {
     public void onTick() {
         if (parkedCount > 0) {
             parkedCount = 0;
+            parkedBytes = 0;
             for (ArrayDeque<Parked> messages : parked.values()) {
                 messages.removeIf(message -> message.deadlineMs() <= here.nowMs());
                 parkedCount += messages.size();
+                messages.forEach(message -> parkedBytes += message.message().valueBytes());
             }
         }
     }

@@ -5,16 +5,22 @@ import static dev.kvorum.core.leader.ReplicatedCallsTest.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.MemoryRedis;
+import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.memory.NodeMemory;
+import dev.kvorum.core.version.Kind;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -134,6 +140,107 @@ class RequestMemoryTest {
         assertThat(nodes.isAnswered(large)).isFalse();
         nodes.lost = _ -> false;
         assertThat(nodes.reply(large).failure()).isNull();
+    }
+
+    @Test
+    void aLargeValueForANewKeyNeedsMemoryForItsCopies() {
+        assertRefusedWithoutMemory(open(ThreeLanes.QUORUM), put("key"));
+    }
+
+    @Test
+    void aWriteThatTheReplicasHadNoMemoryForIsSentAgain() {
+        var nodes = new ThreeLanes(ThreeLanes.QUORUM);
+        memory.maxBytes = 0;
+        nodes.machine(1).chargeTo(memory);
+        nodes.machine(2).chargeTo(memory);
+        nodes.lost = sent -> sent.message().valueBytes() > 0;
+        List<Long> puts = puts(nodes, 20);
+        nodes.lost = _ -> false;
+        for (ThreeLanes.Sent sent : nodes.sent) {
+            if (sent.message() instanceof ReplicationMessage.HashedWrite hashed) {
+                // Without its hash, a write waits at the replica for a look-up.
+                nodes.tell(sent.to(), new ReplicationInput.Received(ThreeLanes.id(0), hashed.write()));
+            }
+        }
+        assertThat(puts).allMatch(put -> nodes.reply(put).failure() == null);
+        assertThat(nodes.count(ReplicationMessage.Refused.class)).isPositive();
+    }
+
+    @Test
+    void writesBehindASlowJournalAreRefusedBeforeTheyCanTimeOut() {
+        var nodes = new ThreeLanes(ReplicatedCallsTest.LED);
+        nodes.lost = sent -> sent.message() instanceof LeaderMessage.Accepted;
+        List<Long> puts = puts(nodes, 20);
+        nodes.sent.clear();
+        nodes.run(500);
+        assertThat(nodes.count(LeaderMessage.Propose.class))
+                .as("copies of a large journal")
+                .isZero();
+        nodes.run(500);
+        nodes.lost = _ -> false;
+        assertThat(nodes.reply(puts.getFirst()).failure()).isNull();
+        assertOverloaded(nodes.reply(puts.getLast()));
+    }
+
+    @Test
+    void writesThatWaitForANewerRingAreLimitedByTheirSize() {
+        var nodes = new ThreeLanes(ThreeLanes.QUORUM);
+        puts(nodes, 1);
+        var stored = nodes.disks.getFirst().objects.entrySet().iterator().next();
+        for (int id = 1; id <= 20; id++) {
+            var write = new ReplicationMessage.WriteReplica(
+                    id, 2, stored.getKey(), stored.getValue(), Durability.FSYNC, 2_000);
+            nodes.tell(1, new ReplicationInput.Received(ThreeLanes.id(0), write));
+        }
+        nodes.run(0);
+        assertThat(nodes.count(ReplicationMessage.Refused.class)).isEqualTo(9);
+    }
+
+    @Test
+    void aWriteThatHasQueuedLongForALargeObjectIsRefused() {
+        var nodes = new ThreeLanes(ThreeLanes.QUORUM);
+        nodes.reply(nodes.submit(0, put("key")));
+        nodes.renewEpochs(0);
+        nodes.lost = sent -> sent.message() instanceof ReplicationMessage.HashedRead
+                || sent.message() instanceof ReplicationMessage.ReadReplica;
+        nodes.submit(0, put("key").withTimeoutMs(1_500));
+        assertOverloaded(nodes.reply(nodes.submit(0, put("key"))));
+    }
+
+    @Test
+    void aLongQueueDoesNotMoveToTheNextHome() {
+        var nodes = open(ThreeLanes.QUORUM);
+        memory.isOverdrawn = true;
+        long put = nodes.submit(0, put("key"));
+        nodes.run(500);
+        nodes.tell(0, new ReplicationInput.WasAway());
+        nodes.run(50);
+        memory.isOverdrawn = false;
+        assertOverloaded(nodes.reply(put));
+    }
+
+    @Test
+    void aValueThatWaitsForTheLinkToAFailedHomeGoesToItsSuccessor() {
+        var nodes = new ThreeLanes(ThreeLanes.QUORUM);
+        nodes.machine(2).chargeTo(memory);
+        nodes.lost = sent -> sent.from() == 0 || sent.to() == 0;
+        memory.backedUp = ThreeLanes.id(0);
+        nodes.run(250);
+        assertThat(nodes.reply(nodes.submit(2, put("key"))).failure()).isNull();
+    }
+
+    private static List<Long> puts(ThreeLanes nodes, int count) {
+        List<Long> puts = IntStream.range(0, count)
+                .mapToObj(i -> nodes.submit(0, put("{a}" + i)))
+                .toList();
+        nodes.run(0);
+        return puts;
+    }
+
+    private static ClientRequest put(String key) {
+        return ThreeLanes.request(
+                ThreeLanes.key(key),
+                new Operation.Put(Kind.BYTES, "", new byte[100_000], Expiry.NEVER, Condition.NONE));
     }
 
     private ThreeLanes open(BucketSettings mode) {

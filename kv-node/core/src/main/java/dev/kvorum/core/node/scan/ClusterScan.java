@@ -34,6 +34,9 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
     static final int PAGES_MOST = 32;
     static final int READS_MOST = 64;
 
+    /** While the open pages hold more keys than this, each ends after its next round. */
+    static final int MAX_KEY_BYTES = 2 << 20;
+
     /** Also the longest pause before replicas that have declined are asked again. */
     static final int TICK_MS = 25;
 
@@ -104,6 +107,9 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
 
     private void onTick(long nowMs, Consumer<? super ScanEffect> out) {
         awaitsTick = false;
+        if (reads >= READS_MOST / 2) {
+            pages.forEach(Page::onCrowded);
+        }
         for (Page page : List.copyOf(pages)) {
             if (!page.awaitsAnswers(nowMs)) {
                 goOn(nowMs, page, out);
@@ -152,13 +158,13 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
     // ---- as the coordinator of a page
 
     private void goOn(long nowMs, Page page, Consumer<? super ScanEffect> out) {
-        if (page.isWhole() || (page.hasAdvanced() && page.ageMs(nowMs) > config.pageMs())) {
+        if (page.isWhole() || (page.hasAdvanced() && (page.ageMs(nowMs) > config.pageMs() || holdsTooMuch()))) {
             end(page, page.found(), out);
             return;
         }
         Row row = observed().rowAt(page.reached());
         BucketSettings bucket = settings(page.rest().bucket());
-        Failed refusal = bucket.isDeleted() ? Failed.deleted(bucket) : refusal(row, page.ageMs(nowMs));
+        Failed refusal = bucket.isDeleted() ? Failed.deleted(bucket) : refusal(row, page, nowMs);
         if (refusal != null) {
             end(page, new Listing.Unavailable(refusal), out);
         } else if (bucket.isLed() && !page.isFlushed()) {
@@ -168,7 +174,11 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
         }
     }
 
-    private @Nullable Failed refusal(Row row, long ageMs) {
+    private boolean holdsTooMuch() {
+        return pages.stream().mapToLong(Page::keyBytes).sum() > MAX_KEY_BYTES;
+    }
+
+    private @Nullable Failed refusal(Row row, Page page, long nowMs) {
         NodeStanding standing = observed().standing();
         if (row.loss() == Loss.POSSIBLE) {
             return Failed.notApplied(ErrorCode.POSSIBLE_LOSS, "shard " + row.shard() + " may have lost writes");
@@ -176,10 +186,10 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
         if (standing.state() == NodeStanding.State.RETIRED) {
             return Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "this node has left the cluster; ask another");
         }
-        if (standing.refusal() != null || ageMs <= config.patienceMs()) {
+        if (standing.refusal() != null || page.ageMs(nowMs) <= config.patienceMs()) {
             return standing.refusal();
         }
-        if (reads >= READS_MOST / 2) {
+        if (page.wasCrowded()) {
             return Failed.notApplied(ErrorCode.OVERLOADED, "other scans keep the replicas busy: ask again later");
         }
         return Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "too few replicas of shard " + row.shard() + " answer");

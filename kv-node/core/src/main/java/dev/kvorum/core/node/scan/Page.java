@@ -23,6 +23,8 @@ final class Page {
     private ScanPosition reached;
     private @Nullable Round round;
     private int flushedEnd;
+    private long keyBytes;
+    private boolean wasCrowded;
 
     Page(long requestId, Wanted wanted, long begunMs) {
         this.requestId = requestId;
@@ -45,6 +47,19 @@ final class Page {
 
     boolean hasAdvanced() {
         return reached.compareTo(wanted.skip(wanted.after())) > 0;
+    }
+
+    long keyBytes() {
+        return keyBytes;
+    }
+
+    /** Whether the page has had to share the replicas with many others. */
+    boolean wasCrowded() {
+        return wasCrowded;
+    }
+
+    void onCrowded() {
+        wasCrowded = true;
     }
 
     boolean isWhole() {
@@ -103,6 +118,7 @@ final class Page {
         votes.forEach((key, count) -> {
             if (ScanPosition.behind(key).compareTo(reached) <= 0) {
                 keys.add(key);
+                keyBytes += key.bytes().length;
                 if (count < answers.size()) {
                     disputed.add(key);
                 }

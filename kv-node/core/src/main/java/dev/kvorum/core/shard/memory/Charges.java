@@ -107,12 +107,12 @@ public final class Charges {
     }
 
     /**
-     * When a request stops waiting for memory or for a turn: with a third of its timeout left, however often it
+     * When a request stops waiting for memory or for a turn: with half of its timeout left, however often it
      * starts again. A write that ran just before its deadline would end as {@code unknown}.
      */
     public long givesUpAtMs(Payer payer, long deadlineMs, int timeoutMs) {
         Charge charge = chargeOf(payer);
-        charge.givesUpAtMs = Math.min(charge.givesUpAtMs, deadlineMs - timeoutMs / 3);
+        charge.givesUpAtMs = Math.min(charge.givesUpAtMs, deadlineMs - timeoutMs / 2);
         return charge.givesUpAtMs;
     }
 
@@ -127,17 +127,38 @@ public final class Charges {
 
     /** Whether the request may go to another node now. If not, it must {@link #await}: a full link would drop it. */
     public boolean mayForward(Payer payer, NodeId target, long bytes) {
+        onUnloaded(payer);
+        if (bytes <= FREE_BYTES || !isBackedUp(target, bytes)) {
+            return true;
+        }
+        Charge charge = chargeOf(payer);
+        charge.wantedBytes = bytes;
+        charge.receiver = target;
+        return false;
+    }
+
+    /** The request has dropped all that it had loaded. */
+    public void onUnloaded(Payer payer) {
         Charge charge = charges.isEmpty() ? null : charges.get(payer);
         if (charge != null) {
             unload(charge);
         }
-        if (bytes <= FREE_BYTES || !isBackedUp(target, bytes)) {
-            return true;
+    }
+
+    /** Lets the requests that wait for a link start again if its node has failed, so that they find its successor. */
+    public void onViewChanged(Predicate<NodeId> isLive) {
+        List<Waiter> stranded = new ArrayList<>();
+        queues.forEach((id, queue) -> {
+            while (id.receiver != null && !isLive.test(id.receiver) && !queue.isEmpty()) {
+                stranded.add(queue.remove());
+            }
+        });
+        if (!stranded.isEmpty()) {
+            queues.values().removeIf(PriorityQueue::isEmpty);
+            waiting -= stranded.size();
+            announceUrgent();
+            stranded.forEach(waiter -> waiter.start.run());
         }
-        charge = chargeOf(payer);
-        charge.wantedBytes = bytes;
-        charge.receiver = target;
-        return false;
     }
 
     public void onAnswered(Payer payer) {

@@ -18,6 +18,7 @@ import dev.kvorum.core.ring.Slots;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ClusterScanTest {
@@ -96,6 +97,37 @@ class ClusterScanTest {
         for (int page = 0; page <= ClusterScan.PAGES_MOST; page++) {
             take(0, new ScanInput.PageAsked(page, TWO));
         }
+        assertThat(failure()).isEqualTo(ErrorCode.OVERLOADED);
+    }
+
+    @Test
+    void pagesEndEarlyWhileTheirKeysTakeMuchMemory() {
+        observe(5, NodeStanding.State.READY);
+        List<Key> keys = IntStream.range(100, 1_000)
+                .mapToObj(i -> key(0, "{t}" + i + "k".repeat(1_000)))
+                .toList();
+        for (int page = 1; page <= 3; page++) {
+            take(0, new ScanInput.PageAsked(page, new Wanted(0, new byte[0], ScanPosition.before(0), 1_000)));
+            long id = all(ScanEffect.ReadStore.class).getFirst().read().ask().id();
+            var listed = new Listed(id, ScanPosition.behind(keys.getLast()), keys);
+            take(0, new ScanInput.Received(NODES.get(1), listed));
+            take(0, new ScanInput.Received(NODES.get(2), listed));
+            assertThat(all(ScanEffect.Reply.class)).hasSize(page == 3 ? 1 : 0);
+        }
+    }
+
+    @Test
+    void aPageThatWaitedBehindOtherScansDoesNotBlameTheReplicas() {
+        observe(5, NodeStanding.State.READY);
+        List<ScanEffect.ReadStore> reads = new ArrayList<>();
+        for (int page = 0; page < ClusterScan.PAGES_MOST; page++) {
+            take(0, new ScanInput.PageAsked(page, TWO));
+            reads.addAll(all(ScanEffect.ReadStore.class));
+        }
+        take(25, new ScanInput.Tick());
+        reads.forEach(it ->
+                take(30, new ScanInput.StoreAnswered(it.read(), it.read().listed(List.of(), End.LAST, 0))));
+        take(4_001, new ScanInput.Tick());
         assertThat(failure()).isEqualTo(ErrorCode.OVERLOADED);
     }
 
