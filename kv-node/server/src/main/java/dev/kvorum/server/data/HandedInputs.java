@@ -1,8 +1,10 @@
 package dev.kvorum.server.data;
 
 import dev.kvorum.core.lane.LeaderMessage;
-import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationInput.Received;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.Forward;
+import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.node.data.LoopInput;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
@@ -13,13 +15,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inputs that other event loops have passed to one loop. The answers among them are charged, so that lanes compute
- * no more while this loop is behind. Other nodes do not notice that, so far beyond the limit large answers are dropped,
- * and their requests fail. May be used from any thread.
+ * The inputs that other event loops have passed to one loop. Their values are charged, so that lanes compute no more
+ * while this loop is behind. Other nodes do not notice that at once, so far beyond the limit a large reply is replaced
+ * by an error, and a message between replicas is lost, as on a full link. May be used from any thread.
  */
 final class HandedInputs {
 
     private static final int MAX_OVERDRAW_FACTOR = 3;
+    private static final ClientReply LOST =
+            ClientReply.Failed.unknown(ErrorCode.OVERLOADED, "this node has no memory for the reply");
 
     private record Handed(LoopInput input, long bytes) {}
 
@@ -31,18 +35,29 @@ final class HandedInputs {
     }
 
     void add(LoopInput input) {
-        ClientReply reply = replyIn(input);
-        long bytes = reply == null ? 0 : reply.heapBytes();
+        ReplicationMessage message =
+                input instanceof LoopInput.ForLane(Received received, long _) ? received.message() : null;
+        long bytes = input instanceof LoopInput.Answer answer
+                ? answer.reply().heapBytes()
+                : message == null ? 0 : message.valueBytes();
         if (bytes <= Charges.FREE_BYTES) {
             queue.add(new Handed(input, 0));
-        } else if (work.usedBytes() < MAX_OVERDRAW_FACTOR * work.mostBytes()) {
+        } else if (work.usedBytes() < MAX_OVERDRAW_FACTOR * work.mostBytes() || message instanceof Forward) {
+            // Only its lane can refuse a forwarded request. Its sender holds further ones back while probes are late.
             work.add(bytes);
             queue.add(new Handed(input, bytes));
         } else if (input instanceof LoopInput.Answer answer) {
-            // The lane has ended this request, so no time-out would answer its client.
-            var lost = ClientReply.Failed.unknown(ErrorCode.OVERLOADED, "this node has no memory for the reply");
-            queue.add(new Handed(new LoopInput.Answer(answer.requestId(), lost), 0));
+            queue.add(new Handed(new LoopInput.Answer(answer.requestId(), LOST), 0));
+        } else if (input instanceof LoopInput.ForLane(Received received, long handedMs)
+                && (message instanceof Forwarded || message instanceof LeaderMessage.Unconfirmed)) {
+            var failed = new Received(
+                    received.from(), new Forwarded(received.message().id(), LOST));
+            queue.add(new Handed(new LoopInput.ForLane(failed, handedMs), 0));
         }
+    }
+
+    boolean isEmpty() {
+        return queue.isEmpty();
     }
 
     @Nullable
@@ -55,14 +70,5 @@ final class HandedInputs {
             work.add(-next.bytes);
         }
         return next.input;
-    }
-
-    private static @Nullable ClientReply replyIn(LoopInput input) {
-        if (input instanceof LoopInput.ForLane(ReplicationInput.Received(var _, var message), long _)) {
-            return message instanceof ReplicationMessage.Forwarded forwarded
-                    ? forwarded.reply()
-                    : message instanceof LeaderMessage.Unconfirmed unconfirmed ? unconfirmed.reply() : null;
-        }
-        return input instanceof LoopInput.Answer answer ? answer.reply() : null;
     }
 }

@@ -327,21 +327,39 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     /** Queues an input that another event loop passes to this one, in the order of the calls. For any thread. */
     public void receive(LoopInput input) {
         handed.add(input);
+        wake();
+    }
+
+    private void wake() {
         if (woken.compareAndSet(false, true)) {
-            context.runOnContext(here -> takeHanded());
+            context.runOnContext(here -> takeHandedFor(TurnBudget.TURN_MS));
         }
     }
 
     @Override
     public void takeHanded() {
-        woken.set(false);
+        takeHandedFor(Integer.MAX_VALUE);
+    }
+
+    /** Other loops may add inputs as fast as this one takes them, which must not keep it from its sockets. */
+    private void takeHandedFor(long maxMs) {
+        long untilMs = Clock.nowMs() + maxMs;
         LaneLoop begun = Objects.requireNonNull(data, "handed something before all loops had begun");
         for (LoopInput input = handed.poll(); input != null; input = handed.poll()) {
+            long nowMs = Clock.nowMs();
             try {
-                begun.take(Clock.nowMs(), input);
+                begun.take(nowMs, input);
             } catch (Throwable bug) {
                 onBug(input, bug);
             }
+            if (nowMs >= untilMs) {
+                Contexts.afterSockets(context, () -> takeHandedFor(maxMs));
+                return;
+            }
+        }
+        woken.set(false);
+        if (!handed.isEmpty()) {
+            wake();
         }
     }
 

@@ -17,6 +17,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.data.LookUps.Miss;
+import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.PageLimits;
@@ -28,13 +29,11 @@ import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.rocks.StoredKey;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -150,9 +149,7 @@ final class StoreAccess {
 
     private void loadDeferredSoon() {
         isBurstDue = true;
-        var context = (ContextInternal) loop.context();
-        // Unlike a plain task, a scheduled one lets the loop serve its sockets and timers first.
-        var _ = context.nettyEventLoop().schedule(() -> context.dispatch(this::loadDeferred), 0, TimeUnit.NANOSECONDS);
+        Contexts.afterSockets(loop.context(), this::loadDeferred);
     }
 
     private void loadDeferred() {

@@ -7,6 +7,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.TurnBudget;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -46,6 +47,7 @@ public final class PeerLink {
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
     private long witnessed;
+    private long busyMs;
     private volatile LinkSocket reading;
     private volatile LinkSocket writing;
     private @Nullable LinkSocket successor;
@@ -91,8 +93,26 @@ public final class PeerLink {
 
     void onBytes(LinkSocket from, Buffer piece) {
         if (from.equals(reading)) {
+            long startMs = Clock.nowMs();
             reader.feed(piece.getBytes());
             receive(from);
+            busyMs += Clock.nowMs() - startMs;
+            if (busyMs >= TurnBudget.TURN_MS) {
+                busyMs = 0;
+                endBurst(from);
+            }
+        }
+    }
+
+    /** Netty would read a megabyte in a row, which can hold thousands of requests. */
+    private static void endBurst(LinkSocket from) {
+        var config = ((NetSocketInternal) from.socket())
+                .channelHandlerContext()
+                .channel()
+                .config();
+        if (config.isAutoRead()) {
+            config.setAutoRead(false);
+            from.loop().context().runOnContext(here -> config.setAutoRead(true));
         }
     }
 

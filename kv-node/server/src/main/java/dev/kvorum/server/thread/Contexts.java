@@ -5,8 +5,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -46,5 +48,11 @@ public record Contexts(List<Context> data, Context control, Sockets sockets) {
         Promise<Void> done = Promise.promise();
         context.runOnContext(here -> task.get().onComplete(done));
         return done.future();
+    }
+
+    /** Runs the task when the loop has served its sockets and timers, for which a plain task does not wait. */
+    public static void afterSockets(Context loop, Runnable task) {
+        var context = (ContextInternal) loop;
+        var _ = context.nettyEventLoop().schedule(() -> context.dispatch(task), 0, TimeUnit.NANOSECONDS);
     }
 }

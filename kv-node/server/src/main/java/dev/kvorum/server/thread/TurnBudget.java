@@ -18,9 +18,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class TurnBudget {
 
+    public static final long TURN_MS = 25;
+
     private static final Logger LOG = LoggerFactory.getLogger(TurnBudget.class);
     private static final long TIMER_MS = 10;
-    private static final long TURN_NS = 25_000_000;
+    private static final long TURN_NS = TURN_MS * 1_000_000;
 
     /** How long a task that has waited may go on to further commands. */
     private static final long SLICE_NS = 2_000_000;

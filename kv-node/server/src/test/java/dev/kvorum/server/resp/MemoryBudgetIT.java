@@ -10,10 +10,14 @@ import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.thread.TurnBudget;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -183,6 +187,48 @@ class MemoryBudgetIT {
                 assertThat(budget.clients().usedBytes()).isGreaterThan(800_000);
                 socket.send(end + "\r\n").endSending().readAll();
             }
+        }
+    }
+
+    @Test
+    void aListThatHasBegunSurvivesARefusedKey() {
+        open(16 * MIB, Map.of());
+        var refusals = new ArrayDeque<>(List.of(ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, "busy")));
+        fixture.run(() -> fixture.requests.failWhen(read -> read.key().bytes()[0] == 'z' ? refusals.poll() : null));
+        try (RawSocket socket = new RawSocket(port)) {
+            assertThat(socket.send("SET k " + VALUE + "\r\n").read(5)).isEqualTo("+OK\r\n");
+            assertThat(socket.send("MGET" + " k".repeat(1_000) + " z\r\n").read(7))
+                    .isEqualTo("*1001\r\n");
+            assertReplies(socket, bulk(VALUE), 1_000);
+            assertThat(socket.read(5)).isEqualTo("$-1\r\n");
+        }
+    }
+
+    @Test
+    void theFirstPipelineOfAConnectionMayMeetASpentTurn() {
+        open(16 * MIB, Map.of());
+        try (RawSocket socket = new RawSocket(port)) {
+            fixture.waitUntil("it is accepted", () -> budget.clients().usedBytes() > 0);
+            fixture.run(() -> {
+                socket.send("PING\r\n".repeat(3_000));
+                while (TurnBudget.current().hasTime()) {
+                    LockSupport.parkNanos(1_000_000);
+                }
+            });
+            assertReplies(socket, "+PONG\r\n", 3_000);
+        }
+    }
+
+    @Test
+    void aCommandOnManyKeysEndsAtItsFirstRefusal() {
+        open(16 * MIB, Map.of());
+        var asked = new AtomicInteger();
+        fixture.run(() -> fixture.requests.failWhen(
+                _ -> ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, "key " + asked.incrementAndGet())));
+        try (RawSocket socket = new RawSocket(port)) {
+            assertThat(socket.send("EXISTS" + " k".repeat(5_000) + "\r\n").readThrough("\r\n"))
+                    .startsWith("-BUSY overloaded");
+            assertThat(asked).hasValueLessThan(2_500);
         }
     }
 

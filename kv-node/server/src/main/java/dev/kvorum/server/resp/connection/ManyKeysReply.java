@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.connection;
 import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class ManyKeysReply extends PendingReply {
 
     private static final Operation READ = new Operation.Read();
+    private static final int REPEAT_MS = 100;
 
     /** How the answers for the keys are combined into one reply. */
     public enum Total {
@@ -212,6 +214,13 @@ public final class ManyKeysReply extends PendingReply {
     private void beginOne(int place) {
         Key key = bucket.key(keys[place]);
         Operation operation = hand(place);
+        if (failure != null && isInVain(failure)) {
+            if (watching != null) {
+                watching.onSeen(key, failure);
+            }
+            take(place, failure);
+            return;
+        }
         ReplySink sink = reply -> {
             if (watching != null) {
                 watching.onSeen(key, reply);
@@ -220,7 +229,8 @@ public final class ManyKeysReply extends PendingReply {
             connection.pipeline().answered(key, operation, reply, startNs);
         };
         if (watching == null) {
-            connection.pipeline().submitJoined(request(key, operation), sink);
+            ClientRequest request = request(key, operation);
+            connection.pipeline().submitJoined(request, patient(request, sink));
         } else {
             connection.pipeline().submit(request(key, operation), sink);
         }
@@ -243,13 +253,36 @@ public final class ManyKeysReply extends PendingReply {
         });
     }
 
-    /** A list of values that has failed reads no further portions. */
+    /** Whether further keys would only delay this error. */
+    private boolean isInVain(ClientReply.Failed first) {
+        return readsValues() || first.code() == ErrorCode.OVERLOADED;
+    }
+
     private void submitUnlessInVain(ClientRequest request, ReplySink sink) {
-        if (failure != null && readsValues()) {
+        if (failure != null && isInVain(failure)) {
             sink.reply(failure);
         } else {
-            connection.loop().requests().admitted().submit(request, sink);
+            connection.loop().requests().admitted().submit(request, patient(request, sink));
         }
+    }
+
+    /** A list that has begun cannot be refused any more, so its reads are repeated while the node is overloaded. */
+    private ReplySink patient(ClientRequest read, ReplySink sink) {
+        return listOpen ? repeating(read, sink, connection.loop().nowMs() + 2L * read.timeoutMs()) : sink;
+    }
+
+    private ReplySink repeating(ClientRequest read, ReplySink sink, long untilMs) {
+        RespLoop loop = connection.loop();
+        return reply -> {
+            boolean isOverloaded = reply instanceof ClientReply.Failed failed
+                    ? failed.code() == ErrorCode.OVERLOADED
+                    : !mayKeep((int) (reply.heapBytes() / 2));
+            if (isOverloaded && failure == null && loop.nowMs() < untilMs) {
+                loop.after(REPEAT_MS, () -> loop.requests().admitted().submit(read, repeating(read, sink, untilMs)));
+            } else {
+                sink.reply(reply);
+            }
+        };
     }
 
     private ClientRequest request(Key key, Operation operation) {
