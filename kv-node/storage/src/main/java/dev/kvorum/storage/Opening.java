@@ -263,12 +263,10 @@ final class Opening {
      */
     private NodeStorage openForWriting(DirectoryLock lock, Starts before, CommitMark start, LogReplay replay)
             throws IOException, RocksDBException {
-
         DiskSpace space = new DiskSpace(
                 files.store(), config.reserve().bytes(), config.reserve().perMille());
         if (space.freeBytes() < DurableFiles.LAST_BYTES) {
             // Each attempt would count a start, and leave half-written files.
-
             throw new IOException("No space left on device");
         }
         Starts starts = countStart(before);

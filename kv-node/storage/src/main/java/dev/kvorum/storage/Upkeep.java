@@ -15,6 +15,7 @@ import dev.kvorum.storage.rocks.WholeIndexes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +34,8 @@ public final class Upkeep {
      * bytes. RocksDB estimates sizes in whole blocks, so even an empty range can seem to be a few blocks large.
      */
     private static final int NEGLIGIBLE_BYTES = 32 << 10;
+
+    private static final Duration MAX_WRITE_WAIT = Duration.ofSeconds(10);
 
     private final OpenStore open;
     private final Gate gate;
@@ -197,7 +200,7 @@ public final class Upkeep {
         for (SlotRange slots : deleted) {
             try {
                 if (sizeBytes(slots) > NEGLIGIBLE_BYTES) {
-                    whileOpen(() -> open.store().compact(slots));
+                    whileOpen(() -> compact(slots));
                     compacted++;
                 }
             } catch (IOException noRoom) {
@@ -210,12 +213,30 @@ public final class Upkeep {
         return compacted;
     }
 
-    /** A flush begins a new log. If that finds no space, RocksDB refuses all writes until it is opened again. */
     private void flush() throws RocksDBException, IOException {
-        if (open.space().isExhausted()) {
+        requireWritable();
+        open.store().flush();
+    }
+
+    private void compact(SlotRange slots) throws RocksDBException, IOException {
+        requireWritable();
+        open.store().compact(slots);
+    }
+
+    /**
+     * A manual flush, with which a compaction begins too, can stop all writes until the next open: if its new log finds
+     * no space, or if RocksDB is recovering from a lack of space and takes its own flush for a duplicate. Only a write
+     * shows whether it has recovered.
+     */
+    private void requireWritable() throws RocksDBException, IOException {
+        if (open.space().isExhausted() || open.space().isStalled()) {
             throw new IOException("too little room to flush");
         }
-        open.store().flush();
+        if (open.store().hasFailedInBackground()) {
+            var awaited = new AwaitedCommit("the write before a flush").within(MAX_WRITE_WAIT);
+            var nothing = new Change.Together(List.of());
+            awaited.await(committer.submitAnyway(new WriteOp(nothing, Durability.FSYNC, 0, awaited)));
+        }
     }
 
     private void deleteTables(SlotRange slots) throws IOException {
@@ -244,7 +265,6 @@ public final class Upkeep {
     public void reclaimDeleted() throws IOException {
         whileOpen(() -> {
             long tableBytes = open.store().tableBytes();
-
             long writtenBytes = committer.stats().bytes();
             long deletedBytes = garbage.bytes();
             long lackingBytes = open.space().reserveBytes() - open.space().freeBytes();
@@ -258,7 +278,7 @@ public final class Upkeep {
                         open.sink().room().lendReserve(deletedBytes);
                     }
                     open.store().compact(SlotRange.ALL);
-                } catch (RocksDBException failure) {
+                } catch (RocksDBException | IOException failure) {
                     garbage.putBack(deletedBytes);
                     throw failure;
                 } finally {

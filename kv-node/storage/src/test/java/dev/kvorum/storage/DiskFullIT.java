@@ -2,8 +2,10 @@ package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.GroupRecords.Order;
@@ -14,24 +16,30 @@ import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.files.IdentityFile;
 import dev.kvorum.storage.files.StoreFiles;
+import dev.kvorum.storage.recovery.Passage;
 import dev.kvorum.storage.rocks.StorageConfig;
 import dev.kvorum.storage.rocks.StoredKey;
+import dev.kvorum.storage.transfer.ImportStep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the storage on a tmpfs of 64 MiB that gets full. The tests are skipped if the process may not mount. */
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DiskFullIT {
 
     private static final int MIB = 1 << 20;
@@ -152,7 +160,7 @@ class DiskFullIT {
         Volume volume = withTwentyMegabytesInTheLastLevel();
         Count kept;
         try (NodeStorage storage = open(volume, RESERVE)) {
-            fill((int) (Files.getFileStore(mounted).getUsableSpace() / MIB) - freeMib);
+            leaveFree(freeMib);
             await(storage::full);
             gone.forEach(slots -> drop(storage, slots));
             kept = storage.count(0, StoredKey.SLOTS);
@@ -241,6 +249,92 @@ class DiskFullIT {
         assertCleanUpTo(volume, 20);
     }
 
+    /** The logs fit, but the first flush does not. By the time it fails, the third write waits for a memtable. */
+    @Test
+    void aWriteThatWaitsForAFailingFlushDoesNotHoldUpTheStop() throws Exception {
+        Volume volume = new Volume(mounted);
+        StorageConfig config = volume.config().with(RESERVE).with(StorageConfig.Memory.DEFAULT);
+        Path ballast;
+        try (NodeStorage storage = Volume.storage(NodeStorage.open(config))) {
+            Volume.write(storage, 1, 20, Durability.FSYNC);
+            ballast = leaveFree(44);
+            for (Change change : List.of(noise(Family.META, 24), noise(Family.META, 5), Volume.put(1))) {
+                storage.submitAnyway(new WriteOp(change, Durability.OS, 0, answers));
+            }
+            await(() -> storage.submitAnyway(write(1)) == Submitted.ACCEPTED && storage.room() == Room.NONE);
+            assertThat(storage.broken()).isEmpty();
+        }
+        Files.delete(ballast);
+        run("mount", "-o", "remount,size=128m", mounted.toString());
+        assertCleanUpTo(volume, 20);
+    }
+
+    /** The deletion of its slots is still in a memtable, so the ingestion begins with a flush. */
+    @Test
+    void anIngestionThatFindsNoSpaceCanBeRepeated() throws Exception {
+        Volume volume = new Volume(mounted);
+        Shard shard = Shard.ingested(new SlotRange(0, 64));
+        var filling = new FutureTask<>(() -> leaveFree(2));
+        Passage passage = step -> {
+            if (step == Passage.Step.SLOTS_ARRIVING) {
+                filling.run();
+            }
+        };
+        StorageConfig config = volume.config().with(RESERVE).with(StorageConfig.Memory.DEFAULT);
+        try (NodeStorage storage = Volume.storage(new Opening(config, passage).open())) {
+            Volume.apply(storage, noise(Family.DATA, 6));
+            drop(storage, shard.slots());
+            var ingesting = new FutureTask<>(shard.pulledBy(storage)::ingest);
+            Thread.ofPlatform().start(ingesting);
+            await(() -> storage.room() == Room.NONE || ingesting.isDone());
+            Files.delete(filling.get());
+            while (!ingesting.isDone()) {
+                // Its flushes must not get in the way of RocksDB's recovery.
+                var _ = catchIOException(() -> storage.upkeep().reclaim(List.of(SlotRange.ALL)));
+                LockSupport.parkNanos(10_000);
+            }
+
+            assertThat(ingesting.get()).isEqualTo(new ImportStep.DiskFull());
+            shard.emptied().assertIsIn(storage);
+            await(() -> !storage.full());
+            shard.importInto(storage);
+        }
+        try (NodeStorage storage = volume.open()) {
+            shard.assertIsIn(storage);
+        }
+    }
+
+    /** Each flush adds a file to level 0, which has no room to be compacted. Five of them slow writes down. */
+    @Test
+    void aCrowdedLevelZeroDoesNotKeepDeletedValuesOnTheDisk() throws Exception {
+        try (NodeStorage storage = open(withTwentyMegabytesInTheLastLevel(), RESERVE)) {
+            leaveFree(8);
+            await(() -> storage.room() == Room.LOW);
+            for (int flush = 0; flush < 6; flush++) {
+                storage.commitBlocking("a write", Volume.put(0));
+                storage.upkeep().reclaim(List.of(SlotRange.ofSlot(Volume.slot(0))));
+            }
+            drop(storage, SlotRange.ALL);
+            storage.upkeep().onDeleted(20L * MIB);
+
+            storage.upkeep().reclaimDeleted();
+
+            assertThat(storage.metrics().tableBytes()).isLessThan(MIB);
+        }
+    }
+
+    /** Values that cannot be compressed, in the last slot. */
+    private static Change noise(Family family, int mebibytes) {
+        SplittableRandom random = new SplittableRandom(mebibytes);
+        return new Change.Together(IntStream.range(0, mebibytes << 10)
+                .<Change>mapToObj(number -> {
+                    byte[] value = new byte[1_000];
+                    random.nextBytes(value);
+                    return new Change.Put(family, StoredKey.of(StoredKey.SLOTS - 1, 0, Volume.key(number)), value);
+                })
+                .toList());
+    }
+
     private static void assertCleanUpTo(Volume volume, long last) {
         Recovery verdict = volume.recover();
         assertThat(verdict).isInstanceOf(Recovery.Clean.class);
@@ -254,7 +348,7 @@ class DiskFullIT {
     @CsvSource({"0, 23", "19, 8"})
     void deletedValuesGiveTheirSpaceBackOnAFullDisk(long countedMib, int freeMib) throws Exception {
         try (NodeStorage storage = open(withTwentyMegabytesInTheLastLevel(), RESERVE)) {
-            fill((int) (Files.getFileStore(mounted).getUsableSpace() / MIB) - freeMib);
+            leaveFree(freeMib);
             await(storage::full);
             drop(storage, SlotRange.ALL);
             storage.upkeep().onDeleted(countedMib * MIB);
@@ -287,6 +381,10 @@ class DiskFullIT {
     private static NodeStorage open(Volume volume, StorageConfig.Reserve reserve) throws IOException {
         return Volume.storage(
                 NodeStorage.open(volume.config().with(reserve).with(new StorageConfig.Memory(8 * MIB, MIB, 8 * MIB))));
+    }
+
+    private Path leaveFree(int mebibytes) throws IOException {
+        return fill((int) (Files.getFileStore(mounted).getUsableSpace() / MIB) - mebibytes);
     }
 
     /** Creates a file of this many MiB, or as large as fits, to use up disk space. */

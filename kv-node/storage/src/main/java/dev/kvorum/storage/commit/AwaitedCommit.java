@@ -1,9 +1,11 @@
 package dev.kvorum.storage.commit;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the thread that has submitted an operation wait until the operation is durable. */
@@ -15,6 +17,12 @@ public final class AwaitedCommit implements CommitListener {
     /** @param what names what is written, for the message of the exception if that fails */
     public AwaitedCommit(String what) {
         this.what = what;
+    }
+
+    /** Makes the wait fail after this time. The operation may still be written later. */
+    public AwaitedCommit within(Duration limit) {
+        var _ = done.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
+        return this;
     }
 
     @Override

@@ -60,6 +60,10 @@ public final class DiskSpace {
         isStalled = true;
     }
 
+    public boolean isStalled() {
+        return isStalled;
+    }
+
     void onWritten() {
         isStalled = false;
     }

@@ -65,6 +65,11 @@ public final class RocksErrors {
         return status != null && status.getSubCode() == Status.SubCode.NoSpace;
     }
 
+    /** Whether a write that must not wait was refused. It has had no effect. */
+    static boolean isWriteStall(RocksDBException failure) {
+        return code(failure) == Code.Incomplete && text(failure).contains("Write stall");
+    }
+
     public static Code code(RocksDBException failure) {
         Status status = failure.getStatus();
         return status == null ? Code.Undefined : status.getCode();

@@ -36,6 +36,9 @@ public final class RocksOptions implements AutoCloseable {
     private static final double MEMTABLE_BLOOM_SHARE = 0.01;
     private static final int BACKGROUND_JOBS = 2;
 
+    /** Twice the default, because RocksDB also counts the attempt that {@link RocksSink} makes without waiting. */
+    private static final long SLOWED_BYTES_PER_SECOND = 32L << 20;
+
     /** On blocks of 4 KiB the default level 3 takes longer and gives files of nearly the same size. */
     private static final int ZSTD_LEVEL = 1;
 
@@ -71,6 +74,7 @@ public final class RocksOptions implements AutoCloseable {
                 .setMaxTotalWalSize(sizes.logBytes())
                 .setWriteBufferManager(memtables)
                 .setMaxBackgroundJobs(BACKGROUND_JOBS)
+                .setDelayedWriteRate(SLOWED_BYTES_PER_SECOND)
                 .setBytesPerSync(SYNC_EVERY_BYTES)
                 .setMaxLogFileSize(DIARY_BYTES)
                 .setKeepLogFileNum(DIARIES)

@@ -15,6 +15,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -24,6 +25,8 @@ import org.rocksdb.WriteOptions;
  * number also goes to the file {@code commit}, so that the next open notices a truncated log.
  */
 public final class RocksSink implements CommitSink, AutoCloseable {
+
+    private static final long STOPPED_NANOS = 1_000_000;
 
     private final NativeHandles handles = new NativeHandles();
     private final RocksStore store;
@@ -111,7 +114,7 @@ public final class RocksSink implements CommitSink, AutoCloseable {
             case OS -> unsynced;
         };
         try (WriteBatch whole = batch.build()) {
-            store.database().write(options, whole);
+            write(whole, options);
         } catch (RocksDBException failure) {
             if (RocksErrors.isNoSpace(failure)) {
                 // RocksDB refuses all writes until it has room to flush its memtables. It then drops the torn log.
@@ -123,6 +126,32 @@ public final class RocksSink implements CommitSink, AutoCloseable {
         batch.begin();
         isSealed = false;
         tree.onWritten(number);
+    }
+
+    /**
+     * Waits for a free memtable here instead of in RocksDB. If the flush finds no space, RocksDB's recovery queues
+     * behind the waiting write, and neither ever ends. A mere slowdown is left to RocksDB.
+     */
+    private void write(WriteBatch whole, WriteOptions options) throws RocksDBException {
+        while (!writesAtOnce(whole, options)) {
+            if (store.slowsWrites()) {
+                store.database().write(options.setNoSlowdown(false), whole);
+                return;
+            }
+            LockSupport.parkNanos(this, STOPPED_NANOS);
+        }
+    }
+
+    private boolean writesAtOnce(WriteBatch whole, WriteOptions options) throws RocksDBException {
+        try {
+            store.database().write(options.setNoSlowdown(true), whole);
+            return true;
+        } catch (RocksDBException failure) {
+            if (!RocksErrors.isWriteStall(failure)) {
+                throw failure;
+            }
+            return false;
+        }
     }
 
     @Override

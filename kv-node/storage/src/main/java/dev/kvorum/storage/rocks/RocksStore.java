@@ -70,6 +70,7 @@ public final class RocksStore implements AutoCloseable {
             this.inBatch = handles.own(new ReadOptions()).setValueSizeSoftLimit(MAX_BATCH_BYTES);
             this.manualCompactions = handles.own(new CompactRangeOptions())
                     .setExclusiveManualCompaction(false)
+                    .setAllowWriteStall(true)
                     .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
         } catch (RocksDBException | RuntimeException failed) {
             handles.close();
@@ -313,10 +314,24 @@ public final class RocksStore implements AutoCloseable {
                 family(Family.DATA), List.of(StoredKey.firstOf(slots.first()), StoredKey.firstOf(slots.end())), false);
     }
 
-    /** Flushes all column families, because RocksDB deletes a write-ahead log only when none of them needs it. */
+    /** Whether a flush or compaction has failed since the open. */
+    public boolean hasFailedInBackground() throws RocksDBException {
+        return database.getLongProperty("rocksdb.background-errors") > 0;
+    }
+
+    /** Whether RocksDB delays writes, but has not stopped them. */
+    boolean slowsWrites() throws RocksDBException {
+        return database.getLongProperty("rocksdb.actual-delayed-write-rate") > 0
+                && database.getLongProperty("rocksdb.is-write-stopped") == 0;
+    }
+
+    /**
+     * Flushes all column families, because RocksDB deletes a write-ahead log only when none of them needs it. It does
+     * not wait for level 0 to shrink: on a full disk, only the compaction that follows this flush may have room.
+     */
     public void flush() throws RocksDBException {
         try (FlushOptions waiting = new FlushOptions()) {
-            database.flush(waiting.setWaitForFlush(true), List.copyOf(families.values()));
+            database.flush(waiting.setWaitForFlush(true).setAllowWriteStall(true), List.copyOf(families.values()));
         }
     }
 

@@ -119,7 +119,12 @@ final class Ingestion {
         try (IngestExternalFileOptions options = new IngestExternalFileOptions()) {
             store.database().ingestExternalFile(store.family(Family.DATA), files, options.setMoveFiles(true));
         } catch (RocksDBException failure) {
-            // After an I/O error only the next open can tell what the manifest holds. A corruption may be in the
+            if (RocksErrors.isNoSpace(failure)) {
+                // If the manifest is torn, RocksDB takes the next batch only after it has written a new one.
+                result = new ImportStep.DiskFull();
+                return NOTHING;
+            }
+            // After another I/O error only the next open can tell what the manifest holds. A corruption may be in the
             // import's own files, so it is not recorded as damage of the store.
             if (RocksErrors.code(failure) == Status.Code.IOError) {
                 throw failure;

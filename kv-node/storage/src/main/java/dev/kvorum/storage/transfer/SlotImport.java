@@ -4,13 +4,13 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.storage.rocks.RocksErrors;
 import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 
 /**
  * Brings the stream of a {@link SlotExport} into an empty range of slots: {@link #add} for each chunk, {@link #finish},
@@ -126,8 +126,7 @@ public final class SlotImport implements AutoCloseable {
         } catch (MalformedException malformed) {
             return new ImportStep.Malformed(String.valueOf(malformed.getMessage()));
         } catch (RocksDBException failure) {
-            Status status = failure.getStatus();
-            return status != null && status.getSubCode() == Status.SubCode.NoSpace
+            return RocksErrors.isNoSpace(failure)
                     ? new ImportStep.DiskFull()
                     : new ImportStep.Failed(failure.toString());
         } catch (IOException failure) {
