@@ -66,9 +66,21 @@ final class PageDeletion {
         return pages > 0;
     }
 
+    /** Lets the leader read an expired value that names no pages. */
+    void delete(Key key) {
+        if (!byKey.containsKey(key)) {
+            add(new Due(here.wallMs(), key, 1));
+        }
+    }
+
+    /** Whether values are due whose reads have not begun. */
+    boolean isBehind() {
+        return !byTime.isEmpty() && byTime.first().wallMs <= here.wallMs();
+    }
+
     void onTick() {
         reads.removeIf(Read::isAnswered);
-        while (!byTime.isEmpty() && byTime.first().wallMs <= here.wallMs() && pagesInProgress() < MOST_PAGES) {
+        while (isBehind() && pagesInProgress() < MOST_PAGES) {
             Due due = byTime.first();
             Due retry = new Due(here.wallMs() + RETRY_MS, due.key, due.pages);
             int shard = here.shardOf(due.key);

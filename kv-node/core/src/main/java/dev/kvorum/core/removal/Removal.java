@@ -130,9 +130,14 @@ public final class Removal {
         obstacles = found;
         oldestDeadMs = here.wallMs() - oldestMs;
         if (sweep == null && next >= 0) {
+            boolean onlyDeletes = plan(next).lackedRoom && here.table().hasLeaderBucket();
             plan(next).onBegun(here.nowMs(), horizonMs);
             sweep = new Sweep(
-                    here, steps, settling, leading, new Sweep.Task(next, horizonMs, leadMs(next), plan(next)));
+                    here,
+                    steps,
+                    settling,
+                    leading,
+                    new Sweep.Task(next, horizonMs, leadMs(next), plan(next), onlyDeletes));
         }
     }
 
@@ -178,7 +183,9 @@ public final class Removal {
 
     private void goOn(Sweep running) {
         SweepPlan plan = plan(running.shard);
-        if (running.isDone()) {
+        if (running.isDone() && running.onlyDeletes) {
+            abort(running); // the dead keys stay due
+        } else if (running.isDone()) {
             plan.onDone(here.nowMs(), running.stayedBytes, removeAfterMs());
             end();
         } else if (obstacle(running.shard) != null || running.hasFailedFlush) {
@@ -186,7 +193,7 @@ public final class Removal {
         } else if (running.questionId != 0 && here.nowMs() - running.askedMs > plan.patienceMs()) {
             plan.onTimedOut();
             fail(running.questionId, Obstacle.ATTEMPT_FAILED);
-        } else {
+        } else if (!running.onlyDeletes || !pages.isBehind()) {
             running.goOn();
         }
     }
@@ -204,6 +211,7 @@ public final class Removal {
     private void fail(long questionId, Obstacle why) {
         if (sweep != null && sweep.questionId == questionId) {
             plan(sweep.shard).lastFailure = why;
+            plan(sweep.shard).lackedRoom = why == Obstacle.REPLICA_FULL;
             abort(sweep);
         }
     }

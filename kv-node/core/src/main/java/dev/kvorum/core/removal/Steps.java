@@ -166,7 +166,9 @@ public final class Steps {
     }
 
     private void fenceIfCaughtUp(Step step, int shard) {
-        if (!fetching.isCatchingUp(shard)) {
+        if (fetching.takeLackOfRoom(shard)) {
+            refuse(step, Refused.Reason.STORAGE_FULL);
+        } else if (!fetching.isCatchingUp(shard)) {
             step.awaitsCatchUp = false;
             step.unfinished++;
             fetching.forgetAnswers(shard);

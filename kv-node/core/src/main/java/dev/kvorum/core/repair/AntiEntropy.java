@@ -13,7 +13,9 @@ import dev.kvorum.core.shard.LocalObjects;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,11 +55,16 @@ final class AntiEntropy {
      */
     private @Nullable List<NodeId> hurried;
 
+    private int hurriedShard;
+
+    /** The shards whose catch-up has found no room. It is given up, or it would keep those of later shards waiting. */
+    private final Set<Integer> lackingRoom = new TreeSet<>();
+
     private @Nullable Exchange exchange;
     private long nextRoundMs = Long.MIN_VALUE;
     private long comparisons;
 
-    /** A catch-up that has failed for lack of room would fail again at once. */
+    /** On an exhausted disk, a catch-up that has failed would fail again at once. */
     private long nextUrgentMs = Long.MIN_VALUE;
 
     AntiEntropy(LaneState here, LocalObjects objects, Lane lane, Rehashes rehashes) {
@@ -103,11 +110,16 @@ final class AntiEntropy {
         List<NodeId> peers = new ArrayList<>(here.table().row(shard).complete());
         if (peers.remove(here.self) && !peers.isEmpty()) {
             urgent.put(shard, peers);
+            lackingRoom.remove(shard);
         }
     }
 
     boolean isCatchingUp(int shard) {
         return urgent.containsKey(shard);
+    }
+
+    boolean takeLackOfRoom(int shard) {
+        return lackingRoom.remove(shard);
     }
 
     void forgetAnswers(int shard) {
@@ -121,6 +133,7 @@ final class AntiEntropy {
             for (NodeId peer : shard.getValue()) {
                 if (mayCompare(peer) && here.nowMs() >= nextUrgentMs) {
                     hurried = shard.getValue();
+                    hurriedShard = shard.getKey();
                     descend(peer, List.of(SlotRange.of(here.ring(), shard.getKey())));
                     return true;
                 }
@@ -242,8 +255,11 @@ final class AntiEntropy {
     void onFailed(long id) {
         if (exchange != null && exchange.awaits(id)) {
             exchange = null;
-            if (!here.disks.mayFetch()) {
+            if (here.disks.isExhausted()) {
                 nextUrgentMs = here.nowMs() + BETWEEN_ROUNDS_MS;
+            } else if (hurried != null && !here.disks.mayFetch()) {
+                urgent.remove(hurriedShard);
+                lackingRoom.add(hurriedShard);
             }
         }
     }

@@ -81,6 +81,11 @@ public final class Repair implements Fetching {
     }
 
     @Override
+    public boolean takeLackOfRoom(int shard) {
+        return antiEntropy.takeLackOfRoom(shard);
+    }
+
+    @Override
     public void forgetAnswers(int shard) {
         antiEntropy.forgetAnswers(shard);
         cuts.tell(catchUp -> catchUp.forgetAnswers(shard));

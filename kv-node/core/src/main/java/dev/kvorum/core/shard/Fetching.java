@@ -10,6 +10,9 @@ public interface Fetching {
 
     boolean isCatchingUp(int shard);
 
+    /** Whether the shard's last catch-up was given up because the disk is too full. Returns true only once for it. */
+    boolean takeLackOfRoom(int shard);
+
     /**
      * Discards the answers to anti-entropy fetches of this shard that are still in flight. They may contain deleted
      * values whose tombstones are about to be removed.

@@ -12,13 +12,16 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a cluster with full disks gets rid of data, in both modes. */
 class FullClusterTest {
@@ -99,6 +103,26 @@ class FullClusterTest {
         assertThat(valueBytes(nodes.disks.get(1))).isPositive();
         nodes.run(330_000);
         assertThat(nodes.disks).allMatch(disk -> stored(disk).isAbsent());
+    }
+
+    /** No sweep can pass its fence, because one replica has no room for the key that it has missed. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void expiredValuesFreeAReplicaThatCannotCatchUp(int behind) {
+        ThreeLanes nodes = sweeping(LED);
+        run(nodes, call("SET key " + VALUE + " EX 10"));
+        nodes.tell(behind, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
+        nodes.run(3_000);
+        Key missed = new Key(0, "{key}missed".getBytes(StandardCharsets.UTF_8));
+        var put = new Operation.Put(Kind.BYTES, "", new byte[1], Expiry.NEVER, Condition.NONE);
+        assertThat(run(nodes, ThreeLanes.request(missed, put))).isNull();
+
+        nodes.run(340_000);
+        assertThat(nodes.disks).allMatch(disk -> stored(disk).valueBytes() == 0);
+
+        nodes.tell(behind, new ReplicationInput.DiskFreed());
+        nodes.run(340_000);
+        assertThat(nodes.disks).allMatch(disk -> stored(disk).isAbsent() && valueBytes(disk) == 1);
     }
 
     private static ThreeLanes sweeping(BucketSettings bucket) {
