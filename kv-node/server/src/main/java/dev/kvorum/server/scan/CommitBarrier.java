@@ -1,5 +1,6 @@
 package dev.kvorum.server.scan;
 
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.commit.Change;
@@ -10,6 +11,7 @@ import dev.kvorum.storage.commit.WriteOp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Waits until everything handed to the store so far can be read from it. A client may already have the answer to a
@@ -24,24 +26,31 @@ public final class CommitBarrier implements CommitListener {
      */
     private static final byte[] NOTHING = "server-barrier".getBytes(StandardCharsets.US_ASCII);
 
+    private static final int LOOK_MS = 100;
+
     private final CountDownLatch done = new CountDownLatch(1);
 
     private CommitBarrier() {}
 
     /**
      * Blocks until the store has committed all writes that were queued before this call, even if its queue or the disk
-     * is full. Returns at once if the store is closing or broken.
+     * is full. Returns at once if the store is closing or broken, or has no room at all: it then lacks the
+     * writes that it refuses anyway, and may commit nothing until somebody frees space.
      *
      * @throws IOException when the thread is interrupted
      */
     public static void await(NodeStorage storage) throws IOException {
         CommitBarrier barrier = new CommitBarrier();
         WriteOp nothing = new WriteOp(new Change.Delete(Family.META, NOTHING.clone()), Durability.OS, 0, barrier);
-        if (storage.submitAnyway(nothing) != Submitted.ACCEPTED) {
+        if (storage.room() == Room.NONE || storage.submitAnyway(nothing) != Submitted.ACCEPTED) {
             return;
         }
         try {
-            barrier.done.await();
+            while (storage.room() != Room.NONE) {
+                if (barrier.done.await(LOOK_MS, TimeUnit.MILLISECONDS)) {
+                    return;
+                }
+            }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while the store caught up", stopped);
