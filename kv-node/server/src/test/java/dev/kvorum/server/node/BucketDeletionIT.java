@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.storage.Count;
 import dev.kvorum.storage.NodeStorage;
@@ -59,6 +60,12 @@ class BucketDeletionIT {
         nodes.awaitLinked();
         nodes.awaitFirstHomes();
         fill();
+        // Nodes serve before the authority has its first leader, and before it knows their builds.
+        awaitTrue("buckets can be deleted", () -> {
+            var state = AuthorityIT.view(nodes, 0).state();
+            return state.features().contains(Feature.BUCKET_DELETION)
+                    && state.nodes().values().stream().allMatch(node -> node.registered() != null);
+        });
         nodes.stop(2);
         assertThat(ask(0, "SELECT 1;SET {a}hinted v")).containsOnly("+OK");
         JsonArray ids = admin.get(0, "node").getJsonArray("bucketIds");
