@@ -13,6 +13,7 @@ import dev.kvorum.server.door.HomeKeys.Answer.Counted;
 import dev.kvorum.server.door.HomeKeys.Answer.Page;
 import dev.kvorum.server.door.HomeKeys.Answer.Refused;
 import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.thread.Clock;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Scan;
 import io.vertx.core.Future;
@@ -45,6 +46,13 @@ public final class HomeScan implements HomeKeys {
 
     private static final int SAMPLE_MOST = 5_000;
     private static final int WAITING_MOST = 64;
+
+    /** A walk that has found more than a few others before it is refused if it cannot begin within this time. */
+    private static final int MAX_WAIT_MS = 4_000;
+
+    private static final int MAX_PATIENT_WALKS = 4;
+    private static final Answer TOO_LATE =
+            refused(ErrorCode.OVERLOADED, "other walks over the keys keep this node busy: ask again later");
 
     /** How often a scan looks whether a node that has just started knows the cluster's time. */
     private static final int DOUBT_STEP_MS = 20;
@@ -165,12 +173,14 @@ public final class HomeScan implements HomeKeys {
         if (node.doubtsTime()) {
             return vertx.timer(DOUBT_STEP_MS).compose(passed -> onWorker(reading));
         }
-        if (waiting.incrementAndGet() > WAITING_MOST) {
+        int place = waiting.incrementAndGet();
+        if (place > WAITING_MOST) {
             waiting.decrementAndGet();
             return Future.succeededFuture(refused(
                     ErrorCode.OVERLOADED, WAITING_MOST + " walks over the keys wait on this node: ask again later"));
         }
-        return worker.executeBlocking(() -> answer(reading), false)
+        long untilMs = place > MAX_PATIENT_WALKS ? Clock.nowMs() + MAX_WAIT_MS : Long.MAX_VALUE;
+        return worker.executeBlocking(() -> Clock.nowMs() < untilMs ? answer(reading) : TOO_LATE, false)
                 .map(Objects::requireNonNull)
                 .onComplete(done -> waiting.decrementAndGet());
     }

@@ -27,6 +27,8 @@ public final class TurnBudget {
     /** How long a task that has waited may go on to further commands. */
     private static final long SLICE_NS = 2_000_000;
 
+    private static final int MAX_EXTRA_COMMANDS = 4;
+
     /** The parts get equal time while all have work waiting. */
     public enum Part {
         /** Parsing requests, and the commands that need no lane. */
@@ -48,6 +50,7 @@ public final class TurnBudget {
     private boolean isInTurn;
     private long untilNs;
     private int orderedTasks;
+    private int extraCommands;
 
     private TurnBudget(Vertx vertx) {
         this.vertx = vertx;
@@ -75,6 +78,11 @@ public final class TurnBudget {
     /** For work that may take long. It must not run on another part's time, whose cheap tasks would wait for it. */
     public boolean hasTimeFor(Part part) {
         return (running == null || running == part) && hasTime() && !isResting;
+    }
+
+    /** Whether a short command may run although the turn is spent. It has just waited for that turn in its socket. */
+    public boolean takeExtraCommand() {
+        return running == null && extraCommands++ < MAX_EXTRA_COMMANDS;
     }
 
     /** Runs the work in a later turn. A part's time is shared between its commands, and theirs between connections. */
@@ -105,6 +113,7 @@ public final class TurnBudget {
     private void begin() {
         if (!isInTurn) {
             isInTurn = true;
+            extraCommands = 0;
             untilNs = System.nanoTime() + TURN_NS;
             vertx.setTimer(isResting ? 1 : TIMER_MS, _ -> onTurnEnded());
         }

@@ -31,8 +31,9 @@ final class TurnWait {
 
     /** Fresh input does not wait while the node may lack the memory to keep it, which would close the connection. */
     boolean begins(boolean isInputKept) {
-        isOn = !turn.hasTime() && (isInputKept || memory.takesConnections());
-        if (isOn && !parser.isInCommand() && input.to() - input.from() <= SHORT_BYTES) {
+        boolean isShort = !parser.isInCommand() && input.to() - input.from() <= SHORT_BYTES;
+        isOn = !turn.hasTime() && (isInputKept || (memory.takesConnections() && !(isShort && turn.takeExtraCommand())));
+        if (isOn && isShort) {
             turn.soon(input.nextWord(), this, this::end);
         } else if (isOn) {
             turn.later(TurnBudget.Part.CONNECTIONS, parser.isInCommand() ? "" : input.nextWord(), this, this::end);
