@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -76,7 +77,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
     /** Counts the keys of the slots {@code first} to {@code last}. */
     public Future<Long> count(int first, int last) {
         AtomicLong counted = new AtomicLong();
-        return read(
+        return each(
                         ScanPosition.before(first),
                         visible.commonPrefix(),
                         found -> live(found).map(keys -> {
@@ -93,7 +94,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
         Glob glob = new Glob(pattern, Key.MAX_BYTES);
         Holding holding = new Holding(connection.loop().budget().clients());
         List<byte[]> names = new ArrayList<>();
-        return read(
+        return each(
                         START,
                         prefixOf(pattern),
                         found -> live(found).map(keys -> {
@@ -165,29 +166,30 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
                         : Future.succeededFuture());
     }
 
-    /** Gives {@code goesOn} one page after another, until it says false or the keys end. Returns how far it came. */
+    /**
+     * Gives {@code goesOn} one page after another, until it says false or the keys end. Returns how far it came. Walks
+     * slow each other down, so only a loop's oldest may outlast the request timeout, and in a crowd only one.
+     */
     private Future<ScanPosition> each(ScanPosition from, byte[] prefix, Function<Found, Future<Boolean>> goesOn) {
-        Promise<ScanPosition> ended = Promise.promise();
-        walkOn(from, prefix, goesOn, ended);
-        return ended.future();
-    }
-
-    /** Like {@link #each}. Walks slow each other down, so only a loop's oldest may outlast the request timeout. */
-    private Future<ScanPosition> read(ScanPosition from, byte[] prefix, Function<Found, Future<Boolean>> goesOn) {
         Set<Object> walks = connection.loop().walks();
         Object walk = new Object();
         walks.add(walk);
         long longFromMs = Clock.nowMs() + connection.loop().config().requestTimeoutMs();
-        return each(from, prefix, found -> {
-                    boolean mayGoOn = found.reached().isEnd()
-                            || Clock.nowMs() < longFromMs
-                            || walks.stream().limit(MAX_LONG_WALKS).anyMatch(walk::equals);
-                    return mayGoOn
-                            ? goesOn.apply(found)
-                            : Future.failedFuture(
-                                    new Refusal("BUSY overloaded other commands walk over whole buckets"));
-                })
-                .andThen(_ -> walks.remove(walk));
+        var maxLong = new AtomicInteger(MAX_LONG_WALKS);
+        Promise<ScanPosition> ended = Promise.promise();
+        Function<Found, Future<Boolean>> limited = found -> {
+            if (walks.size() > 2 * MAX_LONG_WALKS) {
+                maxLong.set(1);
+            }
+            boolean mayGoOn = found.reached().isEnd()
+                    || Clock.nowMs() < longFromMs
+                    || walks.stream().limit(maxLong.get()).anyMatch(walk::equals);
+            return mayGoOn
+                    ? goesOn.apply(found)
+                    : Future.failedFuture(new Refusal("BUSY overloaded other commands walk over whole buckets"));
+        };
+        walkOn(from, prefix, limited, ended);
+        return ended.future().andThen(_ -> walks.remove(walk));
     }
 
     /** One promise serves all pages, because a chain of futures would grow with the bucket. */
