@@ -11,6 +11,9 @@ public final class Caller {
 
     private static final int PARTS = 16;
 
+    /** While the queue is long, a command keeps at most its share of so many keys in flight. */
+    private static final int SHARED_KEYS = 1_024;
+
     private final Gate gate;
     private long begunBytes;
     private long reservedBytes;
@@ -38,7 +41,7 @@ public final class Caller {
      * until the nodes consider each other dead.
      */
     public boolean holdsNextKey(int keysInFlight, int keys) {
-        return PARTS * keysInFlight >= keys && gate.isLong();
+        return (PARTS * keysInFlight >= keys || (gate.clients() - 1L) * keysInFlight >= SHARED_KEYS) && gate.isLong();
     }
 
     /** Adds an admitted request to the queue of unanswered requests, with the size that {@link Gate#bytesOf} gives. */

@@ -119,6 +119,17 @@ class GateTest {
         assertThat(caller.holdsNextKey(10, 160)).isTrue();
     }
 
+    @Test
+    void manyClientsMakeThePartsSmaller() {
+        Caller caller = new Caller(gate);
+        fill(caller);
+        for (int others = 0; others < 64; others++) {
+            new Caller(gate).begin(BYTES);
+        }
+        assertThat(caller.holdsNextKey(15, 1_000)).isFalse();
+        assertThat(caller.holdsNextKey(16, 1_000)).isTrue();
+    }
+
     private int fill(Caller pipeline) {
         int commands = 0;
         for (; !pipeline.holdsNextCommand(); commands++) {
