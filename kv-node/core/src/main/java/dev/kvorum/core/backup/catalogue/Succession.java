@@ -54,16 +54,18 @@ record Succession(Catalogue all, String name) {
 
     /** The predecessor offers nothing if its backups are too late, partial or unreadable. No stranger stands in. */
     private void requireNoOtherPredecessor(Writer chosen) {
-        List<Heading> own = all.backups().stream()
+        List<Summary> own = all.backups().stream()
                 .filter(each -> !name.isEmpty() && each.clusterName().equals(name))
-                .map(Summary::heading)
                 .toList();
-        if (own.stream().anyMatch(each -> each.ancestors().contains(chosen.id()))) {
+        if (own.stream().anyMatch(each -> each.heading().ancestors().contains(chosen.id()))) {
             return;
         }
         List<String> ancestors = chosen.offer.heading().ancestors();
         if (chosen.name.isEmpty()) {
-            if (own.stream().anyMatch(each -> ancestors.contains(each.ref().clusterId()))) {
+            if (own.stream()
+                    .anyMatch(each -> each.contents().keys() > 0
+                            || each.heading().partial()
+                            || ancestors.contains(each.ref().clusterId()))) {
                 throw doubt(List.of(chosen));
             }
         } else if (own.isEmpty()) {

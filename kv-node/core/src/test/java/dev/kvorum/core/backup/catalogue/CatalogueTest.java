@@ -181,6 +181,18 @@ class CatalogueTest {
     }
 
     @Test
+    void aStrangerWithoutANameStandsInOnlyForAClusterThatWasAlwaysEmpty() {
+        Summary nameless = add("nameless", 2, 0);
+        add("prod-blank", 8, 0);
+        assertThat(catalogue().latestFor("prod", OptionalLong.of(5_000))).isEqualTo(nameless);
+
+        add("prod-1", 9, 0);
+
+        assertThatThrownBy(() -> catalogue().latestFor("prod", OptionalLong.of(5_000)))
+                .hasMessageContaining("name a backup by its id");
+    }
+
+    @Test
     void anUnreadableManifestOfAClusterWithAnotherNameBlocksNoBootstrap() {
         add("staging-1", 1, 0);
         Summary own = add("prod-1", 2, 0);
