@@ -228,11 +228,12 @@ public final class ManyKeysReply extends PendingReply {
             take(place, reply);
             connection.pipeline().answered(key, operation, reply, startNs);
         };
-        if (watching == null) {
-            ClientRequest request = request(key, operation);
-            connection.pipeline().submitJoined(request, patient(request, sink));
+        ClientRequest request = request(key, operation);
+        // A read that may be repeated must not join later writes, or its second run would see them.
+        if (watching == null && !listOpen) {
+            connection.pipeline().submitJoined(request, sink);
         } else {
-            connection.pipeline().submit(request(key, operation), sink);
+            connection.pipeline().submit(request, patient(request, sink));
         }
     }
 

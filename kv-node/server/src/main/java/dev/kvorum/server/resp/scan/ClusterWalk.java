@@ -140,7 +140,16 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
 
     /** Deletes the keys page by page. After a failure, some of them may be gone. */
     public Future<Void> clear() {
-        return each(START, visible.commonPrefix(), found -> delete(found.keys()).map(true))
+        var begun = new AtomicLong();
+        return each(START, visible.commonPrefix(), found -> {
+                    begun.addAndGet(found.keys().size());
+                    return delete(found.keys()).map(true);
+                })
+                // BUSY would promise that nothing was applied.
+                .recover(failure -> Future.failedFuture(
+                        begun.get() > 0 && failure instanceof Refusal refusal
+                                ? new Refusal(refusal.line().replaceFirst("^BUSY ", "ERR "))
+                                : failure))
                 .mapEmpty();
     }
 
