@@ -316,6 +316,13 @@ class RestoreIT {
 
     private static void awaitLeaders(LoopbackNodes nodes) {
         nodes.awaitFirstHomes();
+        // Nodes serve keys before the authority has its first leader.
+        awaitTrue("the authority takes jobs", () -> {
+            var state = AuthorityIT.view(nodes, 0).state();
+            return state.features().contains(Feature.BUCKET_DELETION)
+                    && state.nodes().values().stream().allMatch(node -> node.registered() != null)
+                    && !nodes.server(0).process().doubtsTime();
+        });
         for (String key : List.of("list", "scores", "word")) {
             awaitTrue(
                     key + " has a leader",

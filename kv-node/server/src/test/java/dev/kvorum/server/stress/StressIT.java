@@ -168,6 +168,7 @@ class StressIT {
         } catch (Exception | AssertionError failure) {
             report("the wave of " + Wave.title(cases) + " broke off: " + failure);
             if (MINUTES == 0 && ONLY.isEmpty()) {
+                checkAlive();
                 throw failure;
             }
         }
