@@ -45,6 +45,7 @@ record PlantedBuild(String output) {
         write(
                 directory.resolve("kv-node/forbidden-apis.txt"),
                 Files.readString(root.resolve("kv-node/forbidden-apis.txt")));
+        write(directory.resolve(".mvn/jvm.config"), Files.readString(root.resolve(".mvn/jvm.config")));
         String corePom = Files.readString(root.resolve("kv-node/core/pom.xml"));
         for (var entry : planted.entrySet()) {
             Path module = directory.resolve("kv-node").resolve(entry.getKey());
