@@ -13,14 +13,12 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests that running KVClusters keep their nodes and data when the operator's Helm release is upgraded, or is
  * uninstalled and installed again.
  */
 @Needs(Ability.CHART)
-@Isolated
 class ChartE2E {
 
     private static final String NAMESPACE = "kvorum-system";

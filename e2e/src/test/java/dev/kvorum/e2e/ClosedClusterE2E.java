@@ -23,12 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Applies the example for production once, and tests who can use that cluster and what its traffic shows. */
 @Needs(Ability.POD_NETWORK)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Isolated
 class ClosedClusterE2E {
 
     private static final List<String> REDIS_WAYS = List.of(

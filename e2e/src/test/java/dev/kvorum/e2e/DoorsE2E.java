@@ -20,12 +20,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the two client protocols, HTTP and Redis (RESP), at every node, with valid and invalid requests. */
-@Isolated
 class DoorsE2E {
 
     private static final String KEYS = "/v1/buckets/default/keys/";

@@ -13,14 +13,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Goes through a new user's steps: apply the example manifest, write and read a value, and delete the cluster and its
  * volumes. The namespace enforces the Pod Security Standard "restricted".
  */
 @Needs(Ability.CLIENT_POD)
-@Isolated
 class FirstValueE2E {
 
     private static final String NAMESPACE = "newcomer";

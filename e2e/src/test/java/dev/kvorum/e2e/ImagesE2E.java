@@ -18,11 +18,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Inspects the container images that {@code ./kvorum images} builds: user, file permissions, content and size. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Isolated
 class ImagesE2E {
 
     private static final Duration BUILD_LIMIT = Duration.ofMinutes(5);

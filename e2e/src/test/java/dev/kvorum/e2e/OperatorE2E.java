@@ -20,13 +20,11 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Tests that the operator restores deleted or edited Kubernetes objects and restarts no node needlessly, and that
  * invalid specs are refused.
  */
-@Isolated
 class OperatorE2E {
 
     private static final Duration REPAIR_LIMIT = Duration.ofMinutes(1);

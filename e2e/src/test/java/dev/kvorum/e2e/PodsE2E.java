@@ -12,11 +12,9 @@ import dev.kvorum.e2e.ground.Shell;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests the pods of the store's nodes under a real kubelet: their security settings, probes and shutdown. */
 @Needs(Ability.CONTAINERS)
-@Isolated
 class PodsE2E {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

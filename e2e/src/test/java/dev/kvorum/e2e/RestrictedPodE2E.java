@@ -19,12 +19,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs the node's image in a pod with minimal privileges, under a user id that the image does not know. */
 @Needs(Ability.CONTAINERS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Isolated
 class RestrictedPodE2E {
 
     /**

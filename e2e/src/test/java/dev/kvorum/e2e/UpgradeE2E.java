@@ -20,7 +20,6 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Lets the operator of a release bootstrap a cluster, and updates under load: first the operator to this checkout,
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * repeats both updates of the nodes.
  */
 @Needs({Ability.CHART, Ability.POD_NETWORK, Ability.LOAD_IMAGES})
-@Isolated
 class UpgradeE2E {
 
     private static final boolean IS_LARGE = Boolean.getBoolean("kvorum.e2e.large");
