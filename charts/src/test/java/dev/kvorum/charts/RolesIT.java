@@ -19,14 +19,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -43,6 +43,7 @@ class RolesIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int SERVERS = 5;
+    private static final int MISSING_PER_RUN = "all".equals(System.getenv("GROUNDS")) ? 1 : 3;
     private static final Path ROLES = Path.of("kustomize/operator.yaml");
 
     private static final String NAME_TAKEN = "the name is taken";
@@ -114,17 +115,16 @@ class RolesIT {
      */
     @Test
     void withoutAnyOneGrantTheOperatorSaysWhatItLacksAndGoesOnOnceItHasIt() throws Exception {
-        List<Grant> grants = List.copyOf(granted());
+        List<List<Grant>> runs = new ArrayList<>();
+        granted().stream()
+                .collect(Collectors.partitioningBy(RolesIT::isForBackups))
+                .values()
+                .forEach(grants -> runs.addAll(deal(grants, Math.ceilDiv(grants.size(), MISSING_PER_RUN))));
         List<Future<?>> shares = new ArrayList<>();
         try (var log = new LogLines();
                 var threads = Executors.newFixedThreadPool(SERVERS)) {
-            for (int server = 0; server < SERVERS; server++) {
-                int first = server;
-                List<Grant> share = IntStream.range(0, grants.size())
-                        .filter(number -> number % SERVERS == first)
-                        .mapToObj(grants::get)
-                        .toList();
-                Path state = directory.resolve("server-" + server);
+            for (List<List<Grant>> share : deal(runs, SERVERS)) {
+                Path state = directory.resolve("server-" + shares.size());
                 shares.add(threads.submit(() -> liveWithoutEach(share, state, log)));
             }
             for (Future<?> share : shares) {
@@ -133,41 +133,50 @@ class RolesIT {
         }
     }
 
-    /**
-     * Runs the test scenario once for each of these RBAC permissions, with an operator that lacks that permission. All
-     * runs share one API server.
-     */
-    private static @Nullable Void liveWithoutEach(List<Grant> grants, Path state, LogLines log) throws Exception {
-        Map<String, Grant> lacking = new ConcurrentHashMap<>();
-        Guard guard = call -> !Grant.of(call).equals(lacking.get(call.agent()));
-        try (Stand stand = new Stand(state, guard)) {
-            for (Grant grant : grants) {
-                lacking.put(nameOf(grant), grant);
-                liveWithout(grant, stand, lacking, log);
+    private static boolean isForBackups(Grant grant) {
+        return grant.resource().matches("kv(backups|restores).*");
+    }
+
+    /** Distributes the items round-robin, so that neighbours get into different lists. */
+    private static <T> List<List<T>> deal(List<T> items, int lists) {
+        return IntStream.range(0, lists)
+                .mapToObj(first -> IntStream.iterate(first, index -> index < items.size(), index -> index + lists)
+                        .mapToObj(items::get)
+                        .toList())
+                .toList();
+    }
+
+    /** Runs the test scenario once for each list of missing RBAC permissions. All runs share one API server. */
+    private static @Nullable Void liveWithoutEach(List<List<Grant>> runs, Path state, LogLines log) throws Exception {
+        Set<Grant> lacking = new ConcurrentSkipListSet<>();
+        try (Stand stand = new Stand(state, call -> !lacking.contains(Grant.of(call)))) {
+            for (List<Grant> grants : runs) {
+                lacking.addAll(grants);
+                liveWithout(grants, stand, lacking, log);
             }
         }
         return null;
     }
 
-    private static void liveWithout(Grant grant, Stand stand, Map<String, Grant> lacking, LogLines log)
+    private static void liveWithout(List<Grant> grants, Stand stand, Set<Grant> lacking, LogLines log)
             throws InterruptedException {
-        String name = nameOf(grant);
+        String name = nameOf(grants.getFirst());
         StandCluster cluster = stand.alone(name);
         try (StandOperator operator = stand.operatorOf(name)) {
-            Thread administrator = Thread.ofVirtual().start(() -> {
-                await().atMost(PATIENCE)
-                        .untilAsserted(() ->
-                                assertThat(said(grant, cluster, operator, log)).anyMatch(grant::isComplaint));
-                lacking.remove(name);
-            });
+            Thread administrator = Thread.ofVirtual()
+                    .start(() -> await().atMost(PATIENCE).until(() -> {
+                        lacking.removeIf(grant ->
+                                said(grant, cluster, operator, log).stream().anyMatch(grant::isComplaint));
+                        return lacking.isEmpty();
+                    }));
             operator.start();
-            if (grant.resource().matches("kv(backups|restores).*")) {
+            if (isForBackups(grants.getFirst())) {
                 backUp(cluster);
             } else {
                 live(cluster);
             }
             administrator.join(PATIENCE);
-            assertThat(lacking).as("%s was missed, and then granted", grant).isEmpty();
+            assertThat(lacking).as("%s were missed, and then granted", grants).isEmpty();
             assertThat(operator.exits()).isZero();
         }
         cluster.deleteNamespace();
@@ -243,7 +252,7 @@ class RolesIT {
 
     /**
      * Waits until the condition holds. On a timeout, the error shows the KVCluster's name, status messages and pods.
-     * The name tells which RBAC permission the operator was denied in this run.
+     * The name tells the first RBAC permission that the operator was denied in this run.
      */
     private static void until(StandCluster cluster, BooleanSupplier condition) {
         await().atMost(PATIENCE)

@@ -46,7 +46,7 @@ class FirstValueE2E {
     @Test
     void fromTheExampleToTheLastVolume() throws Exception {
         long beganNs = System.nanoTime();
-        ground.apply(ground.example(CLUSTER, 3).replace("namespace: default", "namespace: " + NAMESPACE));
+        applyTheExample();
         awaitAvailable();
         System.out.println("beside another cluster, in a restricted namespace: available "
                 + Duration.ofNanos(System.nanoTime() - beganNs).toMillis() + " ms after apply");
@@ -56,6 +56,11 @@ class FirstValueE2E {
         descriptionTellsTheStory();
         aDeletedClusterLeavesItsVolumesAndFindsThemAgain();
         withTheOtherPolicyNothingIsLeft();
+    }
+
+    private void applyTheExample() {
+        ground.apply(ShortLivedNodes.in(ground.example(CLUSTER, 3))
+                .replace("namespace: default", "namespace: " + NAMESPACE));
     }
 
     private void aPodReachesTheServiceByBothProtocols() {
@@ -91,7 +96,7 @@ class FirstValueE2E {
         delete();
         assertThat(volumes()).isEqualTo(volumes).isNotEmpty();
 
-        ground.apply(ground.example(CLUSTER, 3).replace("namespace: default", "namespace: " + NAMESPACE));
+        applyTheExample();
         awaitAvailable();
         assertThat(inPod("wget -q -O - http://" + CLUSTER + "-kv:8080/v1/buckets/default/keys/user:2"))
                 .isEqualTo("grace");

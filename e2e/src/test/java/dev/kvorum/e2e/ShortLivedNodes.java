@@ -2,7 +2,7 @@ package dev.kvorum.e2e;
 
 /**
  * Switches the optimizing JIT compiler off in clusters that a test deletes after a minute or two of light load. There
- * it would only compete with the nodes for CPU. The shared cluster, upgrades and all clusters of a run with {@code
+ * it would only compete with the nodes for CPU. The shared cluster and all clusters of a run with {@code
  * GROUNDS=all} keep the settings of the image.
  */
 final class ShortLivedNodes {

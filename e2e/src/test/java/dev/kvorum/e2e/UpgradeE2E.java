@@ -223,7 +223,9 @@ class UpgradeE2E {
 
     private void roll(Release release) {
         List<Node> before = ground.nodes(CLUSTER);
-        String spec = "{\"spec\":{\"image\":\"" + release.nodeImage() + "\"}}";
+        // The operator of the last release does not know spec.pod.env.
+        String pod = IS_LARGE ? "{}" : ShortLivedNodes.POD;
+        String spec = "{\"spec\":{\"image\":\"" + release.nodeImage() + "\",\"pod\":" + pod + "}}";
         ground.kubectl("patch", "kvc/" + CLUSTER, "--type=merge", "-p", spec).mustSucceed();
         awaitReady(release);
         assertThat(ground.nodes(CLUSTER)).hasSize(NODES).doesNotContainAnyElementsOf(before);
