@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +113,22 @@ class LauncherTest {
         assertThat(run("status", "demo").said()).contains("kvorum.jar status demo");
         assertThat(run("get", "a", "-u", "shop").said()).contains("kvorum.jar get a -u shop");
         assertThat(directory.resolve("maven-calls")).doesNotExist();
+    }
+
+    @Test
+    void everyCommandOfTheReferenceIsPassedOnAndInTheHelp() throws Exception {
+        String reference = Files.readString(Tree.root().resolve("docs/reference/command.md"));
+        List<String> commands = Pattern.compile("(?m)^\\| `([a-z]+)")
+                .matcher(reference)
+                .results()
+                .map(row -> row.group(1))
+                .distinct()
+                .toList();
+        assertThat(commands).contains("bucket", "ring");
+        assertThat(run("help").said()).contains(commands);
+        for (String command : commands) {
+            assertThat(run(command).said()).doesNotContain("no command is named");
+        }
     }
 
     @Test
