@@ -16,6 +16,7 @@ import dev.kvorum.server.net.Tls;
 import dev.kvorum.server.thread.TurnBudget;
 import dev.kvorum.server.web.WebPeer.Place;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -145,8 +146,15 @@ public final class WebServer {
     /** Called when Vert.x knows the protocol: after the head of the first request, or the preface of HTTP/2. */
     private void onConnection(HttpConnection connection) {
         WebPeer peer = peers.of(connection);
-        if (peer != null && peer.channel().pipeline().get(Http2ConnectionHandler.class) != null) {
+        if (peer == null) {
+            return;
+        }
+        ChannelPipeline pipeline = peer.channel().pipeline();
+        Http2ConnectionHandler http2 = pipeline.get(Http2ConnectionHandler.class);
+        if (http2 != null) {
             peer.becomesHttp2();
+            var writability = new Http2Writability(http2.encoder().flowController());
+            pipeline.addBefore(pipeline.context(http2).name(), "http2-writability", writability);
         }
     }
 

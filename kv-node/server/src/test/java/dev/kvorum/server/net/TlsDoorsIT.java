@@ -3,6 +3,8 @@ package dev.kvorum.server.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.keys.Credential;
 import dev.kvorum.keys.Issuer;
@@ -100,6 +102,33 @@ class TlsDoorsIT {
                 }
             }
         }
+    }
+
+    @Test
+    void manyLargeResponsesOnOneHttp2ConnectionAllEnd() throws Exception {
+        var traits = new BucketTraits(false, false, BucketTraits.PAIR_MOST_BYTES, false);
+        fixture.node.defaultBucket(BucketSettings.named("default").with(traits));
+        set("large", 130_000);
+        set("small", 10_000);
+        try (Socket socket = connect(client, http)) {
+            var web = new Http2Client(socket);
+            // The large values fill the socket's buffers, so that the streams of the small ones have to wait.
+            for (String key : List.of("large", "small")) {
+                fixture.run(fixture.requests::hold);
+                for (int stream = 0; stream < 50; stream++) {
+                    web.get("/v1/buckets/default/keys/" + key);
+                }
+                fixture.waitUntilHeld(50);
+                fixture.run(fixture.requests::release);
+            }
+            assertThat(web.readResponses(100)).isEqualTo(50 * (130_000 + 10_000));
+        }
+    }
+
+    private void set(String key, int bytes) throws IOException {
+        String command =
+                "*3\r\n$3\r\nSET\r\n$%d\r\n%s\r\n$%d\r\n%s".formatted(key.length(), key, bytes, "v".repeat(bytes));
+        assertThat(ask(plain(resp), command)).startsWith("+OK");
     }
 
     @Test
