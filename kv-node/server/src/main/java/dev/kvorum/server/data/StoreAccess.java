@@ -54,6 +54,9 @@ final class StoreAccess {
     /** A lane charges an object only after the step that asked for it, and one step can ask for thousands. */
     private static final int MAX_BURST_BYTES = 1 << 20;
 
+    private static final int SMALL_BYTES = 16 << 10;
+    private static final int SMALL_DISCOUNT = 16;
+
     private final Vertx vertx;
     private final NodeStorage storage;
     private final ObjectCache cache;
@@ -152,11 +155,18 @@ final class StoreAccess {
         Contexts.afterSockets(loop.context(), this::loadDeferred);
     }
 
+    /**
+     * Here each object is charged before the next is loaded, so small ones count less. If they waited for further
+     * turns, their reads would be hedged, and fetch the objects from other replicas.
+     */
     private void loadDeferred() {
         burstBytes = 0;
         while (burstBytes < MAX_BURST_BYTES && !deferred.isEmpty()) {
             ReplicationEffect.Load load = deferred.remove();
+            long beforeBytes = burstBytes;
             lookUp(load.loadId(), load.key());
+            long bytes = burstBytes - beforeBytes;
+            burstBytes = beforeBytes + (bytes <= SMALL_BYTES ? bytes / SMALL_DISCOUNT : bytes);
         }
         isBurstDue = false;
         if (!deferred.isEmpty()) {

@@ -11,6 +11,7 @@ import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.thread.TurnBudget;
+import io.vertx.core.Future;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -58,6 +59,27 @@ class MemoryBudgetIT {
             assertThat(socket.send("SET " + key + " " + value + "\r\n").read(5)).isEqualTo("+OK\r\n");
             socket.send(("*2\r\n$3\r\nGET\r\n" + bulk(key)).repeat(200_000));
             assertReplies(socket, bulk(value).repeat(100), 2_000);
+        }
+    }
+
+    @Test
+    void aPipelineOfLargeReadsSlowsDownWhileRequestsLackMemory() {
+        open(EXAMPLE_BYTES, Map.of());
+        try (RawSocket socket = new RawSocket(port)) {
+            var gets = new StringBuilder();
+            for (int key = 0; key < 50; key++) {
+                socket.send("SET " + key + " " + VALUE + "\r\n").readThrough("+OK\r\n");
+                gets.append("GET " + key + "\r\n");
+            }
+            assertReplies(socket.send(gets.toString()), bulk(VALUE), 50);
+            budget.work().add(budget.work().mostBytes());
+            fixture.run(fixture.requests::hold);
+            socket.send(gets.toString());
+            fixture.waitUntilHeld(3);
+            assertThat(fixture.on(() -> Future.succeededFuture(fixture.requests.held())))
+                    .isEqualTo(3);
+            fixture.run(fixture.requests::release);
+            assertReplies(socket, bulk(VALUE), 50);
         }
     }
 

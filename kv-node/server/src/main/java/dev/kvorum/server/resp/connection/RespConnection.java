@@ -280,7 +280,8 @@ public final class RespConnection {
             flush();
         } while (more && !mustHold());
         keepInput();
-        held = !closed && mustHold();
+        // Another loop may just have freed memory. Commands that are left must still be resumed.
+        held = !closed && (more || mustHold());
         noteHalf();
         // A connection that only waits for its turn is paused when more bytes come, which saves two system calls.
         if (held && !turnWait.isOn()) {

@@ -146,6 +146,11 @@ final class RespOutput {
      * because no reply of its own would end its wait.
      */
     boolean hasRoom() {
+        // A read that finds no memory for its object has loaded it in vain, so a pipeline waits for its earlier ones.
+        if ((long) asked * expectedBytes > TIGHT_BYTES && !budget.work().hasSpare()) {
+            awaited = true;
+            return false;
+        }
         return (asked == 0 && keptBytes == 0 && writtenBytes() == 0)
                 || !exceedsLimit(writtenBytes() + keptBytes + (asked + 1L) * expectedBytes);
     }
