@@ -130,7 +130,7 @@ public final class Removal {
         obstacles = found;
         oldestDeadMs = here.wallMs() - oldestMs;
         if (sweep == null && next >= 0) {
-            boolean onlyDeletes = plan(next).lackedRoom && here.table().hasLeaderBucket();
+            boolean onlyDeletes = plan(next).lackedRoom;
             plan(next).onBegun(here.nowMs(), horizonMs);
             sweep = new Sweep(
                     here,

@@ -35,8 +35,8 @@ final class Sweep {
      * @param horizonMs by the cluster's clock
      * @param leadMs how far the shard's timestamps are ahead of that clock; the replicas store the sum as the horizon
      * @param plan is told of each dead or expiring key that the sweep leaves on the disk
-     * @param onlyDeletes whether to remove nothing, and only replace the expired values of leader buckets by
-     *     tombstones. That needs no fence, which a full replica cannot pass without room for the writes that it lacks
+     * @param onlyDeletes whether to remove nothing, and only replace expired values by tombstones. That needs no
+     *     fence, which a full replica cannot pass without room for the writes that it lacks
      */
     record Task(int shard, long horizonMs, long leadMs, SweepPlan plan, boolean onlyDeletes) {}
 
@@ -129,9 +129,9 @@ final class Sweep {
         int bytes = stored.key().bytes().length + stored.object().sizeBytes();
         // Without the value, nothing would lead to its pages any more.
         boolean namesPages = pages.note(stored.key(), stored.object());
-        if (onlyDeletes && deadSinceMs <= horizonMs) {
+        if (onlyDeletes && deadSinceMs <= horizonMs && here.table().isLed(stored.key())) {
             Key key = stored.key();
-            if (here.table().isLed(key) && !key.isHidden() && stored.object().valueBytes() > 0) {
+            if (!key.isHidden() && stored.object().valueBytes() > 0) {
                 pages.delete(key);
             }
             return;
@@ -185,7 +185,7 @@ final class Sweep {
         if (!awaited.isEmpty()) {
             return;
         }
-        if (batch.isEmpty() || stage == SweepStep.Stage.REMOVE) {
+        if (batch.isEmpty() || onlyDeletes || stage == SweepStep.Stage.REMOVE) {
             batch.clear();
             batchBytes = 0;
             batchDeathMs = Long.MAX_VALUE;

@@ -168,6 +168,14 @@ public final class KvObject {
     }
 
     /**
+     * Replaces the values, which must all be dead, by a tombstone. Any replica may do this alone. The tombstone keeps
+     * their timestamp, so it hides no later write. Its dot follows from the digest, so equal replicas stay equal.
+     */
+    public KvObject withoutExpiredValues() {
+        return overwriteAll(Sibling.tombstone(new Dot(digest(), 1), highestHlc(), new byte[0]));
+    }
+
+    /**
      * Combines two replicas' copies of a key. A value stays if both replicas have it, or if the replica without it has
      * never seen its write. If that replica's version contains the write, the value was replaced there, and is dropped.
      * The new version is the union of both versions.

@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a cluster with full disks gets rid of data, in both modes. */
 class FullClusterTest {
@@ -107,9 +107,9 @@ class FullClusterTest {
 
     /** No sweep can pass its fence, because one replica has no room for the key that it has missed. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void expiredValuesFreeAReplicaThatCannotCatchUp(int behind) {
-        ThreeLanes nodes = sweeping(LED);
+    @CsvSource({"0, true", "1, true", "0, false", "1, false"})
+    void expiredValuesFreeAReplicaThatCannotCatchUp(int behind, boolean isLed) {
+        ThreeLanes nodes = sweeping(isLed ? LED : ThreeLanes.QUORUM);
         run(nodes, call("SET key " + VALUE + " EX 10"));
         nodes.tell(behind, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
         nodes.run(3_000);
@@ -123,6 +123,23 @@ class FullClusterTest {
         nodes.tell(behind, new ReplicationInput.DiskFreed());
         nodes.run(340_000);
         assertThat(nodes.disks).allMatch(disk -> stored(disk).isAbsent() && valueBytes(disk) == 1);
+    }
+
+    @Test
+    void aReplicaThatFreesItsExpiredValueHidesNoLaterWrite() {
+        ThreeLanes nodes = sweeping(ThreeLanes.QUORUM);
+        run(nodes, call("SET key a EX 10"));
+        nodes.tell(0, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
+        nodes.run(3_000);
+        assertThat(run(nodes, call("SET key " + VALUE))).isNull();
+        nodes.run(340_000);
+        assertThat(valueBytes(nodes.disks.get(0))).isZero();
+        nodes.tell(0, new ReplicationInput.DiskFreed());
+        nodes.run(340_000);
+        assertThat(nodes.disks)
+                .allSatisfy(disk -> assertThat(stored(disk).newest(Long.MAX_VALUE))
+                        .extracting(value -> value.value().length)
+                        .isEqualTo(VALUE.length()));
     }
 
     private static ThreeLanes sweeping(BucketSettings bucket) {
