@@ -347,9 +347,9 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
      * The wanted members are read anew each time, because a node may have lost its volume since the last change. A
      * refused change is tried again at the next tick.
      *
-     * <p>A voter that may be alive leaves only after a roll call, which is an empty Raft read. A change is in force
-     * once it is appended. If the remaining majority needed a voter that lost its volume a moment ago, no leader could
-     * be elected again.
+     * <p>A node gains or loses its vote only after a roll call, which is an empty Raft read. A change is in force once
+     * it is appended. If the new majority needed a voter that lost its volume a moment ago, no leader could be elected
+     * again.
      */
     private void goOnChanging() {
         if (!mustChange || changing) {
@@ -367,12 +367,13 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
             mustChange = false;
             return;
         }
-        boolean isDemotion = next instanceof ConfigurationChange.Remove
-                && MemberSteps.replicas(wanted.learners()).contains(next.id());
-        if (isDemotion && rollCallTicksLeft == 0) {
+        boolean needsRollCall = next instanceof ConfigurationChange.Promote
+                || (next instanceof ConfigurationChange.Remove
+                        && MemberSteps.replicas(wanted.learners()).contains(next.id()));
+        if (needsRollCall && rollCallTicksLeft == 0) {
             changing = true;
             toLog.add(new ConsensusInput.Read(2 * ++lastChange + 1));
-        } else if (!isDemotion || log.configuration().with(next).isMajority(log.confirmers())) {
+        } else if (!needsRollCall || log.configuration().with(next).isMajority(log.confirmers())) {
             rollCallTicksLeft = 0;
             changing = true;
             toLog.add(new ConsensusInput.Change(2 * ++lastChange + 1, next));

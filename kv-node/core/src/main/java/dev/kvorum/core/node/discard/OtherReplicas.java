@@ -55,7 +55,13 @@ public record OtherReplicas(AuthorityState state, NodeId self, VolumeId volume) 
                 .map(AuthorityGroup::replica)
                 .toList();
         return members.voters().equals(new TreeSet<>(chosen))
+                && state.voters().stream().allMatch(this::holdsShards)
                 && (!state.voters().contains(self) || fellowVoters().size() >= members.majority());
+    }
+
+    /** A voter without shards is about to be replaced, by a learner that no roll call has asked to keep its volume. */
+    private boolean holdsShards(NodeId node) {
+        return state.rows().stream().anyMatch(row -> row.replicas().contains(node));
     }
 
     /** If this node votes in the authority, the others that do, each with a shard in which it can confirm its data. */
