@@ -69,8 +69,13 @@ public final class FullDisks {
         waitsUntilMs = Long.MIN_VALUE;
     }
 
+    boolean isOwnFull() {
+        return room != Room.AMPLE;
+    }
+
     public boolean isFull(NodeId node, long nowMs) {
-        return node.equals(self) ? room != Room.AMPLE : nowMs < fullUntilMs.getOrDefault(node, Long.MIN_VALUE);
+        return isAnyFull(nowMs)
+                && (node.equals(self) ? isOwnFull() : nowMs < fullUntilMs.getOrDefault(node, Long.MIN_VALUE));
     }
 
     /** Whether this node cannot even store a deletion. */

@@ -290,7 +290,7 @@ public final class LaneState implements ShardOutlook, Host {
     }
 
     public boolean isDiskFull() {
-        return isDiskFull(self);
+        return disks.isOwnFull();
     }
 
     public boolean isDiskFull(NodeId node) {

@@ -27,6 +27,9 @@ public final class LongMap<V> {
 
     @SuppressWarnings("unchecked")
     public @Nullable V get(long key) {
+        if (size == 0) {
+            return null;
+        }
         int at = find(key);
         return keys[at] == key ? (V) values[at] : null;
     }
@@ -45,6 +48,9 @@ public final class LongMap<V> {
 
     @SuppressWarnings("unchecked")
     public @Nullable V remove(long key) {
+        if (size == 0) {
+            return null;
+        }
         int at = find(key);
         if (keys[at] != key) {
             return null;

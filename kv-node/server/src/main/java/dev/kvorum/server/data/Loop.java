@@ -23,6 +23,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.door.CurrentRing;
@@ -118,7 +119,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private final Outbox outbox;
     private final TurnBudget turn;
     private final Budget budget;
-    private final Map<Long, ReplySink> sinks = new HashMap<>();
+    private final LongMap<ReplySink> sinks = new LongMap<>();
     private final Map<Long, Consumer<WatchMessage.Answer>> askers = new HashMap<>();
     private final HandedInputs handed;
     private final AtomicBoolean woken = new AtomicBoolean();
