@@ -49,6 +49,16 @@ class KeyspaceCommandsIT extends RespTalk {
     }
 
     @Test
+    void aFlushThatHasDeletedSomeKeysDoesNotClaimToBeRefused() {
+        fixture.node.keys().become(List.of("a", "b"));
+        says("MSET a 1 b 2", "+OK\r\n");
+        var overloaded = ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, "because");
+        fixture.run(() -> fixture.requests.failWhen(request -> request.key().bytes()[0] == 'a' ? overloaded : null));
+        says("FLUSHDB", "-ERR overloaded because\r\n");
+        says("EXISTS b", ":0\r\n");
+    }
+
+    @Test
     void aSettingLimitsScansToTheNodeExceptAtTheSingleEndpoint() {
         fixture.node.keys().become(List.of("a", "b", "c"));
         var config = DoorFixture.config(Map.of("KVORUM_SCAN_SCOPE", "node"));

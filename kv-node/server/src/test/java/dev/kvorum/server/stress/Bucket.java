@@ -43,7 +43,7 @@ enum Bucket {
         try (Client client = Client.of(host, this)) {
             if (client.require(List.of("EXISTS", "filled")).equals(":0")) {
                 String strings = IntStream.range(0, Template.STRINGS)
-                        .mapToObj(n -> "SET s" + n + " $big ; ")
+                        .mapToObj(n -> "SET s" + n + " $big ; SET t" + n + " $medium ; ")
                         .collect(Collectors.joining());
                 var all = new Template("", strings + "FUNCTION LOAD REPLACE $library ; SET filled 1", "");
                 for (List<String> command : all.draw(this, new SplittableRandom(0))) {

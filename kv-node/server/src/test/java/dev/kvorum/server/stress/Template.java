@@ -115,6 +115,8 @@ record Template(String name, String text, String normalError) {
             case "@" -> name;
             case "$key" -> key(random);
             case "$s" -> "s" + random.nextInt(STRINGS);
+            case "$t" -> "t" + random.nextInt(STRINGS);
+            case "$medium" -> BIG.substring(0, 10_000);
             case "$new" -> "new" + random.nextInt(20);
             case "$m" -> element(random.nextInt(bucket.elements));
             case "$n" -> Integer.toString(random.nextInt(1 << 30));

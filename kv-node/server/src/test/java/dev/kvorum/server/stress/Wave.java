@@ -22,6 +22,9 @@ final class Wave {
     private static final int CONNECTIONS = Integer.getInteger("kvorum.stress.connections", 200);
     private static final int MAX_PING_CPU_MS = 400;
 
+    /** Among so many cases, some are cheap. */
+    private static final int MIN_MIXED_CASES = 20;
+
     private final List<SmallNode> nodes;
     private final SplittableRandom random;
     private final List<Caller> callers = new ArrayList<>();
@@ -108,14 +111,14 @@ final class Wave {
         if (worstMs >= MAX_PING_CPU_MS) {
             faults.add(title + ": a PING waited for " + worstMs + " ms of CPU time");
         }
+        long refused = callers.stream().filter(Caller::isRefused).count();
+        if (refused == callers.size()
+                && callers.stream().map(caller -> caller.sent).distinct().count() >= MIN_MIXED_CASES) {
+            faults.add(title + ": every connection was refused");
+        }
         System.out.printf(
                 "stress: %tT, %5d ms, PING %3d ms of CPU, %3d refused, %d faults: %s%n",
-                Clock.wallMs(),
-                Clock.nowMs() - startMs,
-                worstMs,
-                callers.stream().filter(Caller::isRefused).count(),
-                faults.size(),
-                title);
+                Clock.wallMs(), Clock.nowMs() - startMs, worstMs, refused, faults.size(), title);
         for (Caller caller : callers) {
             try {
                 caller.ping();
