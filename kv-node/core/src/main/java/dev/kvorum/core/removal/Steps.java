@@ -128,15 +128,15 @@ public final class Steps {
         objects.finish(turn.key());
     }
 
-    /** A replica without room for the writes that it has missed cannot pass the fence, so it first makes room. */
+    /** A full replica does not wait for the fence, which fails while any replica lacks room for missed writes. */
     private boolean freesSpace(SweepStep asked, Key key, KvObject object) {
-        return !here.disks.mayFetch()
+        return here.isDiskFull()
                 && asked.stage() == SweepStep.Stage.CONFIRM
                 && mayGoOn(asked)
+                && here.table().knowsBucket(key)
                 && !here.table().isLed(key)
                 && object.valueBytes() > 0
-                && object.deadSinceMs() <= asked.horizonMs()
-                && object.live(here.wallMs()).isEmpty();
+                && object.deadSinceMs() <= Math.min(asked.horizonMs(), here.wallMs());
     }
 
     public void onTurnFailed(Sweeper turn) {

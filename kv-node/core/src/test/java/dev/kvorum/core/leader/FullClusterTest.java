@@ -126,6 +126,17 @@ class FullClusterTest {
     }
 
     @Test
+    void fullReplicasFreeAnExpiredValueThatAnotherHasNoRoomToFetch() {
+        ThreeLanes nodes = sweeping(ThreeLanes.QUORUM);
+        nodes.tell(1, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
+        nodes.run(3_000);
+        assertThat(run(nodes, call("SET key " + VALUE + " EX 10"))).isNull();
+        fill(nodes, 0, 2);
+        nodes.run(340_000);
+        assertThat(nodes.disks).allMatch(disk -> valueBytes(disk) == 0);
+    }
+
+    @Test
     void aReplicaThatFreesItsExpiredValueHidesNoLaterWrite() {
         ThreeLanes nodes = sweeping(ThreeLanes.QUORUM);
         run(nodes, call("SET key a EX 10"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes on a tmpfs that shrinks until only a part of their reserve is free. */
 class FullDisksIT {
-    private static final long FREE_BYTES = 220 << 20;
+    private static final long FREE_BYTES = 208 << 20;
     private static final List<Integer> DATABASES = List.of(0, 1);
 
     @Test
