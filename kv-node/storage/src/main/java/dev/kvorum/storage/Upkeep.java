@@ -220,7 +220,14 @@ public final class Upkeep {
 
     private void compact(SlotRange slots) throws RocksDBException, IOException {
         requireWritable();
-        open.store().compact(slots);
+        try {
+            if (open.space().full()) {
+                open.sink().room().lendReserve(0);
+            }
+            open.store().compact(slots);
+        } finally {
+            open.sink().room().keepReserve();
+        }
     }
 
     /**

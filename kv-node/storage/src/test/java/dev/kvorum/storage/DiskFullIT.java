@@ -152,7 +152,7 @@ class DiskFullIT {
 
     /** Half of the slots move away: in one range from a disk without any room to compact, or as scattered shards. */
     @ParameterizedTest
-    @CsvSource({"2, 6", "64, 22"})
+    @CsvSource({"2, 6", "64, 19"})
     void movedShardsGiveTheirSpaceBackOnAFullDisk(int ranges, int freeMib) throws Exception {
         List<SlotRange> gone = SlotRange.ALL.split(ranges).stream()
                 .filter(slots -> slots.first() / (StoredKey.SLOTS / ranges) % 2 == 0)
@@ -162,7 +162,7 @@ class DiskFullIT {
         try (NodeStorage storage = open(volume, RESERVE)) {
             leaveFree(freeMib);
             await(storage::full);
-            gone.forEach(slots -> drop(storage, slots));
+            drop(storage, gone);
             kept = storage.count(0, StoredKey.SLOTS);
 
             storage.upkeep().reclaim(gone);
@@ -182,9 +182,12 @@ class DiskFullIT {
         return volume;
     }
 
-    private void drop(NodeStorage storage, SlotRange slots) {
-        storage.submitAnyway(
-                new WriteOp(new Change.DeleteSlots(slots.first(), slots.end()), Durability.OS, 0, answers));
+    /** One batch puts all deletions into one table, which is the hardest to compact. */
+    private void drop(NodeStorage storage, List<SlotRange> ranges) {
+        List<Change> deletions = ranges.stream()
+                .<Change>map(slots -> new Change.DeleteSlots(slots.first(), slots.end()))
+                .toList();
+        storage.submitAnyway(new WriteOp(new Change.Together(deletions), Durability.OS, 0, answers));
         answers.await(1);
     }
 
@@ -283,7 +286,7 @@ class DiskFullIT {
         StorageConfig config = volume.config().with(RESERVE).with(StorageConfig.Memory.DEFAULT);
         try (NodeStorage storage = Volume.storage(new Opening(config, passage).open())) {
             Volume.apply(storage, noise(Family.DATA, 6));
-            drop(storage, shard.slots());
+            drop(storage, List.of(shard.slots()));
             var ingesting = new FutureTask<>(shard.pulledBy(storage)::ingest);
             Thread.ofPlatform().start(ingesting);
             await(() -> storage.room() == Room.NONE || ingesting.isDone());
@@ -314,7 +317,7 @@ class DiskFullIT {
                 storage.commitBlocking("a write", Volume.put(0));
                 storage.upkeep().reclaim(List.of(SlotRange.ofSlot(Volume.slot(0))));
             }
-            drop(storage, SlotRange.ALL);
+            drop(storage, List.of(SlotRange.ALL));
             storage.upkeep().onDeleted(20L * MIB);
 
             storage.upkeep().reclaimDeleted();
@@ -350,7 +353,7 @@ class DiskFullIT {
         try (NodeStorage storage = open(withTwentyMegabytesInTheLastLevel(), RESERVE)) {
             leaveFree(freeMib);
             await(storage::full);
-            drop(storage, SlotRange.ALL);
+            drop(storage, List.of(SlotRange.ALL));
             storage.upkeep().onDeleted(countedMib * MIB);
             storage.upkeep().reclaimDeleted();
             assertThat(storage.metrics().tableBytes()).isLessThan(MIB);

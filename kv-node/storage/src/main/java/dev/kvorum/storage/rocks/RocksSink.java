@@ -83,17 +83,25 @@ public final class RocksSink implements CommitSink, AutoCloseable {
                 tree.add(StoredKey.slot(key), hashChange);
             }
             case Change.DeleteSlots(int first, int end) -> {
-                batch.deleteRange(id(Family.DATA), StoredKey.firstOf(first), StoredKey.firstOf(end));
+                deleteSlots(first, end);
                 tree.reset(first, end);
             }
-            case Change.FreeSlots(int first, int end) ->
-                batch.deleteRange(id(Family.DATA), StoredKey.firstOf(first), StoredKey.firstOf(end));
+            case Change.FreeSlots(int first, int end) -> deleteSlots(first, end);
             case Change.AddHashes(int first, long[] hashes) -> tree.add(first, hashes);
             case Change.Deferred deferred -> throw new IllegalArgumentException("only the committer runs " + deferred);
             case Change.Delete(Family family, byte[] key) -> batch.delete(id(family), key);
             case Change.DeleteRange(Family family, byte[] from, byte[] to) -> batch.deleteRange(id(family), from, to);
             case Change.Together(List<Change> changes) -> changes.forEach(this::add);
         }
+    }
+
+    /**
+     * RocksDB never splits a table that holds only range deletions. Such a table can span all slots, and compacting it
+     * would need room for all data. So each range also gets the deletion of one key, which no object has.
+     */
+    private void deleteSlots(int first, int end) {
+        batch.deleteRange(id(Family.DATA), StoredKey.firstOf(first), StoredKey.firstOf(end));
+        batch.delete(id(Family.DATA), StoredKey.firstOf(first));
     }
 
     private int id(Family family) {
