@@ -78,7 +78,7 @@ class BuildChecksIT {
     @Test
     void compilerWarningsAreErrors() {
         assertThat(build.failureOf("lint")).contains("warnings found and -Werror specified");
-        assertThat(build.logOf("lint")).contains("[rawtypes]");
+        assertThat(build.logOf("lint")).contains("found raw type");
     }
 
     @Test
