@@ -118,6 +118,11 @@ class OperatorSessionE2E {
         ground.kubectl("annotate", "kvc", CLUSTER, "kvorum.dev/delete-buckets=" + id)
                 .mustSucceed();
         Awaitility.await().atMost(LIMIT).until(() -> put(node, "typo") == BUCKET_UNKNOWN);
+        // A deletion raises the ring's epoch, which the nodes report one by one.
+        Awaitility.await()
+                .atMost(LIMIT)
+                .until(() -> !status().path("buckets").toString().contains(id));
+        ground.awaitReady(CLUSTER, LIMIT);
     }
 
     private void whoIsSupersededSaysSoAndDeclaresNothing(AdminClient admin) throws Exception {
@@ -132,7 +137,8 @@ class OperatorSessionE2E {
                 .atMost(LIMIT)
                 .until(() -> condition("Degraded").path("reason").asText().equals("SessionSuperseded"));
         assertThat(condition("Degraded").path("message").asText()).contains("another opened session");
-        assertThat(condition("Ready").path("status").asText()).isEqualTo("True");
+        JsonNode ready = condition("Ready");
+        assertThat(ready.path("status").asText()).as("%s", ready).isEqualTo("True");
         assertThat(put(node, "orders")).isEqualTo(BUCKET_UNKNOWN);
         assertThat(put(node, "carts")).isLessThan(300);
     }
