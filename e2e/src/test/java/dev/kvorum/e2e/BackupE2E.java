@@ -17,17 +17,19 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs a cluster up to S3, in full and then incrementally under load, deletes its namespace, and restores it. */
 @Needs({Ability.CONTAINERS, Ability.POD_NETWORK, Ability.SIX_NODES, Ability.KILL_NODE})
+@Order(Grounds.AFTER_DEMO)
 class BackupE2E {
 
     private static final String NAMESPACE = "doomed";
     private static final int CHANGED = 200;
 
-    private final Ground ground = Grounds.shared();
+    private final Ground ground = Grounds.empty();
     private final OwnCluster cluster = new OwnCluster(ground, NAMESPACE, "saved");
     private final RetryingClient client = new RetryingClient(cluster::doors);
     private S3Server s3;
@@ -35,20 +37,20 @@ class BackupE2E {
     @BeforeEach
     void startStore(@TempDir Path directory) throws IOException {
         assumeTrue(Shell.has("rclone"), "rclone is not installed");
-        s3 = new S3Server(directory, ground.nodes("demo").getFirst());
+        s3 = new S3Server(directory, ground);
     }
 
     @AfterEach
     void clearUp() throws IOException {
         try (var _ = s3;
                 client) {
-            deleteNamespace();
+            ground.deleteNamespace(NAMESPACE);
         }
     }
 
     @Test
-    void aDeletedNamespaceComesBackOnSixNodes() throws Exception {
-        loseAndRestore(new Filling(5_000, 200), () -> {});
+    void aDeletedNamespaceComesBackOnMoreNodes() throws Exception {
+        loseAndRestore(new Filling(5_000, 200), 4, () -> {});
 
         client.call(0, "SET", "changed-1", "newer");
         client.call(0, "DEL", "changed-3");
@@ -60,7 +62,7 @@ class BackupE2E {
 
     @Test
     void aMillionKeysOutlastFourKills() throws Exception {
-        loseAndRestore(new Filling(1_000_000, 200), () -> {
+        loseAndRestore(new Filling(1_000_000, 200), 6, () -> {
             amidTheBackup("a source", () -> kill(node -> !leads(node)));
             amidTheBackup("the leader", () -> kill(this::leads));
             amidTheBackup("the operator", ground::killOperator);
@@ -72,7 +74,7 @@ class BackupE2E {
         });
     }
 
-    private void loseAndRestore(Filling filling, UnderLoad.Change faults) throws Exception {
+    private void loseAndRestore(Filling filling, int nodesAfter, UnderLoad.Change faults) throws Exception {
         create(3, "512Ki");
         for (int key = 0; key < CHANGED; key++) {
             client.call(key, "SET", "changed-" + key, "old");
@@ -83,9 +85,9 @@ class BackupE2E {
         cluster.underLoad("backup", () -> changeAndBackUp(faults));
         assertThat(lastJob().path("parent").isTextual()).as("incremental").isTrue();
 
-        deleteNamespace();
+        ground.deleteNamespace(NAMESPACE);
         long begunNs = System.nanoTime();
-        create(6, "50Mi");
+        create(nodesAfter, "50Mi");
         System.out.printf(Locale.ROOT, "restored in %.0f s%n", ScaledCluster.secondsSince(begunNs));
         assertThat(filling.missing(cluster.doors())).as("missing keys").isZero();
         for (int key = 0; key < CHANGED; key++) {
@@ -110,10 +112,6 @@ class BackupE2E {
                 {'replicas':%d,'backup':{'store':%s,'bytesPerSecondPerNode':'%s'},
                  'restore':{'backup':'latest','ifNone':'Empty'}}""".formatted(nodes, s3.store(), rate));
         client.reconnect();
-    }
-
-    private void deleteNamespace() {
-        ground.kubectl("delete", "namespace", NAMESPACE, "--ignore-not-found").mustSucceed();
     }
 
     private void ask(String kind, String name, String fields) {

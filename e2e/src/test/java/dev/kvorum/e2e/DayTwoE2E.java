@@ -20,11 +20,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** The tasks of an administrator that break no host, on one cluster. The default storage class must allow expansion. */
 @Needs({Ability.CONTAINERS, Ability.POD_NETWORK})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(Grounds.AFTER_DEMO)
 class DayTwoE2E {
 
     private static final String SIZE = "/spec/resources/requests/storage";
 
-    private static final Ground ground = Grounds.shared();
+    private static final Ground ground = Grounds.empty();
     private static final OwnCluster cluster = new OwnCluster(ground, "daily");
 
     @BeforeAll

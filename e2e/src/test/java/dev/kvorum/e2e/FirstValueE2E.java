@@ -12,6 +12,7 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * volumes. The namespace enforces the Pod Security Standard "restricted".
  */
 @Needs(Ability.CLIENT_POD)
+@Order(Grounds.AFTER_DEMO)
 class FirstValueE2E {
 
     private static final String NAMESPACE = "newcomer";
@@ -26,7 +28,7 @@ class FirstValueE2E {
     private static final int AVAILABLE_SECONDS = 60;
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    private final Ground ground = Grounds.shared();
+    private final Ground ground = Grounds.empty();
     private final String client =
             ground.home().resolve("e2e/src/test/resources/client.yaml").toString();
 
@@ -40,7 +42,7 @@ class FirstValueE2E {
 
     @AfterEach
     void nothingStays() {
-        ground.kubectl("delete", "namespace", NAMESPACE).mustSucceed();
+        ground.deleteNamespace(NAMESPACE);
     }
 
     @Test
@@ -48,7 +50,7 @@ class FirstValueE2E {
         long beganNs = System.nanoTime();
         applyTheExample();
         awaitAvailable();
-        System.out.println("beside another cluster, in a restricted namespace: available "
+        System.out.println("in a restricted namespace: available "
                 + Duration.ofNanos(System.nanoTime() - beganNs).toMillis() + " ms after apply");
 
         aPodReachesTheServiceByBothProtocols();

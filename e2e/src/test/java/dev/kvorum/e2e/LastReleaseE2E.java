@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that programs which use the Java client or the command of the last release work with this checkout. */
 @Needs({Ability.LAUNCHER, Ability.POD_NETWORK})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Order(Grounds.AFTER_DEMO)
 class LastReleaseE2E {
 
     private static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -36,7 +38,7 @@ class LastReleaseE2E {
 
     @BeforeAll
     void createCluster() throws IOException {
-        ground = Grounds.shared();
+        ground = Grounds.empty();
         last = Release.last(ground.home());
         cluster = ScaledCluster.small(ground, Files.readString(last.home().resolve("examples/leader.yaml")), 16);
     }

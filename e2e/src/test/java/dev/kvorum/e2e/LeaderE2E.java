@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * measured as the longest wait of a client's increment around the fault.
  */
 @Needs({Ability.KILL_NODE, Ability.FREEZE_NODE, Ability.POD_NETWORK})
+@Order(Grounds.AFTER_DEMO)
 class LeaderE2E {
 
     private static final String BUCKET = "locks";
@@ -34,7 +36,7 @@ class LeaderE2E {
     /** So many increments take about two seconds, and reach every node's shards. */
     private static final int A_WHILE = 150;
 
-    private final Ground ground = Grounds.shared();
+    private final Ground ground = Grounds.empty();
     private final List<Fault> faults = new ArrayList<>();
 
     private record Fault(String kind, long fromNs, long toNs) {}

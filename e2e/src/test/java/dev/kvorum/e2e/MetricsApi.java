@@ -60,7 +60,9 @@ final class MetricsApi implements AutoCloseable {
         this.ground = ground;
         this.cluster = cluster;
         server = HttpsServer.create(
-                new InetSocketAddress(cluster.nodes().getFirst().addressOfTests(), 0), 0);
+                new InetSocketAddress(
+                        Node.addressOfTestsFor(cluster.nodes().getFirst().address()), 0),
+                0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls(scratch.resolve("key.p12"))));
         server.setExecutor(threads);
         server.createContext("/", this::serve);

@@ -18,12 +18,14 @@ import java.util.TreeSet;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests how the operator is fenced. It changes a cluster under a session, which a later session ends. The test locks
  * the operator out in this way, so it uses a cluster of its own.
  */
+@Order(Grounds.AFTER_DEMO)
 class OperatorSessionE2E {
 
     private static final String CLUSTER = "shop";
@@ -31,12 +33,12 @@ class OperatorSessionE2E {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int BUCKET_UNKNOWN = 404;
 
-    private final Ground ground = Grounds.shared();
+    private final Ground ground = Grounds.empty();
     private final HttpClient http = HttpClient.newHttpClient();
 
     @BeforeEach
     void aClusterOfItsOwn() {
-        ground.apply(ShortLivedNodes.in(ground.example(CLUSTER, 3)));
+        ground.apply(ShortLivedNodes.in(ground.example(CLUSTER, 3).replace("  storage:", "  shards: 16\n  storage:")));
         ground.awaitReady(CLUSTER, READY_LIMIT);
     }
 

@@ -14,17 +14,19 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
 /** A long queue in the bucket of {@code examples/redis.yaml}, through the loss of its leader and through resizes. */
 @Needs({Ability.KILL_NODE, Ability.POD_NETWORK})
+@Order(Grounds.AFTER_DEMO)
 class QueueE2E {
 
     private static final int A_WHILE = 300;
     private static final int PAIRS = 15;
 
-    private final Ground ground = Grounds.shared();
+    private final Ground ground = Grounds.empty();
 
     @Test
     void aKilledLeaderLosesNoJob() throws IOException {

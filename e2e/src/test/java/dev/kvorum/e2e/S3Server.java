@@ -1,5 +1,6 @@
 package dev.kvorum.e2e;
 
+import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Node;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,10 +32,13 @@ final class S3Server implements AutoCloseable {
     private final int port;
     private Process process;
 
-    S3Server(Path directory, Node pod) throws IOException {
+    S3Server(Path directory, Ground ground) throws IOException {
         this.directory = directory;
         Files.createDirectories(directory.resolve("backups"));
-        address = pod.addressOfTests();
+        String pod = ground.kubectl("get", "pods", "-n", "kvorum-system", "-o", "jsonpath={.items[*].status.podIP}")
+                .mustSucceed()
+                .out();
+        address = Node.addressOfTestsFor(pod.strip().split(" ", -1)[0]);
         try (ServerSocket free = new ServerSocket(0, 0, address)) {
             port = free.getLocalPort();
         }

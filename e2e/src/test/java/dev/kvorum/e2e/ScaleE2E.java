@@ -19,6 +19,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
  * {@code valueBytes}, {@code rate} and {@code restSeconds}.
  */
 @Needs({Ability.SIX_NODES, Ability.POD_NETWORK})
+@Order(Grounds.AFTER_DEMO)
 class ScaleE2E {
     private static final boolean IS_LARGE = System.getProperty("kvorum.e2e.keys") != null;
     private static final String SIZES = System.getProperty("kvorum.e2e.sizes", "6,3");
@@ -44,7 +46,7 @@ class ScaleE2E {
     private static final String ZONE = "zone-b";
     private static final String SHRINKING = "it is scaled to 3 nodes";
 
-    private final Ground ground = Grounds.shared();
+    private final Ground ground = IS_LARGE ? Grounds.shared() : Grounds.empty();
     private final ScaledCluster cluster =
             IS_LARGE ? new ScaledCluster(ground, "demo") : ScaledCluster.small(ground, 3, SHARDS);
     private int scenesBegun;
@@ -52,7 +54,9 @@ class ScaleE2E {
     @AfterEach
     void leaveTheGroundAsItWas() {
         cluster.close();
-        ground.awaitReady("demo", ScaledCluster.LIMIT);
+        if (IS_LARGE) {
+            ground.awaitReady("demo", ScaledCluster.LIMIT);
+        }
     }
 
     @TestFactory

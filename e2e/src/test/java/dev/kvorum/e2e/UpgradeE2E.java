@@ -18,6 +18,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,21 +27,23 @@ import org.junit.jupiter.api.io.TempDir;
  * then the nodes, and then either the nodes back, or on to a closed cluster. No request may fail if retried once, and
  * nothing may be lost.
  *
- * <p>With {@code -Dkvorum.e2e.large=true} there are six nodes and more load, and the operator of the last release
- * repeats both updates of the nodes.
+ * <p>With {@code -Dkvorum.e2e.large=true} there are more nodes, shards and load, and the operator of the last
+ * release repeats both updates of the nodes.
  */
 @Needs({Ability.CHART, Ability.POD_NETWORK, Ability.LOAD_IMAGES})
+@Order(Grounds.AFTER_DEMO)
 class UpgradeE2E {
 
     private static final boolean IS_LARGE = Boolean.getBoolean("kvorum.e2e.large");
     private static final int NODES = IS_LARGE ? 6 : 3;
+    private static final int SHARDS = IS_LARGE ? 256 : 32;
     private static final int PER_SECOND = IS_LARGE ? 500 : 100;
     private static final String FIRST = "0.1.0";
     private static final String CLUSTER = "aged";
     private static final String ITS_OWN = "kvorum.dev/cluster=" + CLUSTER;
     private static final Duration LIMIT = Duration.ofMinutes(NODES);
 
-    private final Ground ground = Grounds.shared();
+    private final Ground ground = IS_LARGE ? Grounds.shared() : Grounds.empty();
     private final Release head = Release.at(ground.home());
     private Release operator = head;
     private long stepBegunNs = System.nanoTime();
@@ -60,7 +63,7 @@ class UpgradeE2E {
     void fromTheLastReleaseAndBackNothingFailsAndNothingIsLost(@TempDir Path directory) throws Exception {
         assumeTrue(Shell.has("rclone"), "rclone is not installed");
         Release last = Release.last(ground.home());
-        try (S3Server s3 = new S3Server(directory, ground.nodes("demo").getFirst())) {
+        try (S3Server s3 = new S3Server(directory, ground)) {
             ground.apply(S3Server.SECRETS);
             beginWith(last, """
                       - {name: shop, mode: leader, oneSlot: true}
@@ -176,7 +179,7 @@ class UpgradeE2E {
         install(release);
         ground.apply(Files.readString(release.home().resolve("examples/kvcluster.yaml"))
                         .replace("name: demo", "name: " + CLUSTER)
-                        .replaceFirst("replicas: 3", "replicas: " + NODES)
+                        .replaceFirst("replicas: 3", "replicas: " + NODES + "\n  shards: " + SHARDS)
                 + furtherSpec);
         awaitReady(release);
         done("founded " + NODES + " nodes of " + release.version());

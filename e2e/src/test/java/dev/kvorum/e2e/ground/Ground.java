@@ -14,9 +14,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
- * A ground is the Kubernetes cluster on which end-to-end tests run. It has the operator, and the three-node KVCluster
- * {@code demo} in namespace {@code default}. All methods block. Those that need an {@link Ability} throw if the ground
- * lacks it.
+ * A ground is the Kubernetes cluster on which end-to-end tests run. It has the operator. All methods block. Those that
+ * need an {@link Ability} throw if the ground lacks it.
  */
 public interface Ground extends AutoCloseable {
 
@@ -52,6 +51,21 @@ public interface Ground extends AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Deletes a namespace if it exists, and waits until it is gone. Kubernetes looks at a namespace with pods again
+     * only after half their grace period, or when the namespace changes. So this method keeps changing it.
+     */
+    default void deleteNamespace(String name) {
+        kubectl("delete", "namespace", name, "--ignore-not-found", "--wait=false")
+                .mustSucceed();
+        Awaitility.await("namespace " + name + " is gone")
+                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> kubectl("annotate", "namespace", name, "--overwrite", "polled=" + System.nanoTime())
+                        .err()
+                        .contains("NotFound"));
     }
 
     /**

@@ -131,7 +131,7 @@ enum GroundKind {
 
     abstract Set<Ability> abilities();
 
-    /** Starts or connects to the Kubernetes cluster, and sets up the operator and the KVCluster {@code demo} on it. */
+    /** Starts or connects to the Kubernetes cluster, and sets up the operator on it. */
     abstract Ground start(Path home);
 
     private static Set<Ability> whereHelmIs() {

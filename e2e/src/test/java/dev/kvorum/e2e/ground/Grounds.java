@@ -1,26 +1,58 @@
 package dev.kvorum.e2e.ground;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Order;
 
 /** Holds the ground that all tests of a run share. It starts on first use and stops when the JVM ends. */
 public final class Grounds {
 
+    /** The JUnit order of the classes that call {@link #empty}, so that {@code demo} is created only once. */
+    public static final int AFTER_DEMO = Order.DEFAULT + 1;
+
+    private static boolean hasDemo;
     private static @Nullable Ground shared;
     private static String failure = "";
 
     private Grounds() {}
 
+    /** Returns the ground with the three-node KVCluster {@code demo} in namespace {@code default}. */
+    public static synchronized Ground shared() {
+        Ground ground = started();
+        if (!hasDemo) {
+            ground.apply(ground.example("demo", 3));
+            ground.kubectl("wait", "--for=condition=Available", "kvc/demo", "--timeout=3m")
+                    .mustSucceed();
+            ground.awaitReady("demo", Duration.ofMinutes(3));
+            hasDemo = true;
+        }
+        return ground;
+    }
+
+    /** Returns the ground without {@code demo}, which would only take CPU time from a test's own cluster. */
+    public static synchronized Ground empty() {
+        Ground ground = started();
+        if (hasDemo) {
+            ground.kubectl("delete", "kvc/demo").mustSucceed();
+            ground.kubectl("delete", "pvc,secret", "-l", "kvorum.dev/cluster=demo", "--wait=false")
+                    .mustSucceed();
+            hasDemo = false;
+        }
+        return ground;
+    }
+
     /**
-     * Returns the ground that all tests share, and starts it on the first call. A failed start is not repeated.
+     * Starts the ground on the first call. A failed start is not repeated.
      *
      * @throws IllegalStateException with the reason if it cannot be started
      */
-    public static synchronized Ground shared() {
+    private static Ground started() {
         if (shared == null && failure.isEmpty()) {
             try {
                 shared = start();
+                hasDemo = shared instanceof StandInGround;
             } catch (RuntimeException | AssertionError e) {
                 e.printStackTrace();
                 failure = e.toString();

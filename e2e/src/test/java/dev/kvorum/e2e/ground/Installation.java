@@ -56,20 +56,6 @@ final class Installation {
     }
 
     /**
-     * Waits until the newly applied KVCluster {@code demo} is Available, prints how long that took, and then waits
-     * until it is Ready.
-     */
-    void awaitAvailable() {
-        long beganNs = System.nanoTime();
-        kubectl.run("wait", "--for=condition=Available", "kvc/demo", "--timeout=" + LIMIT.toSeconds() + "s")
-                .mustSucceed();
-        System.out.println("demo was available "
-                + Duration.ofNanos(System.nanoTime() - beganNs).toMillis() + " ms after apply");
-        kubectl.run("wait", "--for=condition=Ready", "kvc/demo", "--timeout=" + LIMIT.toSeconds() + "s")
-                .mustSucceed();
-    }
-
-    /**
      * Deletes the KVClusters with their volume claims, and uninstalls the operator. It does not wait, so Kubernetes may
      * finish the deletion after this JVM has ended.
      */

@@ -34,8 +34,6 @@ final class K3sGround implements InstalledGround {
         this.forwards = new Forwards(kubectl);
         this.installation = new Installation(kubectl, new Delivery.Kustomize(kubectl, home), forwards::address);
         installation.install();
-        apply(example("demo", 3));
-        installation.awaitAvailable();
     }
 
     /** Why K3s cannot start; empty if a Docker daemon is available. */

@@ -17,7 +17,8 @@ record Kubectl(Path kubeconfig) {
     }
 
     Map<String, String> environment() {
-        return Map.of("KUBECONFIG", kubeconfig.toString());
+        // By default, garbage collection takes a quarter of the CPU time of a short command.
+        return Map.of("KUBECONFIG", kubeconfig.toString(), "GOGC", "800");
     }
 
     List<String> command(String... arguments) {

@@ -13,10 +13,10 @@ import java.net.InetAddress;
  */
 public record Node(String name, String process, String address) {
 
-    /** The address of this computer in the node's network. Connecting a datagram socket sends nothing. */
-    public InetAddress addressOfTests() throws IOException {
+    /** The address of this computer in the network of a pod. Connecting a datagram socket sends nothing. */
+    public static InetAddress addressOfTestsFor(String podAddress) throws IOException {
         try (var socket = new DatagramSocket()) {
-            socket.connect(InetAddress.ofLiteral(address), 9600);
+            socket.connect(InetAddress.ofLiteral(podAddress), 9600);
             return socket.getLocalAddress();
         }
     }

@@ -29,8 +29,6 @@ final class RealGround implements InstalledGround {
             Installation.images(home).forEach(this::load);
         }
         installation.install();
-        apply(example("demo", 3));
-        installation.awaitAvailable();
     }
 
     @Override
