@@ -8,6 +8,7 @@ import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
@@ -66,21 +67,16 @@ final class PageDeletion {
         return pages > 0;
     }
 
-    /** Lets the leader read an expired value that names no pages. */
-    void delete(Key key) {
-        if (!byKey.containsKey(key)) {
-            add(new Due(here.wallMs(), key, 1));
-        }
-    }
-
-    /** Whether values are due whose reads have not begun. */
-    boolean isBehind() {
-        return !byTime.isEmpty() && byTime.first().wallMs <= here.wallMs();
+    /** The read of a key that only its leader may answer. */
+    static ClientRequest read(Key key, Ring ring) {
+        int majority = ring.factor() / 2 + 1;
+        var levels = new Levels(majority, majority, Durability.FSYNC, 1);
+        return new ClientRequest(key, new Operation.Read(), levels, null, 0, RETRY_MS);
     }
 
     void onTick() {
         reads.removeIf(Read::isAnswered);
-        while (isBehind() && pagesInProgress() < MOST_PAGES) {
+        while (!byTime.isEmpty() && byTime.first().wallMs <= here.wallMs() && pagesInProgress() < MOST_PAGES) {
             Due due = byTime.first();
             Due retry = new Due(here.wallMs() + RETRY_MS, due.key, due.pages);
             int shard = here.shardOf(due.key);
@@ -127,9 +123,7 @@ final class PageDeletion {
 
         @Override
         public ClientRequest request() {
-            int majority = here.ring().factor() / 2 + 1;
-            var levels = new Levels(majority, majority, Durability.FSYNC, 1);
-            return new ClientRequest(due.key, new Operation.Read(), levels, null, 0, RETRY_MS);
+            return read(due.key, here.ring());
         }
 
         @Override

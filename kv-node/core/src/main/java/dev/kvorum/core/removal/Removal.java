@@ -130,14 +130,13 @@ public final class Removal {
         obstacles = found;
         oldestDeadMs = here.wallMs() - oldestMs;
         if (sweep == null && next >= 0) {
-            boolean onlyDeletes = plan(next).lackedRoom;
             plan(next).onBegun(here.nowMs(), horizonMs);
             sweep = new Sweep(
                     here,
                     steps,
                     settling,
                     leading,
-                    new Sweep.Task(next, horizonMs, leadMs(next), plan(next), onlyDeletes));
+                    new Sweep.Task(next, horizonMs, leadMs(next), plan(next)));
         }
     }
 
@@ -183,9 +182,7 @@ public final class Removal {
 
     private void goOn(Sweep running) {
         SweepPlan plan = plan(running.shard);
-        if (running.isDone() && running.onlyDeletes) {
-            abort(running); // the dead keys stay due
-        } else if (running.isDone()) {
+        if (running.isDone()) {
             plan.onDone(here.nowMs(), running.stayedBytes, removeAfterMs());
             end();
         } else if (obstacle(running.shard) != null || running.hasFailedFlush) {
@@ -193,7 +190,7 @@ public final class Removal {
         } else if (running.questionId != 0 && here.nowMs() - running.askedMs > plan.patienceMs()) {
             plan.onTimedOut();
             fail(running.questionId, Obstacle.ATTEMPT_FAILED);
-        } else if (!running.onlyDeletes || !pages.isBehind()) {
+        } else {
             running.goOn();
         }
     }
@@ -211,7 +208,6 @@ public final class Removal {
     private void fail(long questionId, Obstacle why) {
         if (sweep != null && sweep.questionId == questionId) {
             plan(sweep.shard).lastFailure = why;
-            plan(sweep.shard).lackedRoom = why == Obstacle.REPLICA_FULL;
             abort(sweep);
         }
     }

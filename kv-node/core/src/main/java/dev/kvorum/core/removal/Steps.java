@@ -8,7 +8,6 @@ import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.SweepDone;
 import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
 import dev.kvorum.core.ring.Durability;
-import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.Fetching;
@@ -111,9 +110,7 @@ public final class Steps {
         boolean removes = step != null && step.asked.stage() == SweepStep.Stage.REMOVE;
         boolean isSame = object.digest() == turn.digest();
         var count = new AfterStore.CountSwept(turn.stepId());
-        if (step != null && freesSpace(step.asked, turn.key(), object)) {
-            objects.store(turn.key(), object, object.withoutExpiredValues(), Durability.FSYNC, count);
-        } else if (step == null || !isSame || !mayGoOn(step.asked)) {
+        if (step == null || !isSame || !mayGoOn(step.asked)) {
             onDurable(turn.stepId());
         } else if (removes) {
             objects.store(turn.key(), object, KvObject.ABSENT, Durability.FSYNC, count);
@@ -126,17 +123,6 @@ public final class Steps {
             objects.whenDurable(turn.key(), object, Durability.FSYNC, count);
         }
         objects.finish(turn.key());
-    }
-
-    /** A full replica does not wait for the fence, which fails while any replica lacks room for missed writes. */
-    private boolean freesSpace(SweepStep asked, Key key, KvObject object) {
-        return here.isDiskFull()
-                && asked.stage() == SweepStep.Stage.CONFIRM
-                && mayGoOn(asked)
-                && here.table().knowsBucket(key)
-                && !here.table().isLed(key)
-                && object.valueBytes() > 0
-                && object.deadSinceMs() <= Math.min(asked.horizonMs(), here.wallMs());
     }
 
     public void onTurnFailed(Sweeper turn) {

@@ -35,13 +35,10 @@ final class Sweep {
      * @param horizonMs by the cluster's clock
      * @param leadMs how far the shard's timestamps are ahead of that clock; the replicas store the sum as the horizon
      * @param plan is told of each dead or expiring key that the sweep leaves on the disk
-     * @param onlyDeletes whether to remove nothing, and only replace expired values by tombstones. That needs no
-     *     fence, which a full replica cannot pass without room for the writes that it lacks
      */
-    record Task(int shard, long horizonMs, long leadMs, SweepPlan plan, boolean onlyDeletes) {}
+    record Task(int shard, long horizonMs, long leadMs, SweepPlan plan) {}
 
     final int shard;
-    final boolean onlyDeletes;
     private final LaneState here;
     private final Steps own;
     private final Leading leading;
@@ -84,7 +81,6 @@ final class Sweep {
         this.horizonMs = task.horizonMs;
         this.leadMs = task.leadMs;
         this.plan = task.plan;
-        this.onlyDeletes = task.onlyDeletes;
     }
 
     /** When the object is dead by the cluster's clock, if timestamps that are ahead of it have this lead. */
@@ -129,13 +125,6 @@ final class Sweep {
         int bytes = stored.key().bytes().length + stored.object().sizeBytes();
         // Without the value, nothing would lead to its pages any more.
         boolean namesPages = pages.note(stored.key(), stored.object());
-        if (onlyDeletes && deadSinceMs <= horizonMs && here.table().isLed(stored.key())) {
-            Key key = stored.key();
-            if (!key.isHidden() && stored.object().valueBytes() > 0) {
-                pages.delete(key);
-            }
-            return;
-        }
         if (deadSinceMs <= horizonMs && !namesPages) {
             batch.add(new DeadKey(stored.key(), stored.object().digest()));
             batchBytes += bytes;
@@ -185,7 +174,7 @@ final class Sweep {
         if (!awaited.isEmpty()) {
             return;
         }
-        if (batch.isEmpty() || onlyDeletes || stage == SweepStep.Stage.REMOVE) {
+        if (batch.isEmpty() || stage == SweepStep.Stage.REMOVE) {
             batch.clear();
             batchBytes = 0;
             batchDeathMs = Long.MAX_VALUE;

@@ -45,9 +45,6 @@ final class SweepPlan {
     @Nullable
     Obstacle lastFailure;
 
-    /** Whether the last sweep has failed at a full replica. */
-    boolean lackedRoom;
-
     SweepPlan(long restsUntilMs) {
         this.restsUntilMs = restsUntilMs;
     }
@@ -96,7 +93,6 @@ final class SweepPlan {
 
     void onBegun(long nowMs, long horizonMs) {
         begunMs = nowMs;
-        lackedRoom = false;
         sweptBytes = deaths.dueBytes(horizonMs);
         left = new Deaths();
     }

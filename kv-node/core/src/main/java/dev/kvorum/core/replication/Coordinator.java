@@ -10,6 +10,7 @@ import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
@@ -27,6 +28,7 @@ import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Carries out the client requests for the shards of one lane. Passes each answer of a replica or the disk, each timer
@@ -78,6 +80,11 @@ public final class Coordinator implements Settling.Requests {
 
     public void onSubmit(long requestId, ClientRequest request) {
         requests.take(new Origin.Door(requestId), request);
+    }
+
+    /** Carries out a request of the node itself like a client's. The sink may be called before this returns. */
+    public void submitOwn(ClientRequest request, Consumer<ClientReply> sink) {
+        requests.take(new Origin.Own(here.nextId(), sink), request);
     }
 
     private void restart(Origin origin, ClientRequest request) {

@@ -7,6 +7,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.memory.Charges;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Where the answer to a request goes. */
@@ -17,6 +18,9 @@ sealed interface Origin extends Charges.Payer {
 
     /** The answer goes to another node, which forwarded the request. */
     record Peer(NodeId node, long id, Detour detour) implements Origin {}
+
+    /** The answer goes to another part of this lane. */
+    record Own(long id, Consumer<ClientReply> sink) implements Origin {}
 
     @Override
     default @Nullable NodeId receiver() {
@@ -29,6 +33,7 @@ sealed interface Origin extends Charges.Payer {
         switch (this) {
             case Door(long requestId) -> here.emit(new ReplicationEffect.Reply(requestId, reply));
             case Peer(NodeId node, long id, Detour ignored) -> here.send(node, new Forwarded(id, reply));
+            case Own own -> own.sink().accept(reply);
         }
     }
 }

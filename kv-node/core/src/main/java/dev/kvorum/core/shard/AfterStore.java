@@ -38,4 +38,7 @@ public sealed interface AfterStore {
 
     /** A key of a deleted bucket was removed from the disk. */
     record CountPurged() implements AfterStore {}
+
+    /** An expired value was replaced by a tombstone, because a replica of its shard is full. */
+    record CountExpired() implements AfterStore {}
 }

@@ -125,14 +125,53 @@ class FullClusterTest {
         assertThat(nodes.disks).allMatch(disk -> stored(disk).isAbsent() && valueBytes(disk) == 1);
     }
 
-    @Test
-    void fullReplicasFreeAnExpiredValueThatAnotherHasNoRoomToFetch() {
-        ThreeLanes nodes = sweeping(ThreeLanes.QUORUM);
-        nodes.tell(1, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
+    /** If that replica is the first, it is also the one that sweeps, and its scan cannot find the key. */
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, true", "0, false", "1, false"})
+    void fullReplicasFreeAnExpiredValueThatAnotherHasNoRoomToFetch(int behind, boolean isLed) {
+        ThreeLanes nodes = sweeping(isLed ? LED : ThreeLanes.QUORUM);
+        nodes.tell(behind, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
         nodes.run(3_000);
         assertThat(run(nodes, call("SET key " + VALUE + " EX 10"))).isNull();
-        fill(nodes, 0, 2);
+        fill(nodes, 1 - behind, 2);
+        nodes.run(290_000);
+        assertThat(valueBytes(nodes.disks.get(2))).as("before removeAfterMs").isEqualTo(VALUE.length());
+        nodes.run(50_000);
+        assertThat(nodes.disks).allMatch(disk -> valueBytes(disk) == 0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("buckets")
+    void replicasWithRoomDoNotFillUpBesideAFullOne(BucketSettings bucket) {
+        ThreeLanes nodes = sweeping(bucket);
+        nodes.tell(0, new ReplicationInput.DiskFull(ReplicationInput.Room.NONE));
+        nodes.run(3_000);
+        assertThat(run(nodes, call("SET key " + VALUE + " EX 10"))).isNull();
+        nodes.run(640_000);
+        assertThat(nodes.disks).allMatch(disk -> valueBytes(disk) == 0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("buckets")
+    void fullReplicasFreeExpiredValuesWhileAnotherIsDown(BucketSettings bucket) {
+        ThreeLanes nodes = sweeping(bucket);
+        run(nodes, call("SET key " + VALUE + " EX 10"));
+        nodes.kill(0);
+        fill(nodes, 1, 2);
         nodes.run(340_000);
+        assertThat(nodes.disks.subList(1, 3)).allMatch(disk -> valueBytes(disk) == 0);
+    }
+
+    @Test
+    void pagesAndReceiptsThatTheLeaderHasMissedAreFreed() {
+        ThreeLanes nodes = sweeping(LED);
+        nodes.tell(0, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
+        nodes.run(3_000);
+        assertThat(run(nodes, call("RPUSH key" + (" " + VALUE).repeat(40)))).isNull();
+        assertThat(run(nodes, call("LPOP key").withId(new RequestId(1, 0, 0, 0)))).isNull();
+        assertThat(run(nodes, call("EXPIRE key 10"))).isNull();
+        fill(nodes, 1, 2);
+        nodes.run(940_000);
         assertThat(nodes.disks).allMatch(disk -> valueBytes(disk) == 0);
     }
 

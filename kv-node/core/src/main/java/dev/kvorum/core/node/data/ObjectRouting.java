@@ -76,6 +76,7 @@ final class ObjectRouting implements LocalObjects.Listener {
     public void onStoring(Key key, KvObject object) {
         machine.removal.onStoring(key, object);
         machine.purge.onStoring(key, object);
+        machine.expired.onStoring(key, object);
     }
 
     @Override
@@ -89,6 +90,7 @@ final class ObjectRouting implements LocalObjects.Listener {
             case AfterStore.CountSwept(long stepId) -> machine.removal.steps.onDurable(stepId);
             case AfterStore.CountLed(long id) -> machine.leaders.onDurable(id);
             case AfterStore.CountPurged() -> machine.purge.onKeyDone();
+            case AfterStore.CountExpired() -> machine.expired.onKeyDone();
         }
     }
 
@@ -102,6 +104,7 @@ final class ObjectRouting implements LocalObjects.Listener {
             case AfterStore.CountSwept(long stepId) -> machine.removal.steps.onFailed(stepId);
             case AfterStore.CountLed(long id) -> machine.leaders.onNotDurable(id);
             case AfterStore.CountPurged() -> machine.purge.onKeyFailed();
+            case AfterStore.CountExpired() -> machine.expired.onKeyFailed();
             case AfterStore.CountSelf(long operationId) -> machine.coordinator.onWriteNotDurable(operationId);
         }
     }

@@ -36,6 +36,7 @@ import dev.kvorum.core.rebalance.Departures;
 import dev.kvorum.core.rebalance.Strays;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.removal.BucketPurge;
+import dev.kvorum.core.removal.ExpiredValues;
 import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.removal.Removal;
 import dev.kvorum.core.repair.MissingShards;
@@ -89,6 +90,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     final Hints hints;
     final Removal removal;
     final BucketPurge purge;
+    final ExpiredValues expired;
     final Strays strays;
     final Leaders leaders;
     final Watching watching;
@@ -118,6 +120,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         settling = new Settling(here, this::hasEarlierWork, objects, replica);
         removal = new Removal(here, objects, settling, repair, leaders);
         purge = new BucketPurge(here, objects, settling);
+        expired = new ExpiredValues(here, objects, coordinator::submitOwn);
         departures = new Departures(here, settling, lane, strays);
         watching = new Watching(here, leaders);
         messages = new MessageRouting(this);
@@ -299,6 +302,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         repair.onScanned(page);
         removal.onScanned(page);
         purge.onScanned(page);
+        expired.onScanned(page);
         strays.onScanned(page);
         watching.onScanned(page);
     }
@@ -308,6 +312,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         repair.onFailed(scanId);
         removal.onScanFailed(scanId);
         purge.onScanFailed(scanId);
+        expired.onScanFailed(scanId);
         strays.onScanFailed(scanId);
         watching.onScanFailed(scanId);
     }
@@ -342,6 +347,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         repair.onTick();
         removal.onTick();
         purge.onTick();
+        expired.onTick();
         departures.onTick();
         strays.onTick();
         watching.onTick();
@@ -403,6 +409,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         repair.onEntryChanged(shard);
         removal.onEntryChanged(shard);
         purge.onEntryChanged(shard);
+        expired.onEntryChanged(shard);
     }
 
     private void reconsiderView() {
