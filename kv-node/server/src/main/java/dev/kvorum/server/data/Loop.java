@@ -125,13 +125,13 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private final AtomicBoolean woken = new AtomicBoolean();
     private final EnumMap<Event, long[]> events = new EnumMap<>(Event.class);
     private final OwnThread thread;
+    private final Stalls stalls;
     private volatile @Nullable LaneLoop data;
     private @Nullable ReplicationInput adopted;
     private @Nullable StoreAccess store;
     private long lastRequestId;
     private long tickTimer = -1;
     private long tickedMs = Clock.nowMs();
-    private long falls;
     private Room room = Room.AMPLE;
 
     /**
@@ -146,6 +146,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         this.turn = TurnBudget.of(context);
         this.node = node;
         this.thread = new OwnThread(node::onBug);
+        this.stalls = new Stalls(number);
         this.outbox = new Outbox(context, this::syncedCommit, budget.peers());
         this.budget = budget;
         this.handed = new HandedInputs(budget.work());
@@ -411,20 +412,6 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         }
     }
 
-    /**
-     * Logs a warning if this event loop was paused for long. Each of its lanes reports the same pause, so the warning
-     * is logged here, once for all of them.
-     */
-    private void sayFalls() {
-        long now = count(Event.STOOD_STILL);
-        if (now != falls) {
-            falls = now;
-            LOG.warn(
-                    "loop {} stood still for 400 ms or more: it leaves its shards to steady replicas for a while",
-                    number);
-        }
-    }
-
     void onStoreTrouble() {
         node.onStoreTrouble();
     }
@@ -449,7 +436,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         reportLag();
         step(new ReplicationInput.Tick(Clock.wallMs()));
         tellBroker(new BrokerInput.Tick());
-        sayFalls();
+        stalls.onTick(count(Event.STOOD_STILL));
         Room left = store().room();
         if (left != room) {
             room = left;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.shard.WarmUp;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,12 +15,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The process of a node, with the memory that it has in a container of 512 MiB. */
 final class SmallNode implements AutoCloseable {
 
     private static final Pattern ERROR = Pattern.compile("ERROR|OutOf\\w*Memory");
+    private static final Pattern STALL = Pattern.compile("stood still .* with (\\d+) ms of its own CPU time");
 
     final String host;
     private final String name;
@@ -118,15 +121,20 @@ final class SmallNode implements AutoCloseable {
         return process.info().totalCpuDuration().orElseThrow().toMillis();
     }
 
-    /** The errors that the node has logged since the last call. */
+    /** The errors that the node has logged since the last call, and the stalls that its own work has caused. */
     List<String> newErrors() throws IOException {
         List<String> errors = Files.readAllLines(log).stream()
-                .filter(ERROR.asPredicate())
+                .filter(ERROR.asPredicate().or(SmallNode::isOwnStall))
                 .skip(knownErrors)
                 .map(line -> log + ": " + line)
                 .toList();
         knownErrors += errors.size();
         return errors;
+    }
+
+    private static boolean isOwnStall(String line) {
+        Matcher stall = STALL.matcher(line);
+        return stall.find() && Long.parseLong(stall.group(1)) >= WarmUp.FALL_MS;
     }
 
     void checkAlive() {
