@@ -41,8 +41,7 @@ final class ScaledCluster implements AutoCloseable {
     }
 
     /**
-     * Creates a second cluster next to the shared test cluster {@code demo}. Tests give it few shards, because a resize
-     * then finishes much sooner.
+     * Creates a cluster for one test. Tests give it few shards, because a resize then finishes much sooner.
      */
     static ScaledCluster small(Ground ground, int nodes, int shards) {
         ground.apply(smallManifest(ground, nodes, shards));
