@@ -8,5 +8,10 @@ public enum Pace {
      */
     WARMING_UP,
     /** The node has been running without long pauses, and is preferred as a home. */
-    STEADY
+    STEADY,
+    /**
+     * The node's disk cannot even store a deletion. It is a shard's home only if no other replica is live, because the
+     * others may be full but still able to free space. Sent from {@code Feature.EXHAUSTED_DISKS} on.
+     */
+    EXHAUSTED
 }

@@ -8,6 +8,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
@@ -97,7 +98,7 @@ public final class ExpiredValues {
         int next = -1;
         SweepPlan oldest = null;
         for (int shard = here.lane.number(); shard < here.ring().shards(); shard += here.lane.lanes()) {
-            if (mayFree(shard) && here.entry(shard).replicas().stream().anyMatch(here::isDiskFull)) {
+            if (mayFree(shard) && needsSpace(here.table().row(shard))) {
                 SweepPlan plan = plans.computeIfAbsent(shard, _ -> new SweepPlan(here.nowMs() + removeAfterMs()));
                 if (isDue(plan) && (oldest == null || plan.begunMs() < oldest.begunMs())) {
                     next = shard;
@@ -109,6 +110,13 @@ public final class ExpiredValues {
             oldest.onBegun(here.nowMs(), horizonMs());
             search = new Search(next, oldest);
         }
+    }
+
+    /** A node with room cannot fill up while the full ones block all writes, and they may not store its tombstones. */
+    private boolean needsSpace(Row row) {
+        return here.isDiskFull()
+                || (row.replicas().stream().anyMatch(here::isDiskFull)
+                        && !here.disks.blockMajority(row, here.view(), here.nowMs()));
     }
 
     private boolean isDue(SweepPlan plan) {

@@ -230,8 +230,15 @@ final class AntiEntropy {
         Differences known = differences.computeIfAbsent(descent.peer, first -> new Differences());
         known.onCompared(descent.found, here.nowMs());
         known.doubt(here.nowMs(), slot -> rehashes.add(SlotRange.ofSlot(slot)));
-        var work = new Fetch.Work(known.due(here.nowMs()), slot -> known.onFetched(slot, here.nowMs()));
-        exchange = here.disks.mayFetch() ? new Fetch(here, descent.peer, objects, work) : null;
+        BitSet due = known.due(here.nowMs());
+        exchange = null;
+        if (here.disks.mayFetch()) {
+            var work = new Fetch.Work(due, slot -> known.onFetched(slot, here.nowMs()));
+            exchange = new Fetch(here, descent.peer, objects, work);
+        } else if (!here.disks.isExhausted() && !due.isEmpty() && known.takeTurnToShrink(here.nowMs())) {
+            // Missed deletions may be all that keeps this disk full. The slots stay due for the writes that it skips.
+            exchange = new Fetch(here, descent.peer, objects, new Fetch.Work(due, _ -> {}, true));
+        }
     }
 
     void onScanned(Scanned page) {

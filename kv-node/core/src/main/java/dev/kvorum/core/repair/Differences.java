@@ -25,6 +25,9 @@ final class Differences {
      */
     static final int DOUBT_MS = 5_000;
 
+    /** A node without room gets the writes that it must skip again with each fetch, so it fetches seldom. */
+    private static final int SHRINK_EVERY_MS = 60_000;
+
     private enum Stage {
         SEEN,
         LASTING,
@@ -59,6 +62,7 @@ final class Differences {
     }
 
     private final TreeMap<Integer, Difference> bySlot = new TreeMap<>();
+    private long shrinksFromMs = Long.MIN_VALUE;
 
     /** Records the result of a comparison: for each slot that differs, the XOR of the two replicas' hashes. */
     void onCompared(SortedMap<Integer, Long> found, long nowMs) {
@@ -75,6 +79,15 @@ final class Differences {
         BitSet due = new BitSet();
         bySlot.forEach((slot, difference) -> due.set(slot, difference.isDue(nowMs)));
         return due;
+    }
+
+    /** Whether a node without room for missed writes may now fetch those that free space. */
+    boolean takeTurnToShrink(long nowMs) {
+        if (nowMs < shrinksFromMs) {
+            return false;
+        }
+        shrinksFromMs = nowMs + SHRINK_EVERY_MS;
+        return true;
     }
 
     /** Called when this node has fetched and merged all objects that the other replica held in this slot. */

@@ -13,8 +13,11 @@ import dev.kvorum.core.shard.AfterStore;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.shard.LocalObjects.Merge;
+import dev.kvorum.core.version.KvObject;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +31,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fetch extends Exchange {
 
-    /** The slots whose keys are still to be compared, and a callback for each slot that is finished. */
-    record Work(BitSet slots, IntConsumer done) {}
+    /**
+     * The slots whose keys are still to be compared, and a callback for each slot that is finished.
+     *
+     * @param onlyShrinks whether to skip all objects that free no space on this node
+     */
+    record Work(BitSet slots, IntConsumer done, boolean onlyShrinks) {
+
+        Work(BitSet slots, IntConsumer done) {
+            this(slots, done, false);
+        }
+    }
 
     private final LocalObjects objects;
 
     private final Work work;
+
+    /** This node's objects of the present page, if the fetch only shrinks them. */
+    private final Map<Key, KvObject> own = new HashMap<>();
 
     private SlotRange range = SlotRange.ALL;
     private @Nullable Key after;
@@ -77,6 +92,10 @@ final class Fetch extends Exchange {
 
     void onOwnPage(Scanned page) {
         bytes = StoredObject.sizeBytes(page.objects());
+        if (work.onlyShrinks) {
+            own.clear();
+            page.objects().forEach(stored -> own.put(stored.key(), stored.object()));
+        }
         long epoch = here.entry(here.ring().shardOf(range.first())).epoch();
         List<Long> held = page.objects().stream().map(StoredObject::hash).toList();
         here.send(peer, new FetchRequest(nextQuestion(), epoch, range, after, page.cursor(), held));
@@ -90,14 +109,21 @@ final class Fetch extends Exchange {
         here.horizons.announce(here.ring().shardOf(range.first()), answer.horizonMs());
         after = answer.through();
         bytes += StoredObject.sizeBytes(answer.objects());
-        unmerged = answer.objects().size();
+        List<StoredObject> wanted =
+                work.onlyShrinks ? answer.objects().stream().filter(this::shrinks).toList() : answer.objects();
+        unmerged = wanted.size();
         var count = new AfterStore.CountFetched(nextQuestion());
-        for (StoredObject stored : answer.objects()) {
+        for (StoredObject stored : wanted) {
             objects.modify(new Merge(stored.key(), stored.object(), Durability.FSYNC, Long.MAX_VALUE, count));
         }
         if (unmerged == 0) {
             endPage();
         }
+    }
+
+    private boolean shrinks(StoredObject stored) {
+        KvObject held = own.getOrDefault(stored.key(), KvObject.ABSENT);
+        return held.merge(stored.object()).valueBytes() < held.valueBytes();
     }
 
     void onMerged() {

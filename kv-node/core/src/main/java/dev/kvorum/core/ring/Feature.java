@@ -34,7 +34,9 @@ public enum Feature {
     /** A forwarded program names its connection, so that the home can share its time fairly. */
     FAIR_TURNS(12),
     /** A restore counts the keys that it has kept, and the authority notes why it wrote none. */
-    RESTORE_NOTES(12);
+    RESTORE_NOTES(12),
+    /** A node tells its peers when its disk cannot even store a deletion. */
+    EXHAUSTED_DISKS(12);
 
     /** The highest feature level that this build supports. */
     public static final int KNOWN_LEVEL = 12;

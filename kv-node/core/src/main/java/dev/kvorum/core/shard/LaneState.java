@@ -17,6 +17,7 @@ import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
@@ -129,6 +130,9 @@ public final class LaneState implements ShardOutlook, Host {
     private void findPace() {
         Pace former = pace;
         pace = warmUp.isSteady() && !disks.givesUpHomes(nowMs) ? Pace.STEADY : Pace.WARMING_UP;
+        if (disks.isExhausted() && table != null && table.has(Feature.EXHAUSTED_DISKS)) {
+            pace = Pace.EXHAUSTED;
+        }
         if (pace != former) {
             findHomes();
         }
@@ -425,9 +429,15 @@ public final class LaneState implements ShardOutlook, Host {
             if (live && isSteady(replica)) {
                 return replica;
             }
-            firstLive = live && firstLive == null ? replica : firstLive;
+            if (live && (firstLive == null || (isExhausted(firstLive) && !isExhausted(replica)))) {
+                firstLive = replica;
+            }
         }
         return firstLive;
+    }
+
+    private boolean isExhausted(NodeId node) {
+        return node.equals(self) ? pace == Pace.EXHAUSTED : view.exhausted().contains(node);
     }
 
     public Achieved achieved(List<NodeId> nodes, Durability durability, ShardEntry entry, Achieved.Repair repair) {

@@ -176,6 +176,7 @@ public final class Links {
         return new LiveView(
                 those(this::isLive),
                 those(node -> isLive(node) && peer(node).pace == Pace.STEADY),
+                those(node -> isLive(node) && peer(node).pace == Pace.EXHAUSTED),
                 those(node -> isLive(node) && here.votes(peer(node).standing)),
                 those(this::isOpen),
                 those(node -> isOpen(node) && here.votes(peer(node).standing)));

@@ -150,14 +150,13 @@ public final class Replica {
      * room, because a leader that depends on a full replica decides no further writes that add data.
      */
     private boolean mayUseReserve(Merge merge, KvObject former, KvObject merged) {
-        if (Shrinking.holds(former, merged)) {
-            return true;
+        boolean shrinks = Shrinking.holds(former, merged);
+        if (merge.after() instanceof AfterStore.AckTo ack && here.table().isLed(merge.key())) {
+            // While the others take writes, the tombstones of keys that this node has missed would use up its reserve.
+            return (shrinks && (!former.isAbsent() || here.disks.mayFetch()))
+                    || here.disks.blockMajority(here.table().row(ack.shard()), here.view(), here.nowMs());
         }
-        if (merge.after() instanceof AfterStore.AckTo ack) {
-            return here.table().isLed(merge.key())
-                    && here.disks.blockMajority(here.table().row(ack.shard()), here.view(), here.nowMs());
-        }
-        return merge.after() instanceof AfterStore.CountFetched && here.disks.mayFetch();
+        return shrinks || (merge.after() instanceof AfterStore.CountFetched && here.disks.mayFetch());
     }
 
     private void refuseAsFull(AfterStore after) {

@@ -175,6 +175,42 @@ class FullClusterTest {
         assertThat(nodes.disks).allMatch(disk -> valueBytes(disk) == 0);
     }
 
+    /** While it is exhausted, it must not be the home. Later it must skip the missed write that adds data. */
+    @ParameterizedTest
+    @MethodSource("buckets")
+    void fullReplicaFetchesTheDeletionsThatItHasMissed(BucketSettings bucket) {
+        ThreeLanes nodes = sweeping(bucket);
+        run(nodes, call("RPUSH key" + (" " + VALUE).repeat(bucket.isLed() ? 40 : 8)));
+        nodes.tell(0, new ReplicationInput.DiskFull(ReplicationInput.Room.NONE));
+        nodes.run(3_000);
+        var put = new Operation.Put(Kind.BYTES, "", new byte[1], Expiry.NEVER, Condition.NONE);
+        Key missed = new Key(0, "a{key}".getBytes(StandardCharsets.UTF_8));
+        assertThat(run(nodes, ThreeLanes.request(missed, put))).isNull();
+        fill(nodes, 1, 2); // they keep no hints now
+        assertThat(run(nodes, call("DEL key"))).isNull();
+        nodes.run(10_000);
+        assertThat(valueBytes(nodes.disks.get(0))).isPositive();
+
+        nodes.tell(0, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
+        nodes.run(20_000);
+        assertThat(valueBytes(nodes.disks.get(0))).isZero();
+
+        nodes.tell(0, new ReplicationInput.DiskFreed());
+        nodes.run(5_000);
+        assertThat(valueBytes(nodes.disks.get(0))).as("the skipped write").isOne();
+    }
+
+    @Test
+    void fullReplicaSpendsNoReserveOnTombstonesThatAMajorityCanHoldWithoutIt() {
+        ThreeLanes nodes = sweeping(LED);
+        nodes.tell(1, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
+        nodes.run(3_000);
+        assertThat(run(nodes, call("SET key a"))).isNull();
+        assertThat(run(nodes, call("DEL key"))).isNull();
+        nodes.run(20_000);
+        assertThat(stored(nodes.disks.get(1)).isAbsent()).isTrue();
+    }
+
     @Test
     void aReplicaThatFreesItsExpiredValueHidesNoLaterWrite() {
         ThreeLanes nodes = sweeping(ThreeLanes.QUORUM);
