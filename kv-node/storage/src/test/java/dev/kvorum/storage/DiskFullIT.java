@@ -1,9 +1,10 @@
 package dev.kvorum.storage;
 
+import static dev.kvorum.storage.SmallDisk.MIB;
+import static dev.kvorum.storage.SmallDisk.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchIOException;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.ring.Durability;
@@ -26,9 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,41 +37,39 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the storage on a tmpfs of 64 MiB that gets full. The tests are skipped if the process may not mount. */
+/** Tests the storage on a {@link SmallDisk} that gets full. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DiskFullIT {
 
-    private static final int MIB = 1 << 20;
     private static final StorageConfig.Reserve RESERVE = new StorageConfig.Reserve(24 * MIB, 50);
     private static final int LIVE_KEYS = 10_000;
     private static final int OVERWRITES = 150_000;
     private static final int TOGETHER = 100;
     private static final StorageConfig.Reserve NONE = new StorageConfig.Reserve(0, 0);
 
-    private final Path mounted;
+    private final SmallDisk disk;
     private final RecordedAnswers answers = new RecordedAnswers();
 
     DiskFullIT(@TempDir Path directory) {
-        this.mounted = directory;
+        this.disk = new SmallDisk(directory);
     }
 
     @BeforeEach
     void mount() throws Exception {
-        assumeTrue(
-                run("mount", "-t", "tmpfs", "-o", "size=64m", "tmpfs", mounted.toString()) == 0, "cannot mount here");
+        disk.mount();
     }
 
     @AfterEach
     void unmount() throws Exception {
-        run("umount", mounted.toString());
+        disk.unmount();
     }
 
     @Test
     void aFullVolumeRefusesWritesKeepsReadingAndComesBackByItself() throws Exception {
-        Volume volume = new Volume(mounted);
+        Volume volume = new Volume(disk.root());
         try (NodeStorage storage = open(volume, RESERVE)) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
-            Path ballast = fill(45);
+            Path ballast = disk.fill(45);
             await(storage::full);
             assertThat(storage.submit(write(21))).isEqualTo(Submitted.DISK_FULL);
             assertThat(vote(storage).failed()).isEmpty();
@@ -89,9 +86,9 @@ class DiskFullIT {
     /** The vote is too large for the rest of the log's last page, so it has to wait for room. */
     @Test
     void aVolumeThatIsFullToTheLastByteTakesWritesOnceItHasGrown() throws Exception {
-        try (NodeStorage storage = open(new Volume(mounted), RESERVE)) {
+        try (NodeStorage storage = open(new Volume(disk.root()), RESERVE)) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
-            fill(64);
+            disk.fill(64);
             assertThatIOException().isThrownBy(() -> storage.upkeep().reclaim(List.of(SlotRange.ALL)));
             await(() -> storage.full() && storage.metrics().freeBytes() == 0);
             assertThat(storage.submit(write(21))).isEqualTo(Submitted.DISK_FULL);
@@ -99,8 +96,7 @@ class DiskFullIT {
                     .isEqualTo(Submitted.ACCEPTED);
             Volume.assertHolds(storage, 1, 20);
 
-            assertThat(run("mount", "-o", "remount,size=2g", mounted.toString()))
-                    .isZero();
+            disk.resize("2g");
             await(() -> !storage.full());
 
             Volume.write(storage, 21, 40, Durability.FSYNC);
@@ -115,14 +111,14 @@ class DiskFullIT {
     /** Live data fill about a third of the disk and are overwritten again and again, so compactions have much to do. */
     @Test
     void compactionsLeaveTheReserveToVotesAndMakeRoomForWritesAgain() throws Exception {
-        Volume volume = new Volume(mounted);
+        Volume volume = new Volume(disk.root());
         SplittableRandom random = new SplittableRandom(20_261_218);
         long leastFree = Long.MAX_VALUE;
         int refused = 0;
         try (NodeStorage storage = open(volume, RESERVE)) {
             for (int written = 0; written < OVERWRITES; written += TOGETHER) {
                 refused += overwrite(storage, random);
-                leastFree = Math.min(leastFree, Files.getFileStore(mounted).getUsableSpace());
+                leastFree = Math.min(leastFree, disk.freeBytes());
             }
             assertThat(vote(storage).failed()).isEmpty();
             assertThat(storage.broken()).isEmpty();
@@ -160,7 +156,7 @@ class DiskFullIT {
         Volume volume = withTwentyMegabytesInTheLastLevel();
         Count kept;
         try (NodeStorage storage = open(volume, RESERVE)) {
-            leaveFree(freeMib);
+            disk.leaveFree(freeMib);
             await(storage::full);
             drop(storage, gone);
             kept = storage.count(0, StoredKey.SLOTS);
@@ -174,7 +170,7 @@ class DiskFullIT {
     }
 
     private Volume withTwentyMegabytesInTheLastLevel() throws IOException {
-        Volume volume = new Volume(mounted);
+        Volume volume = new Volume(disk.root());
         try (NodeStorage storage = open(volume, NONE)) {
             UpkeepIT.writeNoise(storage, 0, 20_000);
             storage.upkeep().reclaim(List.of(SlotRange.ALL));
@@ -212,12 +208,12 @@ class DiskFullIT {
     /** Without a reserve nothing warns the committer, as when the space goes between its check and its write. */
     @Test
     void aWriteThatMeetsTheLastByteWaitsForRoom() throws Exception {
-        Volume volume = new Volume(mounted);
-        // With small memtables each write begins a new log, and only the committer's check protects that.
+        Volume volume = new Volume(disk.root());
+        // With small memtables each write begins a new log, which is the case of LastByteIT.
         StorageConfig config = volume.config().with(NONE).with(StorageConfig.Memory.DEFAULT);
         try (NodeStorage storage = Volume.storage(NodeStorage.open(config))) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
-            Path ballast = fill(64);
+            Path ballast = disk.fill(64);
 
             // This is more than RocksDB has allocated for its log in advance.
             storage.group(1).store(new Order(1, answers), new byte[6 * MIB], 1, List.of());
@@ -236,11 +232,11 @@ class DiskFullIT {
 
     @Test
     void aStopWhileAWriteWaitsForRoomLosesNothingThatWasAcknowledged() throws Exception {
-        Volume volume = new Volume(mounted);
+        Volume volume = new Volume(disk.root());
         Path ballast;
         try (NodeStorage storage = open(volume, NONE)) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
-            ballast = fill(64);
+            ballast = disk.fill(64);
             storage.upkeep().raiseFormat(IdentityFile.FORMAT);
             storage.group(1).store(new Order(1, answers), new byte[6 * MIB], 1, List.of());
             await(storage::full);
@@ -255,12 +251,12 @@ class DiskFullIT {
     /** The logs fit, but the first flush does not. By the time it fails, the third write waits for a memtable. */
     @Test
     void aWriteThatWaitsForAFailingFlushDoesNotHoldUpTheStop() throws Exception {
-        Volume volume = new Volume(mounted);
+        Volume volume = new Volume(disk.root());
         StorageConfig config = volume.config().with(RESERVE).with(StorageConfig.Memory.DEFAULT);
         Path ballast;
         try (NodeStorage storage = Volume.storage(NodeStorage.open(config))) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
-            ballast = leaveFree(44);
+            ballast = disk.leaveFree(44);
             for (Change change : List.of(noise(Family.META, 24), noise(Family.META, 5), Volume.put(1))) {
                 storage.submitAnyway(new WriteOp(change, Durability.OS, 0, answers));
             }
@@ -268,16 +264,16 @@ class DiskFullIT {
             assertThat(storage.broken()).isEmpty();
         }
         Files.delete(ballast);
-        run("mount", "-o", "remount,size=128m", mounted.toString());
+        disk.resize("128m");
         assertCleanUpTo(volume, 20);
     }
 
     /** The deletion of its slots is still in a memtable, so the ingestion begins with a flush. */
     @Test
     void anIngestionThatFindsNoSpaceCanBeRepeated() throws Exception {
-        Volume volume = new Volume(mounted);
+        Volume volume = new Volume(disk.root());
         Shard shard = Shard.ingested(new SlotRange(0, 64));
-        var filling = new FutureTask<>(() -> leaveFree(2));
+        var filling = new FutureTask<>(() -> disk.leaveFree(2));
         Passage passage = step -> {
             if (step == Passage.Step.SLOTS_ARRIVING) {
                 filling.run();
@@ -311,7 +307,7 @@ class DiskFullIT {
     @Test
     void aCrowdedLevelZeroDoesNotKeepDeletedValuesOnTheDisk() throws Exception {
         try (NodeStorage storage = open(withTwentyMegabytesInTheLastLevel(), RESERVE)) {
-            leaveFree(8);
+            disk.leaveFree(8);
             await(() -> storage.room() == Room.LOW);
             for (int flush = 0; flush < 6; flush++) {
                 storage.commitBlocking("a write", Volume.put(0));
@@ -327,7 +323,7 @@ class DiskFullIT {
     }
 
     /** Values that cannot be compressed, in the last slot. */
-    private static Change noise(Family family, int mebibytes) {
+    static Change noise(Family family, int mebibytes) {
         SplittableRandom random = new SplittableRandom(mebibytes);
         return new Change.Together(IntStream.range(0, mebibytes << 10)
                 .<Change>mapToObj(number -> {
@@ -338,7 +334,7 @@ class DiskFullIT {
                 .toList());
     }
 
-    private static void assertCleanUpTo(Volume volume, long last) {
+    static void assertCleanUpTo(Volume volume, long last) {
         Recovery verdict = volume.recover();
         assertThat(verdict).isInstanceOf(Recovery.Clean.class);
         try (NodeStorage storage = Volume.storage(verdict)) {
@@ -351,7 +347,7 @@ class DiskFullIT {
     @CsvSource({"0, 23", "19, 8"})
     void deletedValuesGiveTheirSpaceBackOnAFullDisk(long countedMib, int freeMib) throws Exception {
         try (NodeStorage storage = open(withTwentyMegabytesInTheLastLevel(), RESERVE)) {
-            leaveFree(freeMib);
+            disk.leaveFree(freeMib);
             await(storage::full);
             drop(storage, List.of(SlotRange.ALL));
             storage.upkeep().onDeleted(countedMib * MIB);
@@ -363,11 +359,11 @@ class DiskFullIT {
 
     @Test
     void aVolumeTooFullToOpenIsUnavailableAndOpensLater() throws Exception {
-        Volume volume = new Volume(mounted);
+        Volume volume = new Volume(disk.root());
         try (NodeStorage storage = open(volume, NONE)) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
         }
-        Path ballast = fill(64);
+        Path ballast = disk.fill(64);
         assertThat(volume.recover()).isInstanceOf(Recovery.Unavailable.class);
         Files.delete(ballast);
         Recovery verdict = volume.recover();
@@ -384,40 +380,5 @@ class DiskFullIT {
     private static NodeStorage open(Volume volume, StorageConfig.Reserve reserve) throws IOException {
         return Volume.storage(
                 NodeStorage.open(volume.config().with(reserve).with(new StorageConfig.Memory(8 * MIB, MIB, 8 * MIB))));
-    }
-
-    private Path leaveFree(int mebibytes) throws IOException {
-        return fill((int) (Files.getFileStore(mounted).getUsableSpace() / MIB) - mebibytes);
-    }
-
-    /** Creates a file of this many MiB, or as large as fits, to use up disk space. */
-    private Path fill(int mebibytes) throws IOException {
-        Path ballast = mounted.resolve("ballast");
-        try (var out = Files.newOutputStream(ballast)) {
-            byte[] mebibyte = new byte[MIB];
-            for (int at = 0; at < mebibytes; at++) {
-                out.write(mebibyte);
-            }
-        } catch (IOException full) {
-            assertThat(full).hasMessageContaining("No space left");
-        }
-        return ballast;
-    }
-
-    private static void await(BooleanSupplier condition) {
-        long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("10 s are over").isLessThan(giveUpNanos);
-            // Sleep instead of spinning: the condition often waits for a compaction, which needs the CPU.
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-        }
-    }
-
-    private static int run(String... command) throws Exception {
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        return process.waitFor();
     }
 }
