@@ -20,7 +20,32 @@ public final class DurableFiles {
     /** A file system may refuse a new file while it still reports this much as free. */
     public static final long LAST_BYTES = 1 << 20;
 
+    /** The system's text for a lack of bytes or inodes. Java's exceptions do not have the error's number. */
+    public static final String NO_SPACE = "No space left on device";
+
     private DurableFiles() {}
+
+    /** Whether a file of one byte can be created in the directory now. Leaves none behind. */
+    public static boolean takesNewFile(Path directory) throws IOException {
+        try (FileChannel probe = FileChannel.open(
+                directory.resolve("probe"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE)) {
+            return probe.write(ByteBuffer.allocate(1)) == 1;
+        } catch (IOException failed) {
+            if (isNoSpace(failed, directory)) {
+                return false;
+            }
+            throw failed;
+        }
+    }
+
+    /** Whether a failure came from a lack of bytes or inodes on the file system of this existing file. */
+    static boolean isNoSpace(IOException failed, Path existing) throws IOException {
+        return String.valueOf(failed.getMessage()).contains(NO_SPACE)
+                || Files.getFileStore(existing).getUsableSpace() < LAST_BYTES;
+    }
 
     /**
      * Whether the file is there. {@link Files#exists} also returns false when the disk does not answer.
@@ -72,7 +97,7 @@ public final class DurableFiles {
         try {
             replace(file, sector.duplicate());
         } catch (IOException failed) {
-            if (!exists(file) || Files.getFileStore(file).getUsableSpace() >= LAST_BYTES) {
+            if (!exists(file) || !isNoSpace(failed, file)) {
                 throw failed;
             }
             try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {

@@ -72,7 +72,14 @@ public final class VolumeFiles implements AutoCloseable {
 
     /** Records damage. From now on each open reports lost data ({@code Recovery.Amnesia}). */
     public synchronized void note(Damage damage) throws IOException {
-        DamageNote.write(names, damage);
+        try {
+            DamageNote.write(names, damage);
+        } catch (IOException failed) {
+            // The flag in "starts" needs no space, and is enough. Only the description is lost.
+            if (!DurableFiles.isNoSpace(failed, names.store())) {
+                throw failed;
+            }
+        }
         keep(new Starts(starts.owner(), starts.boot(), Trust.FORSAKEN));
     }
 
