@@ -160,8 +160,13 @@ public final class StatusReport {
 
     /** Which parts of the spec have not taken effect, as text for the status; empty if all have. */
     private String waiting() {
+        // Several conditions report an invalid spec, each in its own words.
+        Optional<Finding> invalid = findings.stream()
+                .filter(finding -> finding.reason() == Reason.INVALID_SPEC)
+                .findFirst();
         return findings.stream()
                 .filter(finding -> finding.reason().isOfTheSpec())
+                .map(finding -> finding.reason() == Reason.INVALID_SPEC ? invalid.orElseThrow() : finding)
                 .map(Finding::message)
                 .distinct()
                 .collect(Collectors.joining("; "));

@@ -51,6 +51,15 @@ class CausesTest {
                 .contains("demo-zone-a-0 ends right after its start with exit code 2: kv-node: colour is no setting");
     }
 
+    @Test
+    void readyNamesTheFaultOfAnInvalidSpecOnce() {
+        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.change("replaceAfter: soon");
+        ground.runUntilIdle();
+
+        assertThat(ground.condition(ConditionType.READY).message()).containsOnlyOnce("spec.replaceAfter");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             VolumeElsewhere | delete the claim data-demo-zone-a-0 | 1 node(s) had volume node affinity conflict
