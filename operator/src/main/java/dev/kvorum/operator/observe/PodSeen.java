@@ -12,8 +12,11 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +58,9 @@ public record PodSeen(
     private static final int MAX_WORDS = 200;
     private static final String BEING_CREATED = "is being created";
     private static final List<String> ON_ITS_WAY = List.of("ContainerCreating", "PodInitializing");
+    private static final Pattern JAVA_OPTIONS = Pattern.compile("(?m)^(?:NOTE: )?Picked up (\\w+): ");
+    private static final Pattern JAVA_FAILED = Pattern.compile(
+            "(?m)^Error(: Could not create the Java|: A fatal exception| occurred during initialization)");
 
     /** State of the container in which the store runs. */
     public enum Life {
@@ -269,19 +275,32 @@ public record PodSeen(
         if (end == null) {
             return "";
         }
-        return " with exit code " + end.getExitCode() + lastLine(end.getMessage());
+        String log = Objects.requireNonNullElse(end.getMessage(), "");
+        return " with exit code " + end.getExitCode() + refusedOptions(log) + lastLine(log);
+    }
+
+    /** Names the variables from which Java took options, if it did not start. Its own error often names no option. */
+    private static String refusedOptions(String log) {
+        String variables = JAVA_OPTIONS
+                .matcher(log)
+                .results()
+                .map(notice -> notice.group(1))
+                .collect(Collectors.joining(" and "));
+        return variables.isEmpty() || !JAVA_FAILED.matcher(log).find()
+                ? ""
+                : ": Java does not start, check " + variables;
     }
 
     /**
      * The last line that a failed container wrote, in which a node says why it exited. Kubernetes keeps up to 80 lines
      * of output. Lines that begin with a timestamp are skipped, because they would change the KVCluster's status at
-     * each restart.
+     * each restart. So are the lines that Java prints around the cause when it does not start.
      */
-    private static String lastLine(@Nullable String message) {
-        return message == null
-                ? ""
-                : message.lines()
-                        .filter(line -> !line.isBlank() && !line.matches("\\d{4}-\\d\\d-\\d\\dT.*"))
-                        .reduce("", (earlier, later) -> ": " + later.strip());
+    private static String lastLine(String log) {
+        return log.lines()
+                .filter(line -> !line.isBlank() && !line.matches("\\d{4}-\\d\\d-\\d\\dT.*"))
+                .filter(line -> !JAVA_OPTIONS.matcher(line).find()
+                        && !JAVA_FAILED.matcher(line).find())
+                .reduce("", (earlier, later) -> ": " + later.strip());
     }
 }

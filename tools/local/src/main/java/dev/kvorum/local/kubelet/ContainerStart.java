@@ -94,12 +94,18 @@ final class ContainerStart {
      */
     String lastWords(JsonNode pod) {
         try {
-            List<String> lines = Files.readAllLines(layout.log(pod));
-            String last = lines.isEmpty() ? "" : lines.getLast();
-            return last.length() > LAST_WORDS ? last.substring(0, LAST_WORDS) : last;
+            return lastWords(Files.readAllLines(layout.log(pod)));
         } catch (IOException e) {
             // If the log cannot be read, the termination message is empty.
             return "";
         }
+    }
+
+    /** Skips the two lines with which Java closes every complaint about an option. */
+    static String lastWords(List<String> log) {
+        String last = log.stream()
+                .filter(line -> !line.matches("Error: (Could not create the Java|A fatal exception).*"))
+                .reduce("", (earlier, later) -> later);
+        return last.length() > LAST_WORDS ? last.substring(0, LAST_WORDS) : last;
     }
 }
