@@ -5,6 +5,8 @@ import dev.kvorum.core.lane.ReplicationInput.Received;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
+import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.node.data.LoopInput;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
@@ -17,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The inputs that other event loops have passed to one loop. Their values are charged, so that lanes compute no more
  * while this loop is behind. Other nodes do not notice that at once, so far beyond the limit a large reply is replaced
- * by an error, and a message between replicas is lost, as on a full link. May be used from any thread.
+ * by an error, and a replica write is refused. Other messages between replicas are lost, as on a full link. May be used
+ * from any thread.
  */
 final class HandedInputs {
 
@@ -53,6 +56,12 @@ final class HandedInputs {
             var failed = new Received(
                     received.from(), new Forwarded(received.message().id(), LOST));
             queue.add(new Handed(new LoopInput.ForLane(failed, handedMs), 0));
+        } else if (input instanceof LoopInput.ForLane(Received received, long _)
+                && (message instanceof WriteReplica || message instanceof HashedWrite)) {
+            queue.add(new Handed(
+                    new LoopInput.DroppedWrite(
+                            received.from(), received.message().id()),
+                    0));
         }
     }
 

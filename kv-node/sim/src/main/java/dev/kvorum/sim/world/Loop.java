@@ -166,7 +166,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         node.later(lastHandedUs - nowUs, () -> {
             switch (input) {
                 case LoopInput.ForLane handed -> step(handed.aged(node.nowMs()));
-                case LoopInput.Answer ignored -> {
+                case LoopInput.Answer _, LoopInput.DroppedWrite _ -> {
                     data.take(node.nowMs(), input);
                     flush();
                 }

@@ -16,6 +16,7 @@ import dev.kvorum.core.lane.ReplicationInput.StoreFailed;
 import dev.kvorum.core.lane.ReplicationInput.Stored;
 import dev.kvorum.core.lane.ReplicationInput.Submit;
 import dev.kvorum.core.lane.ReplicationInput.Tick;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.request.ClientReply;
@@ -149,6 +150,8 @@ public final class LaneLoop {
     public void take(long now, LoopInput input) {
         switch (input) {
             case LoopInput.ForLane handed -> take(now, handed.aged(now));
+            case LoopInput.DroppedWrite(var home, long id) ->
+                shell.perform(new ReplicationEffect.Send(home, new Refused(id, Refused.Reason.OVERLOADED, null)));
             case LoopInput.Answer(long requestId, ClientReply reply) -> {
                 if (elsewhere.end(requestId)) {
                     nowMs = now;

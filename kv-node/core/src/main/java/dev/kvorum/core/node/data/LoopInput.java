@@ -5,6 +5,7 @@ import dev.kvorum.core.lane.ReplicationInput.Received;
 import dev.kvorum.core.lane.ReplicationInput.Submit;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.ring.NodeId;
 
 /**
  * A message from one event loop of a node to another. Each shard is served by one loop, so requests that arrive
@@ -37,4 +38,7 @@ public sealed interface LoopInput {
 
     /** The answer to a client request, on its way back to the event loop that has the client's connection. */
     record Answer(long requestId, ClientReply reply) implements LoopInput {}
+
+    /** Stands for a replica write that was dropped on its way to this loop, for lack of memory. */
+    record DroppedWrite(NodeId from, long id) implements LoopInput {}
 }

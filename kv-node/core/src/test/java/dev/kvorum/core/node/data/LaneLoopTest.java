@@ -6,6 +6,7 @@ import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -27,8 +28,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests what an event loop does with a client request that waited in its socket while the process was paused. The
- * cluster has one node with one event loop.
+ * Tests what an event loop does with a client request that waited in its socket while the process was paused, and
+ * with a write that was dropped on its way. The cluster has one node with one event loop.
  */
 class LaneLoopTest {
 
@@ -99,6 +100,15 @@ class LaneLoopTest {
         assertThat(loop.isCatchingUp(nowMs)).isFalse();
     }
 
+    @Test
+    void droppedReplicaWriteIsRefusedSoThatItsHomeSendsItAgain() {
+        var home = new NodeId(1, 0, 1);
+        loop.take(nowMs, new LoopInput.DroppedWrite(home, 7));
+
+        assertThat(shell.sent)
+                .containsExactly(new ReplicationEffect.Send(home, new Refused(7, Refused.Reason.OVERLOADED, null)));
+    }
+
     private void tick(int times) {
         for (int i = 0; i < times; i++) {
             nowMs += TICK_MS;
@@ -112,6 +122,7 @@ class LaneLoopTest {
     private final class Shell implements LaneLoop.Shell {
 
         final List<ClientReply> replies = new ArrayList<>();
+        final List<ReplicationEffect.Send> sent = new ArrayList<>();
         int stores;
 
         @Override
@@ -121,6 +132,8 @@ class LaneLoopTest {
             } else if (effect instanceof ReplicationEffect.Store store) {
                 stores++;
                 loop.take(nowMs, new ReplicationInput.Stored(store.storeId()));
+            } else if (effect instanceof ReplicationEffect.Send send) {
+                sent.add(send);
             }
         }
 
