@@ -37,7 +37,7 @@ public record User(
     public User {
         Checks.requireRange("the length of owner", owner.length(), 0, MOST_OWNER_CHARACTERS);
         Checks.require(
-                NAME.matcher(name).matches(),
+                isName(name),
                 "name of user",
                 name,
                 "use 1 to 317 of a-z, 0-9, '.', '_' and '-', beginning with a letter or digit");
@@ -51,6 +51,11 @@ public record User(
         } else if (password == null) {
             throw new IllegalArgumentException("password is missing; give a password, a certificateName or both");
         }
+    }
+
+    /** Whether the text has the form of a user's name, as {@link #ANY_NAME} does too. */
+    public static boolean isName(String text) {
+        return NAME.matcher(text).matches();
     }
 
     public static User read(WireReader in) {

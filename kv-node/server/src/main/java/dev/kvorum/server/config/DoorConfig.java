@@ -55,6 +55,11 @@ import org.jspecify.annotations.Nullable;
  * @param allowedOrigins the web origins whose pages may send a {@code POST} that is not JSON, separated by commas, such
  *     as {@code https://shop.example}. This covers the admin port too. With {@code *}, any page can write to a node
  *     that its visitor's browser reaches. No CORS headers are sent, so the page cannot read the answer.
+ * @param whileUsersUnknown what a restarted node of a cluster without users does, until it has reached the authority,
+ *     with an HTTP request whose effect depends on its {@code Authorization} header. With {@code refuse} it answers
+ *     503, because the first user may have been added while it was down. With {@code anonymous} it ignores the header
+ *     if anonymous requests are allowed, which suits a gateway that passes its own tokens on. Set it back before you
+ *     add a user, or that user's writes below {@code /api/v1} can go to the bucket {@code default}.
  */
 public record DoorConfig(
         @Setting(byDefault = "2000", unit = "ms", least = 1, most = 600_000, live = true)
@@ -102,7 +107,9 @@ public record DoorConfig(
 
         @Setting(byDefault = "cluster") String scanScope,
 
-        @Setting(otherwise = "none") @Nullable String allowedOrigins) {
+        @Setting(otherwise = "none") @Nullable String allowedOrigins,
+
+        @Setting(byDefault = "refuse") String whileUsersUnknown) {
 
     private static final int HTTP_IDLE_MS = 600_000;
     private static final Pattern ORIGIN =
@@ -114,6 +121,10 @@ public record DoorConfig(
         }
         if (!scanScope.equals("cluster") && !scanScope.equals("node")) {
             throw new InvalidConfiguration("scanScope is \"" + scanScope + "\"; use cluster or node");
+        }
+        if (!whileUsersUnknown.equals("refuse") && !whileUsersUnknown.equals("anonymous")) {
+            throw new InvalidConfiguration(
+                    "whileUsersUnknown is \"" + whileUsersUnknown + "\"; use refuse or anonymous");
         }
         if (allowedOrigins != null) {
             allowedOrigins = Stream.of(allowedOrigins.split(",", -1))
@@ -134,6 +145,10 @@ public record DoorConfig(
     public boolean allowsOrigin(String origin) {
         return allowedOrigins != null
                 && Stream.of(allowedOrigins.split(",", -1)).anyMatch(each -> each.equals("*") || each.equals(origin));
+    }
+
+    public boolean ignoresUncheckedPasswords() {
+        return whileUsersUnknown.equals("anonymous");
     }
 
     public boolean scansOnlyNode() {

@@ -1,6 +1,7 @@
 package dev.kvorum.server.web;
 
 import dev.kvorum.core.access.PasswordHash;
+import dev.kvorum.core.access.User;
 import dev.kvorum.server.access.Verdict;
 import dev.kvorum.server.access.Visitor;
 import io.vertx.core.http.HttpHeaders;
@@ -62,9 +63,11 @@ final class Credentials {
         return name != null;
     }
 
-    /** False if no user can have this password, whatever users there are. */
+    /** False if no user can have this name and password, whatever users there are. */
     boolean mayBeOfUser() {
-        return password.length >= PasswordHash.LEAST_CHARACTERS && password.length <= PasswordHash.MOST_BYTES;
+        return password.length >= PasswordHash.LEAST_CHARACTERS
+                && password.length <= PasswordHash.MOST_BYTES
+                && (name == null || name.isEmpty() || User.isName(name));
     }
 
     Verdict logIn(Visitor visitor) {

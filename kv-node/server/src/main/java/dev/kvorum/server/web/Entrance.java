@@ -61,7 +61,8 @@ public record Entrance(HttpServerRequest request, Visitor visitor, String action
     public Principal admitOrPresume(Verdict verdict) {
         if (verdict == Verdict.STARTING && visitor.withoutPassword() == Verdict.ADMITTED && visitor.user() == null) {
             Credentials shown = Credentials.of(request);
-            return new Principal(visitor, null, null, action, shown == null || shown.mayBeOfUser());
+            boolean isPresumed = shown == null || (shown.mayBeOfUser() && !config.ignoresUncheckedPasswords());
+            return new Principal(visitor, null, null, action, isPresumed);
         }
         return admit(verdict);
     }

@@ -25,6 +25,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +62,7 @@ class HttpLoginsIT extends HttpTalk {
         for (String header : List.of(
                 "Negotiate " + "x".repeat(40),
                 WebUsers.basic("gateway", "x".repeat(19)),
+                WebUsers.basic("Gateway@example.com", "x".repeat(20)),
                 "Bearer " + "x".repeat(1_025))) {
             var put = request("POST", "/api/v1/put", "{\"key\":\"k\",\"value\":1}", "Authorization", header);
             fixture.node.policy(Policy.OPEN);
@@ -68,6 +70,22 @@ class HttpLoginsIT extends HttpTalk {
             fixture.node.policy(WebUsers.NO_ANONYMOUS);
             assertProblem(send(client, put), 503, "starting", "");
         }
+    }
+
+    @Test
+    void aSettingServesAGatewaysTokenOnEveryPathButOnlyWhereAnonymousRequestsAreServed() {
+        int at = opened(Map.of("KVORUM_WHILE_USERS_UNKNOWN", "anonymous"));
+        var put = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + at + "/api/v1/put"))
+                .header("Authorization", "Bearer " + "x".repeat(300))
+                .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"k\",\"value\":1}"))
+                .build();
+        assertProblem(send(client, put), 401, "unauthenticated", "the user or the password is wrong");
+
+        fixture.node.users(null);
+        assertThat(send(client, put).statusCode()).isEqualTo(200);
+
+        fixture.node.policy(WebUsers.NO_ANONYMOUS);
+        assertProblem(send(client, put), 503, "starting", "");
     }
 
     @Test
@@ -84,6 +102,8 @@ class HttpLoginsIT extends HttpTalk {
         for (var ofUser : List.of(
                 request("GET", "/api/v1/getValue?key=k", "", bearer("shop")),
                 request("POST", "/api/v1/put", "{\"key\":\"k\",\"value\":1}", bearer("shop")),
+                request("GET", "/api/v1/getValue?key=k", "", "Authorization", basic("shop", password("shop"))),
+                request("GET", "/api/v1/getValue?key=k", "", "Authorization", basic("", password("shop"))),
                 request("PUT", KEY, "v", "Authorization", "Bearer " + "x".repeat(20), "Idempotency-Key", "1"),
                 request("POST", batch, delete.formatted(",\"idempotencyKey\":\"1\""), bearer("shop")))) {
             assertProblem(send(client, ofUser), 503, "starting", "");
