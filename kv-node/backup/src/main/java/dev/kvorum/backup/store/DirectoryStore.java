@@ -155,7 +155,7 @@ final class DirectoryStore implements BackupStore {
         return Objects.requireNonNull(file.getParent());
     }
 
-    private static BackupFailure failure(String verb, Path file, Exception failure) {
+    static BackupFailure failure(String verb, Path file, Exception failure) {
         String why = failure.toString();
         Code code = Code.STORE_UNAVAILABLE;
         if (failure instanceof AccessDeniedException
