@@ -889,7 +889,7 @@ components:
         phase: {type: string, enum: [completed, partial]}
         parent: {type: [string, 'null']}
         beganAtMs: {type: integer, format: int64}
-        keys: {type: integer, format: int64}
+        keys: {type: integer, format: int64, description: 'All stored objects, also receipts and pages of collections.'}
         bytes: {type: integer, format: int64}
         cause: {$ref: '#/components/schemas/Cause'}
     BackupOrJob: {anyOf: [{$ref: '#/components/schemas/Backup'}, {$ref: '#/components/schemas/Job'}]}

@@ -38,7 +38,7 @@ public final class BackupCommand extends JobCommand {
     @Command(description = "The backups in the store, oldest first.")
     void list() {
         Answer answer = connection().send(Request.admin("GET", "backups").timeout(Duration.ofMinutes(2)));
-        List<String> titles = List.of("ID", "NAME", "PHASE", "PARENT", "KEYS", "SIZE", "CLUSTER");
+        List<String> titles = List.of("ID", "NAME", "PHASE", "PARENT", "OBJECTS", "SIZE", "CLUSTER");
         terminal().show(answer.json(), all -> Text.table(titles, Json.items(all, "backups"), BackupCommand::row));
     }
 

@@ -55,7 +55,7 @@ function storeContent({backups, error}) {
   if (!backups) return empty('', 'Reading the backup store …');
   if (!backups.length) return empty('No backups', 'The backup store is empty.');
   return [
-    table(['Backup', 'Cluster', 'Kind', 'State', '>Keys', '>Size'], backups.slice(-BACKUPS_SHOWN).reverse().map(backup =>
+    table(['Backup', 'Cluster', 'Kind', 'State', '>Objects', '>Size'], backups.slice(-BACKUPS_SHOWN).reverse().map(backup =>
       [html('span.key', {title: backup.name}, backup.id),
         html('span', {title: backup.clusterId}, backup.clusterName ?? backup.clusterId.slice(0, 8)),
         backup.parent ? quiet('incremental') : 'full', phase(backup),

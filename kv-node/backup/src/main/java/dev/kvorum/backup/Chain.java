@@ -37,6 +37,9 @@ public final class Chain implements AutoCloseable {
     private final ChainIndex index;
     private final Downloads downloads;
 
+    /** An uploaded range. Unlike the count in its contents, {@code clientKeys} leaves hidden keys out. */
+    public record Written(StoredRange range, long clientKeys) {}
+
     Chain(Carrier carrier, Transfers transfers, Iterator<Manifest> manifests) {
         this.carrier = carrier;
         this.transfers = transfers;
@@ -56,7 +59,7 @@ public final class Chain implements AutoCloseable {
      * @param export of these slots, unread; the caller closes it
      * @param wallMs keys that are dead at this time of the cluster's clock are left out
      */
-    public StoredRange write(BackupRef child, SlotRange slots, SlotExport export, long wallMs, Pacing pacing) {
+    public Written write(BackupRef child, SlotRange slots, SlotExport export, long wallMs, Pacing pacing) {
         var meter = new Meter(pacing);
         try (Scratch scratch = transfers.scratch();
                 var memory = new TableMemory(scratch)) {

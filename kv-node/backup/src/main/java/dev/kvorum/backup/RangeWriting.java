@@ -45,20 +45,22 @@ final class RangeWriting {
         return backup.file(StoredRange.stem(slots, attempt) + "json");
     }
 
-    StoredRange write(SlotExport export, LiveHashes parent, long wallMs) throws IOException {
+    Chain.Written write(SlotExport export, LiveHashes parent, long wallMs) throws IOException {
         Path hashes = scratch.newFile(0);
         Contents contents;
+        long clientKeys;
         try (var list = new HashList(hashes)) {
             var increment = new Increment(parent, wallMs, list);
             writePieces(export, increment);
             contents = increment.finish();
+            clientKeys = increment.clientKeys();
         }
         if (Files.size(hashes) > 0) {
             files.addFirst(upload(0, hashes, slots));
         }
         meter.tell();
         carrier.put(note(backup, slots, attempt), ManifestJson.write(range(contents)));
-        return range(contents);
+        return new Chain.Written(range(contents), clientKeys);
     }
 
     private void writePieces(SlotExport export, Increment increment) throws IOException {

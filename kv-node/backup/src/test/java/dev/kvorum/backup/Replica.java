@@ -105,7 +105,9 @@ final class Replica implements AutoCloseable {
                 try (SlotExport export = storage.transfers().export(slots)) {
                     attempts.put(
                             slots,
-                            chain.write(heading.ref(), slots, export, 0, FREELY).attempt());
+                            chain.write(heading.ref(), slots, export, 0, FREELY)
+                                    .range()
+                                    .attempt());
                 }
             }
         }

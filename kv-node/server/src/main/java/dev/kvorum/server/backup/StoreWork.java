@@ -5,7 +5,6 @@ import dev.kvorum.backup.Chain;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.Contents;
-import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.restore.Rewrite;
 import dev.kvorum.core.backup.restore.Tally;
@@ -28,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,9 +86,9 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
             case CutResult.Refused why -> new JobInput.NotCut(task.task(), why);
             case CutResult.Taken taken -> {
                 try (SlotExport export = Objects.requireNonNull(cut.join().export())) {
-                    StoredRange range =
+                    Chain.Written written =
                             parent.write(task.backup().ref(), task.cut().slots(), export, taken.wallMs(), errand);
-                    yield new JobInput.Taken(task.task(), range, taken.extent());
+                    yield new JobInput.Taken(task.task(), written.range(), written.clientKeys(), taken.extent());
                 }
             }
         };
@@ -97,8 +97,9 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
     private JobInput.Result read(JobEffect.ReadRange task, SharedArchive store, Chain chain, Errand errand) {
         JobOrder.Selection keys = task.selection();
         if (keys == null) {
-            Contents checked = chain.read(task.slots(), (key, object) -> {}, errand);
-            return new JobInput.RangeRead(task.task(), checked.keys(), checked.bytes(), 0, 0);
+            var clientKeys = new LongAdder();
+            Contents checked = chain.read(task.slots(), (key, _) -> clientKeys.add(key.isHidden() ? 0 : 1), errand);
+            return new JobInput.RangeRead(task.task(), clientKeys.sum(), checked.bytes(), 0, 0);
         }
         var existing = keys.overwrites() ? Rewrite.Existing.OVERWRITE : Rewrite.Existing.KEEP;
         byte[] prefix = keys.prefix().getBytes(StandardCharsets.UTF_8);

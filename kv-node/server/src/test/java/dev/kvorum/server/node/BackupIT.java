@@ -21,6 +21,7 @@ class BackupIT {
     private BackupSite site;
     private String full;
     private String increment;
+    private long reportedKeys;
 
     @BeforeAll
     void backUp(@TempDir Path directory) throws Exception {
@@ -29,9 +30,12 @@ class BackupIT {
         assertThat(site.ask(0, "MSET a 1 b 2 c 3 d 4")).isEqualTo("+OK");
         full = site.job("backups", JsonObject.of("name", "full"), "completed").getString("id");
         assertThat(site.ask(0, "DEL a")).isEqualTo(":1");
+        // This leaves a receipt, which is stored under a hidden key.
+        assertThat(site.ask(0, "KV.BUCKET led KV.ONCE first SADD set x")).isEqualTo(":1");
         JsonObject second = site.job("backups", JsonObject.of("name", "increment"), "completed");
         assertThat(second.getString("parent")).isEqualTo(full);
         increment = second.getString("id");
+        reportedKeys = second.getLong("keys");
     }
 
     @AfterAll
@@ -40,10 +44,15 @@ class BackupIT {
     }
 
     @Test
+    void aBackupCountsOnlyTheKeysOfClients() {
+        assertThat(reportedKeys).isEqualTo(4);
+    }
+
+    @Test
     void theUnharmedChainIsRehearsedAndRestored() throws IOException {
         assertThat(site.ask(0, "DEL b")).isEqualTo(":1");
 
-        assertThat(rehearse("whole", "completed").getLong("keys")).isEqualTo(3);
+        assertThat(rehearse("whole", "completed").getLong("keys")).isEqualTo(4);
         restore("whole", "completed");
 
         assertThat(site.ask(0, "MGET a b")).isEqualTo("*2 $-1 $1 2");

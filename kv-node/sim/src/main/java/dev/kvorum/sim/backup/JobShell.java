@@ -155,9 +155,10 @@ final class JobShell implements Leading.Listener {
             checker.cuts.onCut(
                     checker.beginning(order.backup().ref()), order.cut().slots(), snapshot);
         }
-        ask(
-                order.task(),
-                () -> new JobInput.Taken(order.task(), archive.write(order, dice.any(), cut, snapshot), cut.extent()));
+        ask(order.task(), () -> {
+            var range = archive.write(order, dice.any(), cut, snapshot);
+            return new JobInput.Taken(order.task(), range, range.contents().keys(), cut.extent());
+        });
     }
 
     private void ask(long task, Supplier<JobInput> work) {

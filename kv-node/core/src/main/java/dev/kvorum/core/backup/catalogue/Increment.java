@@ -12,6 +12,7 @@ public final class Increment {
     private final long wallMs;
     private final HashChanges list;
     private Contents contents = Contents.NONE;
+    private long clientKeys;
 
     /**
      * @param parent what the parent's chain holds in the range's slots; empty for a full backup
@@ -33,11 +34,17 @@ public final class Increment {
         }
         long hash = HashTree.hashOf(key, object);
         contents = contents.with(key, object, hash);
+        clientKeys += key.isHidden() ? 0 : 1;
         boolean isNew = !parent.take(key.slot(), hash);
         if (isNew) {
             list.change(key.slot(), hash, 1);
         }
         return isNew;
+    }
+
+    /** The keys so far, without hidden ones such as receipts and the pages of collections. */
+    public long clientKeys() {
+        return clientKeys;
     }
 
     /** Lists the parent's hashes that no object had as gone. */

@@ -17,6 +17,6 @@ public record Summary(Heading heading, Contents contents, long storedBytes, List
     /** Names the backup and its cluster for a person who must choose. */
     String description() {
         return ref().id() + " of " + (clusterName.isEmpty() ? ref().clusterId() : clusterName) + " (" + contents.keys()
-                + " keys)";
+                + " objects)";
     }
 }

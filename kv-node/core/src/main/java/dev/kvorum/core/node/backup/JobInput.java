@@ -57,8 +57,8 @@ public sealed interface JobInput {
     /** All files of this backup and its parents are there. */
     record Checked(long task, Manifest manifest) implements Result {}
 
-    /** The range is in the store. */
-    record Taken(long task, StoredRange range, CutOrder.Extent extent) implements Result {}
+    /** The range is in the store. {@code clientKeys} are those of its keys that are not hidden. */
+    record Taken(long task, StoredRange range, long clientKeys, CutOrder.Extent extent) implements Result {}
 
     /** The lane has given no cut of the range. */
     record NotCut(long task, CutResult.Refused why) implements Result {}

@@ -143,13 +143,9 @@ final class Ranges {
     private void onResult(int range, JobInput.Result result) {
         rangeByTask.remove(result.task());
         switch (result) {
-            case JobInput.Taken(var _, var stored, var extent) ->
+            case JobInput.Taken(var _, var stored, long clientKeys, var extent) ->
                 onDone(new RangeReport(
-                        range,
-                        stored.contents().keys(),
-                        stored.storedBytes(),
-                        extent == Extent.WHOLE ? 0 : 1,
-                        stored.attempt()));
+                        range, clientKeys, stored.storedBytes(), extent == Extent.WHOLE ? 0 : 1, stored.attempt()));
             case JobInput.RangeRead(var _, long keys, long bytes, long unfit, long kept) ->
                 onDone(new RangeReport(
                         range,

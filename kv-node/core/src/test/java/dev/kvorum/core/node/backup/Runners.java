@@ -155,7 +155,7 @@ final class Runners {
             case JobEffect.TakeRange(long id, var backup, var cut) -> {
                 sources.put(cut.shard(), node);
                 directories.add(backup.ref().id());
-                result = new JobInput.Taken(id, range(cut.slots()), cut.least());
+                result = new JobInput.Taken(id, range(cut.slots()), 1, cut.least());
             }
         }
         return result;
