@@ -55,8 +55,11 @@ public final class NodeStorage implements AutoCloseable {
     private final Transfers transfers;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Arrival arrival;
+    private volatile long cacheBytes;
+    private volatile long liveBytes;
+    private volatile long tableBytes;
 
-    NodeStorage(OpenStore open, Arrival arrival, long queueLimitBytes, Passage passage) {
+    NodeStorage(StorageConfig config, OpenStore open, Arrival arrival, Passage passage) {
         this.open = open;
         this.arrival = arrival;
         this.reader = new StoreReader(open.store(), open.damages(), reading);
@@ -64,7 +67,13 @@ public final class NodeStorage implements AutoCloseable {
         CommitMark mark = volume.commit().mark();
         String volumeId = volume.identity().volumeId();
         this.start = new VolumeStarted(volumeId, volume.boot(), new SecureRandom().nextLong(), mark.synced());
-        this.committer = new Committer(open.sink(), open.space(), mark.committed(), queueLimitBytes);
+        var reopening = new Reopening(config, open, reading, () -> transfers().closeExports(), passage);
+        this.committer = new Committer(
+                open.sink(),
+                open.space(),
+                reopening,
+                mark.committed(),
+                config.memory().queueBytes());
         this.transfers = new Transfers(
                 new StoreParts(open.store(), volume, open.sink(), open.damages(), open.space(), committer, passage),
                 reading);
@@ -388,11 +397,9 @@ public final class NodeStorage implements AutoCloseable {
         return committer.queuedBytes();
     }
 
+    /** Never waits. While the database is being reopened or closed, its sizes are those of the last call. */
     public StorageMetrics metrics() {
-        long cacheBytes = 0;
-        long liveBytes = 0;
-        long tableBytes = 0;
-        if (reading.enter()) {
+        if (reading.tryEnter()) {
             try {
                 cacheBytes = open.store().blockCacheUsageBytes();
                 liveBytes = open.store().liveDataBytes();

@@ -267,7 +267,7 @@ final class Opening {
                 files.store(), config.reserve().bytes(), config.reserve().perMille());
         if (space.freeBytes() < DurableFiles.LAST_BYTES) {
             // Each attempt would count a start, and leave half-written files.
-            throw new IOException("No space left on device");
+            throw new IOException(DurableFiles.NO_SPACE);
         }
         Starts starts = countStart(before);
         CompactionRoom room = new CompactionRoom(
@@ -284,7 +284,7 @@ final class Opening {
             RocksSink sink = opened.own(new RocksSink(store, volume, damages, kept(store), room));
             OpenStore open = new OpenStore(lock, store, volume, sink, damages, space);
             Arrival arrival = ArrivalRecord.read(store.get(Family.META, RocksStore.arrivalKey()));
-            return new NodeStorage(open, arrival, config.memory().queueBytes(), passage);
+            return new NodeStorage(config, open, arrival, passage);
         } catch (IOException | RocksDBException failed) {
             opened.close();
             throw failed;

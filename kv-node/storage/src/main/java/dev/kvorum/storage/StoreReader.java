@@ -36,8 +36,8 @@ final class StoreReader {
 
     /** Looks a key up without waiting for the disk. Returns {@link Read.NeedsIo} when the answer is not in memory. */
     Read getFromMemory(Family family, byte[] key) {
-        if (!gate.enter()) {
-            return new Read.Closed();
+        if (!gate.tryEnter()) {
+            return gate.isClosed() ? new Read.Closed() : new Read.NeedsIo();
         }
         try {
             return answer(store.getFromMemory(family, key));
@@ -55,11 +55,17 @@ final class StoreReader {
             return new Read.Closed();
         }
         try {
+            return getInside(family, key);
+        } finally {
+            gate.exit();
+        }
+    }
+
+    private Read getInside(Family family, byte[] key) {
+        try {
             return answer(store.get(family, key));
         } catch (RocksDBException failure) {
             return new Read.Damaged(damages.met(failure));
-        } finally {
-            gate.exit();
         }
     }
 
@@ -82,7 +88,7 @@ final class StoreReader {
                     reads.add(new Read.NeedsIo());
                 } else {
                     // Only a single look-up tells an absent key from an unreadable one. Bloom filters make it cheap.
-                    Read single = get(family, keys.get(reads.size()));
+                    Read single = getInside(family, keys.get(reads.size()));
                     bytes += single instanceof Read.Found(byte[] found) ? found.length : 0;
                     reads.add(single);
                 }
@@ -132,10 +138,18 @@ final class StoreReader {
 
     /** Recomputes leaves of the hash tree from the stored objects. Returns false if the objects could not be read. */
     boolean rehash(Rehash rehash, StoredTree tree) {
+        // The lock comes before the gate: its holder waits for the committer, which may need the gate to be empty.
+        tree.ingesting().lock();
         if (!gate.enter()) {
+            tree.ingesting().unlock();
             return false;
         }
         try {
+            try {
+                rehash.begin(store, tree);
+            } finally {
+                tree.ingesting().unlock();
+            }
             rehash.run(store, tree);
             return true;
         } catch (RocksDBException failure) {

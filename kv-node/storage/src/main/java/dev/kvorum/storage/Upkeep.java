@@ -190,17 +190,17 @@ public final class Upkeep {
      */
     public int reclaim(List<SlotRange> deleted) throws IOException {
         for (SlotRange slots : deleted) {
-            whileOpen(() -> deleteTables(slots));
+            deleteTables(slots);
         }
         if (deleted.stream().anyMatch(slots -> sizeBytes(slots) > 0)) {
-            whileOpen(this::flush);
+            flush();
         }
         int compacted = 0;
         IOException failed = null;
         for (SlotRange slots : deleted) {
             try {
                 if (sizeBytes(slots) > NEGLIGIBLE_BYTES) {
-                    whileOpen(() -> compact(slots));
+                    compact(slots);
                     compacted++;
                 }
             } catch (IOException noRoom) {
@@ -213,33 +213,40 @@ public final class Upkeep {
         return compacted;
     }
 
-    private void flush() throws RocksDBException, IOException {
+    private void flush() throws IOException {
         requireWritable();
-        open.store().flush();
+        whileOpen(() -> open.store().flush());
     }
 
-    private void compact(SlotRange slots) throws RocksDBException, IOException {
+    private void compact(SlotRange slots) throws IOException {
         requireWritable();
-        try {
-            if (open.space().full()) {
-                open.sink().room().lendReserve(0);
+        compact(slots, 0);
+    }
+
+    /** @param deletedBytes how much the compaction is known to drop */
+    private void compact(SlotRange slots, long deletedBytes) throws IOException {
+        whileOpen(() -> {
+            try {
+                if (open.space().full()) {
+                    open.sink().room().lendReserve(deletedBytes);
+                }
+                open.store().compact(slots);
+            } finally {
+                open.sink().room().keepReserve();
             }
-            open.store().compact(slots);
-        } finally {
-            open.sink().room().keepReserve();
-        }
+        });
     }
 
     /**
-     * A manual flush, with which a compaction begins too, can stop all writes until the next open: if its new log finds
-     * no space, or if RocksDB is recovering from a lack of space and takes its own flush for a duplicate. Only a write
-     * shows whether it has recovered.
+     * A manual flush, with which a compaction begins too, can stop all writes until a {@link Reopening}: if its new log
+     * finds no space, or if RocksDB is recovering from a lack of space and takes its own flush for a duplicate. Only a
+     * write shows whether it has recovered.
      */
-    private void requireWritable() throws RocksDBException, IOException {
+    private void requireWritable() throws IOException {
         if (open.space().isExhausted() || open.space().isStalled()) {
             throw new IOException("too little room to flush");
         }
-        if (open.store().hasFailedInBackground()) {
+        if (ask(open.store()::hasFailedInBackground)) {
             var awaited = new AwaitedCommit("the write before a flush").within(MAX_WRITE_WAIT);
             var nothing = new Change.Together(List.of());
             awaited.await(committer.submitAnyway(new WriteOp(nothing, Durability.FSYNC, 0, awaited)));
@@ -247,7 +254,7 @@ public final class Upkeep {
     }
 
     private void deleteTables(SlotRange slots) throws IOException {
-        if (open.store().hasTablesWithin(slots) && !open.space().isExhausted()) {
+        if (ask(() -> open.store().hasTablesWithin(slots)) && !open.space().isExhausted()) {
             var awaited = new AwaitedCommit("the deletion of tables");
             var change = new Change.FreeSlots(slots.first(), slots.end());
             awaited.await(committer.submitAnyway(new WriteOp(change, Durability.FSYNC, 0, awaited)));
@@ -270,29 +277,26 @@ public final class Upkeep {
      * @throws IOException if it failed; the next call tries again
      */
     public void reclaimDeleted() throws IOException {
-        whileOpen(() -> {
-            long tableBytes = open.store().tableBytes();
-            long writtenBytes = committer.stats().bytes();
-            long deletedBytes = garbage.bytes();
-            long lackingBytes = open.space().reserveBytes() - open.space().freeBytes();
-            boolean isDue = lackingBytes > 0
-                    ? !open.space().isExhausted() && garbage.takeIfUseful(tableBytes, writtenBytes, lackingBytes)
-                    : garbage.takeIfDue(tableBytes, writtenBytes);
-            if (isDue || (!open.space().isExhausted() && garbage.purged.takeIfDue(tableBytes))) {
-                try {
-                    flush();
-                    if (lackingBytes > 0) {
-                        open.sink().room().lendReserve(deletedBytes);
-                    }
-                    open.store().compact(SlotRange.ALL);
-                } catch (RocksDBException | IOException failure) {
-                    garbage.putBack(deletedBytes);
-                    throw failure;
-                } finally {
-                    open.sink().room().keepReserve();
-                }
+        long deletedBytes = garbage.bytes();
+        if (ask(this::takeGarbageIfDue)) {
+            try {
+                flush();
+                compact(SlotRange.ALL, deletedBytes);
+            } catch (IOException failure) {
+                garbage.putBack(deletedBytes);
+                throw failure;
             }
-        });
+        }
+    }
+
+    private boolean takeGarbageIfDue() throws RocksDBException, IOException {
+        long tableBytes = open.store().tableBytes();
+        long writtenBytes = committer.stats().bytes();
+        long lackingBytes = open.space().reserveBytes() - open.space().freeBytes();
+        boolean isDue = lackingBytes > 0
+                ? !open.space().isExhausted() && garbage.takeIfUseful(tableBytes, writtenBytes, lackingBytes)
+                : garbage.takeIfDue(tableBytes, writtenBytes);
+        return isDue || (!open.space().isExhausted() && garbage.purged.takeIfDue(tableBytes));
     }
 
     /**
@@ -302,15 +306,25 @@ public final class Upkeep {
      * @throws IOException if it failed, as when a compaction has taken the file; the next call tries again
      */
     public boolean partitionOneTable() throws IOException {
-        var found = new AtomicBoolean();
-        whileOpen(() -> found.set(new WholeIndexes(open.store()).rewriteOne()));
-        return found.get();
+        return ask(() -> new WholeIndexes(open.store()).rewriteOne());
+    }
+
+    private interface Question {
+        boolean answer() throws RocksDBException, IOException;
+    }
+
+    /** The answer is {@code false} once the storage is closed. */
+    private boolean ask(Question question) throws IOException {
+        var answer = new AtomicBoolean();
+        whileOpen(() -> answer.set(question.answer()));
+        return answer.get();
     }
 
     private interface Work {
         void run() throws RocksDBException, IOException;
     }
 
+    /** The work must not wait for the committer, which may need the gate to be empty. */
     private void whileOpen(Work work) throws IOException {
         if (gate.enter()) {
             try {

@@ -30,14 +30,12 @@ public final class Committer implements AutoCloseable {
     private static final int QUEUE_CHUNK = 1024;
     private static final long IDLE_LOOK_NANOS = 100_000_000;
 
-    /** RocksDB tries to recover every 5 s. If it has not after 30 s with free space, only a new open helps. */
-    private static final int MAX_ATTEMPTS_WITH_SPACE = 300;
-
     private final MpscUnboundedVarHandleArrayQueue<WriteOp> queue = new MpscUnboundedVarHandleArrayQueue<>(QUEUE_CHUNK);
     private final AtomicLong queuedBytes = new AtomicLong();
     private final Gate submitting = new Gate();
     private final CommitSink sink;
     private final DiskSpace space;
+    private final Reopener reopener;
     private final long queueLimitBytes;
     private final Thread thread;
 
@@ -53,9 +51,10 @@ public final class Committer implements AutoCloseable {
      * @param lastNumber the number of the last batch that the log holds
      * @param queueLimitBytes how much may wait before submitters are refused
      */
-    public Committer(CommitSink sink, DiskSpace space, long lastNumber, long queueLimitBytes) {
+    public Committer(CommitSink sink, DiskSpace space, Reopener reopener, long lastNumber, long queueLimitBytes) {
         this.sink = sink;
         this.space = space;
+        this.reopener = reopener;
         this.number = lastNumber;
         this.queueLimitBytes = queueLimitBytes;
         this.thread = Thread.ofPlatform().name("kvorum-committer").daemon(true).unstarted(this::run);
@@ -197,7 +196,7 @@ public final class Committer implements AutoCloseable {
         lookAtSpace();
     }
 
-    /** Checks before each batch, because RocksDB cannot recover if it finds no space to begin its next log. */
+    /** Checks before each batch, because RocksDB must be reopened if it finds no space to begin its next log. */
     private void commitUnlessExhausted() throws IOException {
         if (!stopping && broken.isEmpty() && space.isExhausted()) {
             LockSupport.parkNanos(this, IDLE_LOOK_NANOS);
@@ -206,8 +205,9 @@ public final class Committer implements AutoCloseable {
         }
     }
 
+    /** Not after a failure, which may have left the database closed. */
     private void lookAtSpace() throws IOException {
-        if (space.lookAgain(System.nanoTime(), sink)) {
+        if (broken.isEmpty() && space.lookAgain(System.nanoTime(), sink)) {
             sink.hasRoom(space.freeBytes());
         }
     }
@@ -266,17 +266,18 @@ public final class Committer implements AutoCloseable {
     }
 
     private void commitOnceThereIsSpace(Durability durability) throws IOException {
-        for (int withSpace = 0; ; withSpace = space.freeBytes() > space.reserveBytes() / 2 ? withSpace + 1 : 0) {
+        while (true) {
             try {
                 sink.commit(number + 1, durability);
                 space.onWritten();
                 return;
             } catch (NoSpaceException noSpace) {
-                if (stopping || withSpace == MAX_ATTEMPTS_WITH_SPACE) {
+                if (stopping) {
                     throw noSpace;
                 }
+                space.onNoSpace();
+                reopener.onNoSpace(number + 1, noSpace);
             }
-            space.onNoSpace();
             LockSupport.parkNanos(this, IDLE_LOOK_NANOS);
             lookAtSpace();
         }

@@ -73,6 +73,11 @@ public final class DiskSpace {
         return volume.getUsableSpace() < Math.min(LAST_BYTES, reserveBytes);
     }
 
+    /** Whether the part of the reserve that is kept for a flush is free, as of the last refresh. */
+    public boolean hasRoomToFlush() {
+        return room != Room.NONE && freeBytes >= LAST_BYTES;
+    }
+
     /** The disk space that this process may still use, as of the last refresh. */
     public long freeBytes() {
         return freeBytes;

@@ -1,6 +1,8 @@
 package dev.kvorum.storage.commit;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -8,8 +10,11 @@ import java.util.concurrent.locks.LockSupport;
  * and {@link #close} waits for those inside. An operation costs two uncontended atomic additions, because each thread
  * counts in a stripe of its own.
  *
- * <p>Why it is sound: {@link #enter} counts itself and then looks at {@code closed}; {@link #close} sets {@code closed}
- * and then looks at the counts. Both are volatile, so at least one of the two sees the other.
+ * <p>While the gate is paused, nobody is inside and new operations wait, so that the resource can be replaced. An
+ * operation inside must therefore not wait for the thread that pauses, or no pause would succeed.
+ *
+ * <p>Why it is sound: {@link #enter} counts itself and then looks at the state; {@link #close} and {@link #pause} set
+ * the state and then look at the counts. Both are volatile, so at least one of the two sees the other.
  */
 public final class Gate implements AutoCloseable {
 
@@ -21,18 +26,39 @@ public final class Gate implements AutoCloseable {
     private static final int SPACING = 16;
 
     private static final long LOOK_AGAIN_NANOS = 100_000;
+    private static final long PAUSED_NANOS = 5_000_000;
 
     private final AtomicLongArray inside = new AtomicLongArray((STRIPES + 1) * SPACING);
-    private volatile boolean closed;
+    private final AtomicReference<State> state = new AtomicReference<>(State.OPEN);
+
+    private enum State {
+        OPEN,
+        PAUSED,
+        CLOSED
+    }
 
     /**
      * Begins a use of the guarded resource, such as the database, unless it is closing or closed. After {@code true}
-     * the resource stays open until the same thread calls {@link #exit}, which it must.
+     * the resource stays open until the same thread calls {@link #exit}, which it must. Waits while the gate is paused.
      */
     public boolean enter() {
+        boolean interrupted = false;
+        boolean isInside = tryEnter();
+        for (; !isInside && !isClosed(); isInside = tryEnter()) {
+            LockSupport.parkNanos(this, PAUSED_NANOS);
+            interrupted |= Thread.interrupted();
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return isInside;
+    }
+
+    /** Like {@link #enter}, but returns {@code false} instead of waiting. For event loops. */
+    public boolean tryEnter() {
         int stripe = stripe();
         inside.getAndIncrement(stripe);
-        if (closed) {
+        if (state.get() != State.OPEN) {
             inside.getAndDecrement(stripe);
             return false;
         }
@@ -47,24 +73,56 @@ public final class Gate implements AutoCloseable {
         inside.getAndDecrement(stripe());
     }
 
+    public boolean isClosed() {
+        return state.get() == State.CLOSED;
+    }
+
+    /**
+     * Makes new operations wait until {@link #resume} or {@link #close}, and returns {@code true} when none is inside.
+     * If that takes longer than the limit, it lets them in again and returns {@code false}.
+     */
+    public boolean pause(Duration limit) {
+        if (state.compareAndSet(State.OPEN, State.PAUSED) && awaitEmpty(limit.toNanos())) {
+            return true;
+        }
+        resume();
+        return false;
+    }
+
+    public void resume() {
+        state.compareAndSet(State.PAUSED, State.OPEN);
+    }
+
+    /** Ends a pause after which the resource is gone. */
+    public void closeIfPaused() {
+        state.compareAndSet(State.PAUSED, State.CLOSED);
+    }
+
     /** Lets no operation in any more, and returns when none is inside. An interrupt does not end the wait. */
     @Override
     public void close() {
-        closed = true;
-        for (int stripe = 1; stripe <= STRIPES; stripe++) {
-            awaitEmpty(stripe * SPACING);
-        }
+        state.set(State.CLOSED);
+        awaitEmpty(Long.MAX_VALUE);
     }
 
-    private void awaitEmpty(int stripe) {
+    private boolean awaitEmpty(long limitNanos) {
+        long startNanos = System.nanoTime();
         boolean interrupted = false;
-        while (inside.get(stripe) != 0) {
-            LockSupport.parkNanos(this, LOOK_AGAIN_NANOS);
-            interrupted |= Thread.interrupted();
+        int stripe = 1;
+        while (stripe <= STRIPES) {
+            if (inside.get(stripe * SPACING) == 0) {
+                stripe++;
+            } else if (System.nanoTime() - startNanos > limitNanos) {
+                break;
+            } else {
+                LockSupport.parkNanos(this, LOOK_AGAIN_NANOS);
+                interrupted |= Thread.interrupted();
+            }
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+        return stripe > STRIPES;
     }
 
     private static int stripe() {

@@ -17,7 +17,7 @@ public interface Passage {
      */
     void passed(Step step) throws IOException;
 
-    /** The steps of creating, replacing and opening a store, then of an ingestion, in order. An open takes some. */
+    /** The steps of creating, replacing and opening a store, of an ingestion and of a reopening, in order. */
     enum Step {
         FORMER_START_COUNTED,
         DATABASE_MADE,
@@ -30,6 +30,7 @@ public interface Passage {
         DATABASE_OPENED,
         MARK_WRITTEN,
         SLOTS_ARRIVING,
-        FILES_INGESTED
+        FILES_INGESTED,
+        DATABASE_CLOSED
     }
 }

@@ -6,6 +6,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.storage.commit.Family;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -20,6 +21,7 @@ public final class Rehash implements RocksStore.Visitor {
 
     private final SlotRange slots;
     private final long[] hashes;
+    private StoredTree.@Nullable Moment begun;
     private long readBytes;
     private boolean hasCorrected;
     private byte @Nullable [] damagedKey;
@@ -42,8 +44,13 @@ public final class Rehash implements RocksStore.Visitor {
         return damagedKey;
     }
 
+    /** Takes the snapshot. The caller holds {@link StoredTree#ingesting}, and must call {@link #run} next. */
+    public void begin(RocksStore store, StoredTree tree) {
+        begun = tree.moment(store.database(), slots);
+    }
+
     public void run(RocksStore store, StoredTree tree) throws RocksDBException {
-        StoredTree.Moment moment = tree.moment(store.database(), slots);
+        StoredTree.Moment moment = Objects.requireNonNull(begun);
         try (ReadOptions then = new ReadOptions()) {
             then.setSnapshot(moment.snapshot());
             byte[] mark = store.database().get(store.family(Family.META), then, RocksStore.commitKey());

@@ -1,8 +1,11 @@
 package dev.kvorum.storage.rocks;
 
 import dev.kvorum.storage.files.Damage;
+import dev.kvorum.storage.files.DurableFiles;
 import dev.kvorum.storage.files.StoreFiles;
 import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.rocksdb.RocksDBException;
@@ -17,6 +20,7 @@ public final class RocksErrors {
 
     private static final Pattern FILE =
             Pattern.compile("\\d{6,}\\.(?:sst|log)|MANIFEST-\\d{6,}|OPTIONS-\\d{6,}|CURRENT");
+    private static final Pattern LOG = Pattern.compile("\\d{6,}\\.log(?=:)");
     private static final Pattern LOG_NUMBER = Pattern.compile("log number (\\d+)");
     /**
      * Matches a sentence that RocksDB appends to errors, and that is removed from damage reports. It blames the
@@ -59,10 +63,19 @@ public final class RocksErrors {
         return code(failure) == Code.Corruption && !text(failure).contains(NOT_SEEN);
     }
 
-    /** Whether the file system had no space left. RocksDB recovers from that by itself. */
+    /** Whether the file system had no space left. Some errors, as for the options file, say so only in text. */
     public static boolean isNoSpace(RocksDBException failure) {
         Status status = failure.getStatus();
-        return status != null && status.getSubCode() == Status.SubCode.NoSpace;
+        return (status != null && status.getSubCode() == Status.SubCode.NoSpace)
+                || (code(failure) == Code.IOError && text(failure).contains(DurableFiles.NO_SPACE));
+    }
+
+    /** The name of the write-ahead log that an error is about. */
+    public static Optional<String> namedLog(Exception failure) {
+        return LOG.matcher(String.valueOf(failure.getMessage()))
+                .results()
+                .map(MatchResult::group)
+                .findFirst();
     }
 
     /** Whether a write that must not wait was refused. It has had no effect. */

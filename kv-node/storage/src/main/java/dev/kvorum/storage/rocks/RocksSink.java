@@ -33,13 +33,13 @@ public final class RocksSink implements CommitSink, AutoCloseable {
     private final VolumeFiles volume;
     private final DamageLog damages;
     private final Witnesses witnesses;
-    private final CompactionRoom room;
     private final StoredTree tree;
     private final byte[] mark;
     private final BatchBytes batch = new BatchBytes();
     private final Map<Family, Integer> familyIds = new EnumMap<>(Family.class);
     private final WriteOptions synced = handles.own(new WriteOptions()).setSync(true);
     private final WriteOptions unsynced = handles.own(new WriteOptions());
+    private volatile CompactionRoom room;
     private volatile long syncedNumber;
     private boolean isSealed;
 
@@ -64,6 +64,11 @@ public final class RocksSink implements CommitSink, AutoCloseable {
 
     public CompactionRoom room() {
         return room;
+    }
+
+    /** Takes the room of a database that is being reopened. */
+    public void use(CompactionRoom next) {
+        room = next;
     }
 
     public Witnesses witnesses() {
@@ -124,8 +129,9 @@ public final class RocksSink implements CommitSink, AutoCloseable {
         try (WriteBatch whole = batch.build()) {
             write(whole, options);
         } catch (RocksDBException failure) {
-            if (RocksErrors.isNoSpace(failure)) {
-                // RocksDB refuses all writes until it has room to flush its memtables. It then drops the torn log.
+            if (RocksErrors.isNoSpace(failure) || store.isReadOnly()) {
+                // RocksDB refuses all writes until it has flushed its memtables, and then drops the torn log. If the
+                // batch is whole in it, a reopening replays it, and writing it again changes nothing.
                 throw new NoSpaceException("batch " + number + " found no space: " + failure.getMessage(), failure);
             }
             damages.metWhileWriting(failure);

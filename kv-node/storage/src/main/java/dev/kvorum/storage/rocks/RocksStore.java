@@ -34,6 +34,7 @@ import org.rocksdb.WriteOptions;
 /**
  * The native database and its column families. Nothing here checks that the database is still open. Callers must have
  * entered the storage's {@code Gate}, which keeps it open, because the use of a closed handle can crash the process.
+ * The committer need not, because it is the one that replaces the database, while the gate is paused.
  */
 public final class RocksStore implements AutoCloseable {
 
@@ -47,33 +48,38 @@ public final class RocksStore implements AutoCloseable {
     private static final int MOST_SKIPPED_KEYS = 200_000;
 
     private final NativeHandles handles = new NativeHandles();
-    private final RocksOptions options;
-    private final RocksDB database;
+    private final NativeHandles databaseHandles = new NativeHandles();
     private final Map<Family, ColumnFamilyHandle> families = new EnumMap<>(Family.class);
     private final ReadOptions fromMemory;
     private final ReadOptions fromAnywhere;
     private final ReadOptions inBatch;
     private final CompactRangeOptions manualCompactions;
+    private RocksOptions options;
+    private RocksDB database;
     private FileSizes sizes;
+    private boolean isReadOnly;
 
-    private RocksStore(RocksOptions options, Opener opener, List<ColumnFamilyDescriptor> descriptors)
-            throws RocksDBException {
-        this.options = handles.own(options);
-        this.sizes = options.sizes();
+    private RocksStore(RocksOptions options, Opener opener) throws RocksDBException {
+        openDatabase(options, opener);
+        this.fromMemory = handles.own(new ReadOptions()).setReadTier(ReadTier.BLOCK_CACHE_TIER);
+        this.fromAnywhere = handles.own(new ReadOptions());
+        this.inBatch = handles.own(new ReadOptions()).setValueSizeSoftLimit(MAX_BATCH_BYTES);
+        this.manualCompactions = handles.own(new CompactRangeOptions())
+                .setExclusiveManualCompaction(false)
+                .setAllowWriteStall(true)
+                .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+    }
+
+    private void openDatabase(RocksOptions next, Opener opener) throws RocksDBException {
+        options = databaseHandles.own(next);
+        sizes = next.sizes();
         try {
             List<ColumnFamilyHandle> opened = new ArrayList<>();
-            this.database = handles.own(opener.open(descriptors, opened));
-            opened.forEach(handles::own);
+            database = databaseHandles.own(opener.open(next.families(), opened));
+            opened.forEach(databaseHandles::own);
             nameFamilies(opened.subList(1, opened.size()));
-            this.fromMemory = handles.own(new ReadOptions()).setReadTier(ReadTier.BLOCK_CACHE_TIER);
-            this.fromAnywhere = handles.own(new ReadOptions());
-            this.inBatch = handles.own(new ReadOptions()).setValueSizeSoftLimit(MAX_BATCH_BYTES);
-            this.manualCompactions = handles.own(new CompactRangeOptions())
-                    .setExclusiveManualCompaction(false)
-                    .setAllowWriteStall(true)
-                    .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
         } catch (RocksDBException | RuntimeException failed) {
-            handles.close();
+            closeDatabase();
             throw failed;
         }
     }
@@ -115,16 +121,12 @@ public final class RocksStore implements AutoCloseable {
     public static RocksStore create(Path directory, RocksOptions options) throws RocksDBException {
         return new RocksStore(
                 options,
-                (families, opened) -> RocksDB.open(options.creating(), directory.toString(), families, opened),
-                options.families());
+                (families, opened) -> RocksDB.open(options.creating(), directory.toString(), families, opened));
     }
 
     /** Opens an existing database. The options are closed with it. */
     public static RocksStore open(Path directory, RocksOptions options) throws RocksDBException {
-        return new RocksStore(
-                options,
-                (families, opened) -> RocksDB.open(options.database(), directory.toString(), families, opened),
-                options.families());
+        return new RocksStore(options, writing(directory, options));
     }
 
     /**
@@ -132,13 +134,41 @@ public final class RocksStore implements AutoCloseable {
      * closed with it.
      */
     public static RocksStore openReadOnly(Path directory, RocksOptions options) throws RocksDBException {
-        return new RocksStore(
-                options,
-                (families, opened) -> {
-                    refuseUnknownFamilies(directory);
-                    return RocksDB.openReadOnly(options.database(), directory.toString(), families, opened);
-                },
-                options.families());
+        return new RocksStore(options, reading(directory, options));
+    }
+
+    /** Closes the database and its options. Nothing may use the store until it is reopened. */
+    public void closeDatabase() {
+        databaseHandles.close();
+        families.clear();
+    }
+
+    /** Like {@link #open}, after {@link #closeDatabase}. */
+    public void reopen(Path directory, RocksOptions next) throws RocksDBException {
+        openDatabase(next, writing(directory, next));
+        isReadOnly = false;
+    }
+
+    /** Like {@link #openReadOnly}, after {@link #closeDatabase}. */
+    public void reopenReadOnly(Path directory, RocksOptions next) throws RocksDBException {
+        openDatabase(next, reading(directory, next));
+        isReadOnly = true;
+    }
+
+    /** Whether the last reopening was read-only. */
+    public boolean isReadOnly() {
+        return isReadOnly;
+    }
+
+    private static Opener writing(Path directory, RocksOptions options) {
+        return (families, opened) -> RocksDB.open(options.database(), directory.toString(), families, opened);
+    }
+
+    private static Opener reading(Path directory, RocksOptions options) {
+        return (families, opened) -> {
+            refuseUnknownFamilies(directory);
+            return RocksDB.openReadOnly(options.database(), directory.toString(), families, opened);
+        };
     }
 
     /**
@@ -224,7 +254,7 @@ public final class RocksStore implements AutoCloseable {
 
     /** Sets the sizes of later memtables, files and compactions. Only the committer calls this. */
     void resize(FileSizes wanted) throws RocksDBException {
-        if (!wanted.equals(sizes)) {
+        if (!wanted.equals(sizes) && !isReadOnly) {
             for (Family family : Family.values()) {
                 database.setOptions(family(family), RocksOptions.resized(family, wanted));
             }
@@ -348,6 +378,11 @@ public final class RocksStore implements AutoCloseable {
         manualCompactions.setCanceled(true);
     }
 
+    /** Takes {@link #cancelCompactions} back. */
+    public void allowCompactions() {
+        manualCompactions.setCanceled(false);
+    }
+
     long blockCacheBytes() {
         return options.blockCacheBytes();
     }
@@ -367,6 +402,7 @@ public final class RocksStore implements AutoCloseable {
 
     @Override
     public void close() {
+        closeDatabase();
         handles.close();
     }
 }

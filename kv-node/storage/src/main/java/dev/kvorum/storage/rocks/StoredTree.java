@@ -154,17 +154,11 @@ public final class StoredTree {
 
     // ---- checks
 
-    /** Takes a RocksDB snapshot together with the hashes of these slots. The caller must release the snapshot. */
-    Moment moment(RocksDB database, SlotRange slots) {
-        ingesting.lock();
-        try {
-            return momentBetweenIngestions(database, slots);
-        } finally {
-            ingesting.unlock();
-        }
-    }
-
-    private synchronized Moment momentBetweenIngestions(RocksDB database, SlotRange slots) {
+    /**
+     * Takes a RocksDB snapshot together with the hashes of these slots. The caller holds {@link #ingesting}, and must
+     * release the snapshot.
+     */
+    synchronized Moment moment(RocksDB database, SlotRange slots) {
         List<SlotRange> leaves = slots.split(slots.size());
         List<Long> before = tree.hashes(leaves);
         toggleSealed();

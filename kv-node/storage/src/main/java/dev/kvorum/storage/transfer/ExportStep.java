@@ -18,6 +18,6 @@ public sealed interface ExportStep {
     /** The objects could not be read. The storage has recorded that, as for any other read. */
     record Damaged(Damage damage) implements ExportStep {}
 
-    /** The export or the storage is closed. */
+    /** The export or the storage is closed, or the database was reopened after a lack of space. */
     record Closed() implements ExportStep {}
 }

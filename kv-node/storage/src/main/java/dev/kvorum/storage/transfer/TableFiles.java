@@ -1,6 +1,7 @@
 package dev.kvorum.storage.transfer;
 
 import dev.kvorum.storage.commit.Family;
+import dev.kvorum.storage.commit.Gate;
 import dev.kvorum.storage.files.DurableFiles;
 import dev.kvorum.storage.rocks.NativeHandles;
 import dev.kvorum.storage.rocks.RocksStore;
@@ -49,17 +50,29 @@ final class TableFiles implements AutoCloseable {
     /** Makes the options for the next file. */
     @FunctionalInterface
     interface Form {
-        ColumnFamilyOptions options() throws RocksDBException;
+        ColumnFamilyOptions options() throws IOException, RocksDBException;
     }
 
-    TableFiles(RocksStore store, Compressing compressing, Path directory) {
-        this(() -> store.family(Family.DATA).getDescriptor().getOptions(), compressing, directory);
+    TableFiles(RocksStore store, Gate gate, Compressing compressing, Path directory) {
+        this(() -> optionsOfObjects(store, gate), compressing, directory);
     }
 
     TableFiles(Form form, Compressing compressing, Path directory) {
         this.compressing = compressing;
         this.form = form;
         this.directory = directory;
+    }
+
+    private static ColumnFamilyOptions optionsOfObjects(RocksStore store, Gate gate)
+            throws IOException, RocksDBException {
+        if (!gate.enter()) {
+            throw new IOException("the storage is closed");
+        }
+        try {
+            return store.family(Family.DATA).getDescriptor().getOptions();
+        } finally {
+            gate.exit();
+        }
     }
 
     List<String> paths() {

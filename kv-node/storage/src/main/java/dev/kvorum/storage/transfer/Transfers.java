@@ -3,6 +3,7 @@ package dev.kvorum.storage.transfer;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.AwaitedCommit;
+import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Gate;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.files.DurableFiles;
@@ -50,7 +51,7 @@ public final class Transfers {
 
     /** Begins an import into these slots. */
     public SlotImport begin(SlotRange slots) {
-        TableFiles files = new TableFiles(parts.store(), compressing, newDirectory());
+        TableFiles files = new TableFiles(parts.store(), gate, compressing, newDirectory());
         SlotImport begun = new SlotImport(parts, levelZero, slots, files, imports::remove);
         if (!whileOpen(() -> imports.add(begun))) {
             begun.close();
@@ -101,14 +102,29 @@ public final class Transfers {
         Optional<SlotRange> arriving = Ingestion.arriving(parts.store());
         if (arriving.isPresent() && rehash.test(arriving.get())) {
             AwaitedCommit awaited = new AwaitedCommit("the hashes of " + arriving.get());
-            WriteOp settled = new WriteOp(Ingestion.settled(parts.store()), Durability.FSYNC, 0, awaited);
-            awaited.await(parts.committer().submitAnyway(settled));
+            awaited.await(parts.committer().submitAnyway(new WriteOp(settled(), Durability.FSYNC, 0, awaited)));
         }
+    }
+
+    private Change settled() throws IOException, RocksDBException {
+        if (!gate.enter()) {
+            throw new IOException("the storage is closed");
+        }
+        try {
+            return Ingestion.settled(parts.store());
+        } finally {
+            gate.exit();
+        }
+    }
+
+    /** Ends the exports, whose iterators must not outlive the database. The gate must be paused or closed. */
+    public void closeExports() {
+        exports.forEach(SlotExport::close);
     }
 
     /** For the storage's close, after it has closed the gate. */
     public void closeAll() {
-        exports.forEach(SlotExport::close);
+        closeExports();
         imports.forEach(SlotImport::close);
     }
 }

@@ -24,7 +24,7 @@ class CommitterTest {
     private Committer committer;
 
     CommitterTest(@TempDir Path directory) throws IOException {
-        committer = new Committer(sink, new DiskSpace(directory, 0, 0), 41, QUEUE_BYTES);
+        committer = new Committer(sink, new DiskSpace(directory, 0, 0), (number, noSpace) -> {}, 41, QUEUE_BYTES);
     }
 
     @BeforeEach

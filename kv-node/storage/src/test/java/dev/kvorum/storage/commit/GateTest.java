@@ -2,9 +2,11 @@ package dev.kvorum.storage.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +21,26 @@ class GateTest {
         gate.exit();
         gate.close();
         assertThat(gate.enter()).isFalse();
+    }
+
+    @Test
+    void aPauseHoldsOperationsBackUntilItEnds() throws Exception {
+        Gate gate = new Gate();
+        assertThat(gate.pause(Duration.ZERO)).isTrue();
+        var entering = new FutureTask<>(gate::enter);
+        Thread.ofPlatform().start(entering).join(20);
+        assertThat(entering.isDone()).isFalse();
+        assertThat(gate.tryEnter()).isFalse();
+        gate.resume();
+        assertThat(entering.get()).isTrue();
+    }
+
+    @Test
+    void aPauseGivesUpIfSomebodyStaysInside() {
+        Gate gate = new Gate();
+        assertThat(gate.enter()).isTrue();
+        assertThat(gate.pause(Duration.ofMillis(1))).isFalse();
+        assertThat(gate.tryEnter()).isTrue();
     }
 
     @Test

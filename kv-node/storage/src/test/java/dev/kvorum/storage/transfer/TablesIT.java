@@ -58,7 +58,7 @@ class TablesIT {
 
     @Test
     void filesHaveTheSizeIndexAndFilterOfTheStoresOwnButNoZstd() throws Exception {
-        try (TableFiles files = new TableFiles(store, compressing, directory.resolve("import"));
+        try (TableFiles files = new TableFiles(store, gate, compressing, directory.resolve("import"));
                 Options options = new Options();
                 SstFileReader reader = new SstFileReader(options)) {
             for (byte key = 0; key < 25; key++) {
@@ -80,7 +80,7 @@ class TablesIT {
     void compressionPausesAfterAFileOfRandomValues() throws Exception {
         byte[] value = new byte[600_000];
         new SplittableRandom(1).nextBytes(value);
-        try (TableFiles files = new TableFiles(store, compressing, directory.resolve("import"))) {
+        try (TableFiles files = new TableFiles(store, gate, compressing, directory.resolve("import"))) {
             files.put(new byte[] {1}, value);
             files.put(new byte[] {2}, new byte[value.length]);
             files.finish();
@@ -97,7 +97,7 @@ class TablesIT {
         store.flush();
         store.compact(SlotRange.ALL);
         Key key = new Key(0, new byte[] {1});
-        try (TableFiles files = new TableFiles(store, compressing, directory.resolve("import"))) {
+        try (TableFiles files = new TableFiles(store, gate, compressing, directory.resolve("import"))) {
             new ImportedObjects(slots, files, levelZero)
                     .receive(StoredKey.of(key.slot(), 0, new byte[] {1}), KvObject.ABSENT.encode());
             for (byte number = 0; number < 120; number++) {
