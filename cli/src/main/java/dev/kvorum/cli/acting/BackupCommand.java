@@ -35,10 +35,10 @@ public final class BackupCommand extends JobCommand {
         }
     }
 
-    @Command(description = "The backups in the store, oldest first.")
+    @Command(description = "The backups in the store, oldest first. KEYS includes receipts and pages of collections.")
     void list() {
         Answer answer = connection().send(Request.admin("GET", "backups").timeout(Duration.ofMinutes(2)));
-        List<String> titles = List.of("ID", "NAME", "PHASE", "PARENT", "OBJECTS", "SIZE", "CLUSTER");
+        List<String> titles = List.of("ID", "NAME", "PHASE", "PARENT", "KEYS", "SIZE", "CLUSTER");
         terminal().show(answer.json(), all -> Text.table(titles, Json.items(all, "backups"), BackupCommand::row));
     }
 
