@@ -223,8 +223,12 @@ public final class Upkeep {
         compact(slots, 0);
     }
 
-    /** @param deletedBytes how much the compaction is known to drop */
-    private void compact(SlotRange slots, long deletedBytes) throws IOException {
+    /**
+     * Runs one compaction at a time, because the end of one would take the reserve back from the other.
+     *
+     * @param deletedBytes how much the compaction is known to drop
+     */
+    private synchronized void compact(SlotRange slots, long deletedBytes) throws IOException {
         whileOpen(() -> {
             try {
                 if (open.space().full()) {
