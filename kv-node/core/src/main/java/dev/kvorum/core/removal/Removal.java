@@ -132,11 +132,7 @@ public final class Removal {
         if (sweep == null && next >= 0) {
             plan(next).onBegun(here.nowMs(), horizonMs);
             sweep = new Sweep(
-                    here,
-                    steps,
-                    settling,
-                    leading,
-                    new Sweep.Task(next, horizonMs, leadMs(next), plan(next)));
+                    here, steps, settling, leading, new Sweep.Task(next, horizonMs, leadMs(next), plan(next)));
         }
     }
 

@@ -109,8 +109,9 @@ final class Fetch extends Exchange {
         here.horizons.announce(here.ring().shardOf(range.first()), answer.horizonMs());
         after = answer.through();
         bytes += StoredObject.sizeBytes(answer.objects());
-        List<StoredObject> wanted =
-                work.onlyShrinks ? answer.objects().stream().filter(this::shrinks).toList() : answer.objects();
+        List<StoredObject> wanted = work.onlyShrinks
+                ? answer.objects().stream().filter(this::shrinks).toList()
+                : answer.objects();
         unmerged = wanted.size();
         var count = new AfterStore.CountFetched(nextQuestion());
         for (StoredObject stored : wanted) {

@@ -27,8 +27,8 @@ public record LiveView(
         SortedSet<NodeId> openVoting) {
 
     /** No other node is reachable. */
-    public static final LiveView ALONE =
-            new LiveView(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    public static final LiveView ALONE = new LiveView(
+            new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
 
     public LiveView {
         live = Collections.unmodifiableSortedSet(new TreeSet<>(live));

@@ -168,7 +168,8 @@ class FullClusterTest {
         nodes.tell(0, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
         nodes.run(3_000);
         assertThat(run(nodes, call("RPUSH key" + (" " + VALUE).repeat(40)))).isNull();
-        assertThat(run(nodes, call("LPOP key").withId(new RequestId(1, 0, 0, 0)))).isNull();
+        assertThat(run(nodes, call("LPOP key").withId(new RequestId(1, 0, 0, 0))))
+                .isNull();
         assertThat(run(nodes, call("EXPIRE key 10"))).isNull();
         fill(nodes, 1, 2);
         nodes.run(940_000);
