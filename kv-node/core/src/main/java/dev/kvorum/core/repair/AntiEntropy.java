@@ -237,7 +237,8 @@ final class AntiEntropy {
             exchange = new Fetch(here, descent.peer, objects, work);
         } else if (!here.disks.isExhausted() && !due.isEmpty() && known.takeTurnToShrink(here.nowMs())) {
             // Missed deletions may be all that keeps this disk full. The slots stay due for the writes that it skips.
-            exchange = new Fetch(here, descent.peer, objects, new Fetch.Work(due, _ -> {}, true));
+            var work = new Fetch.Work(due, _ -> known.onShrinking(here.nowMs()), true);
+            exchange = new Fetch(here, descent.peer, objects, work);
         }
     }
 

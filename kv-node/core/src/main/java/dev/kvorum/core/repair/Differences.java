@@ -62,6 +62,7 @@ final class Differences {
     }
 
     private final TreeMap<Integer, Difference> bySlot = new TreeMap<>();
+    private long shrinkBegunMs;
     private long shrinksFromMs = Long.MIN_VALUE;
 
     /** Records the result of a comparison: for each slot that differs, the XOR of the two replicas' hashes. */
@@ -86,8 +87,14 @@ final class Differences {
         if (nowMs < shrinksFromMs) {
             return false;
         }
-        shrinksFromMs = nowMs + SHRINK_EVERY_MS;
+        shrinkBegunMs = nowMs;
+        onShrinking(nowMs);
         return true;
+    }
+
+    /** Called as such a fetch proceeds. The next one waits for at least four times as long as this one has taken. */
+    void onShrinking(long nowMs) {
+        shrinksFromMs = nowMs + Math.max(SHRINK_EVERY_MS, 4 * (nowMs - shrinkBegunMs));
     }
 
     /** Called when this node has fetched and merged all objects that the other replica held in this slot. */
