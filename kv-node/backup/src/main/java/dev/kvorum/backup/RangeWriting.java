@@ -72,7 +72,7 @@ final class RangeWriting {
                 }
             });
             if (end instanceof ExportStep.Closed) {
-                throw new BackupFailure(BackupFailure.Code.CANCELLED, "the export was closed");
+                throw new BackupFailure(BackupFailure.Code.NODE_DISK, "the node has closed its database");
             } else if (end instanceof ExportStep.Damaged) {
                 throw new IOException(end.toString());
             }

@@ -53,6 +53,7 @@ public final class NodeStorage implements AutoCloseable {
     private final Garbage garbage = new Garbage();
     private final StoreReader reader;
     private final Transfers transfers;
+    private final Upkeep upkeep;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Arrival arrival;
     private volatile long cacheBytes;
@@ -77,6 +78,7 @@ public final class NodeStorage implements AutoCloseable {
         this.transfers = new Transfers(
                 new StoreParts(open.store(), volume, open.sink(), open.damages(), open.space(), committer, passage),
                 reading);
+        this.upkeep = new Upkeep(open, reading, committer, garbage);
         committer.start();
     }
 
@@ -380,7 +382,7 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     public Upkeep upkeep() {
-        return new Upkeep(open, reading, committer, garbage);
+        return upkeep;
     }
 
     public Transfers transfers() {

@@ -68,6 +68,8 @@ public final class RocksStore implements AutoCloseable {
                 .setExclusiveManualCompaction(false)
                 .setAllowWriteStall(true)
                 .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+        // The first call creates the flag. A compaction that had begun before could not be cancelled.
+        manualCompactions.setCanceled(false);
     }
 
     private void openDatabase(RocksOptions next, Opener opener) throws RocksDBException {
@@ -79,7 +81,7 @@ public final class RocksStore implements AutoCloseable {
             opened.forEach(databaseHandles::own);
             nameFamilies(opened.subList(1, opened.size()));
         } catch (RocksDBException | RuntimeException failed) {
-            closeDatabase();
+            freeDatabase();
             throw failed;
         }
     }
@@ -137,8 +139,14 @@ public final class RocksStore implements AutoCloseable {
         return new RocksStore(options, reading(directory, options));
     }
 
-    /** Closes the database and its options. Nothing may use the store until it is reopened. */
+    /** Closes the open database and its options. Nothing may use the store until it is reopened. */
     public void closeDatabase() {
+        // RocksDB's close first waits for its recovery, which may be waiting for a flush that never comes.
+        database.cancelAllBackgroundWork(false);
+        freeDatabase();
+    }
+
+    private void freeDatabase() {
         databaseHandles.close();
         families.clear();
     }
@@ -402,7 +410,7 @@ public final class RocksStore implements AutoCloseable {
 
     @Override
     public void close() {
-        closeDatabase();
+        freeDatabase();
         handles.close();
     }
 }
