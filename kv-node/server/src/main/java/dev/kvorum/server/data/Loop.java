@@ -439,6 +439,11 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         stalls.onTick(count(Event.STOOD_STILL));
         Room left = store().room();
         if (left != room) {
+            if (number == 0 && room == Room.AMPLE) {
+                LOG.warn("the disk is full: this node refuses writes that add data. Delete keys or enlarge the volume");
+            } else if (number == 0 && left == Room.AMPLE) {
+                LOG.info("the disk has room again");
+            }
             room = left;
             step(left == Room.AMPLE ? new ReplicationInput.DiskFreed() : new ReplicationInput.DiskFull(left));
         }
