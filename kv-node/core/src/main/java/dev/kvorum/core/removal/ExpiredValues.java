@@ -124,9 +124,16 @@ public final class ExpiredValues {
                 && ((here.isDiskFull() && plan.mayHurry(here.nowMs())) || plan.hasRested(here.nowMs(), horizonMs()));
     }
 
-    /** A shard that has moved away is dropped with its hashes, which a later store would spoil. */
+    /**
+     * A shard that has moved away is dropped with its hashes, which a later store would spoil. One that may have lost
+     * writes takes no new ones until a person has decided.
+     */
     private boolean mayFree(int shard) {
-        return here.votes() && here.isComplete(shard) && here.clocks.isSure() && !here.disks.isExhausted();
+        return here.votes()
+                && here.isComplete(shard)
+                && !here.hasStopped(shard)
+                && here.clocks.isSure()
+                && !here.disks.isExhausted();
     }
 
     /** A split or a copy may have changed the shard's keys without {@link #onStoring}. */
