@@ -31,4 +31,9 @@ public record ReplicationConfig(
     public ReplicationConfig with(RepairLimits limits) {
         return new ReplicationConfig(hedgeAfterMs, holdMs, rememberedKeys, maxOperations, limits);
     }
+
+    public ReplicationConfig rememberingAtMost(long keys) {
+        int fitting = Integer.highestOneBit(Math.clamp(keys, 2, rememberedKeys));
+        return new ReplicationConfig(hedgeAfterMs, holdMs, fitting, maxOperations, repair);
+    }
 }

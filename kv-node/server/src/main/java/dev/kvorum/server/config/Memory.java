@@ -69,6 +69,14 @@ public record Memory(long allBytes, long heapBytes, long outsideHeapBytes) {
         return Math.min(32 * MIB, heapBytes / 7);
     }
 
+    /**
+     * The most heap for the hash tables of all object caches. The keys that homes remember may take half as much again.
+     * Both live as long as the node, so in a small heap they would make full garbage collections frequent.
+     */
+    public long cacheIndexBytes() {
+        return Math.max(MIB, (heapBytes - 64 * MIB) / 10);
+    }
+
     /** The size of all memtables together. Beyond 160 MiB they would need longer logs, which each start replays. */
     public long memtableBytes() {
         long container = containerBytes();

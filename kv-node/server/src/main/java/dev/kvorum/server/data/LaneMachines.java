@@ -7,11 +7,13 @@ import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.config.Memory;
 import dev.kvorum.server.config.RepairConfig;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.storage.cache.ObjectCache;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -35,7 +37,8 @@ public final class LaneMachines {
                 repair.hintMs(),
                 repair.removeAfterMs(),
                 store.metrics().volumeBytes() / STAGED_SHARE);
-        ReplicationConfig config = ReplicationConfig.standard().with(limits);
+        long keys = Memory.ofThisProcess().cacheIndexBytes() / 2 / Long.BYTES / lanes.count();
+        ReplicationConfig config = ReplicationConfig.standard().with(limits).rememberingAtMost(keys);
         SplittableRandom seeds = new SplittableRandom(new SecureRandom().nextLong());
         List<Replication> machines = new ArrayList<>();
         for (int lane = 0; lane < lanes.count(); lane++) {
@@ -61,10 +64,11 @@ public final class LaneMachines {
     public static Future<?> begin(
             List<Loop> loops, List<Replication> machines, NodeStorage store, long cacheBytes, CurrentRing first) {
         Lanes lanes = new Lanes(machines.size(), loops.size());
+        long indexBytes = Memory.ofThisProcess().cacheIndexBytes() / loops.size();
         List<Future<Void>> begun = new ArrayList<>();
         for (Loop loop : loops) {
             begun.add(Contexts.on(loop.context(), () -> {
-                loop.begin(lanes, machines::get, store, cacheBytes / loops.size());
+                loop.begin(lanes, machines::get, store, new ObjectCache(cacheBytes / loops.size(), indexBytes));
                 loop.adopt(first);
                 return Future.succeededFuture();
             }));

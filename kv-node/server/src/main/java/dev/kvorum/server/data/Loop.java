@@ -165,12 +165,12 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
      *
      * @param machines returns the machine of a lane
      */
-    void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, long cacheBytes) {
+    void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, ObjectCache cache) {
         data = new LaneLoop(number, lanes, machines, this);
         machines().forEach(machine -> machine.speakTo(node.broker()));
         machines().forEach(machine -> machine.scheduleBy(new LaneTurns(turn, this::step)));
         machines().forEach(machine -> machine.chargeTo(new LaneMemory(budget, outbox::waitingBytes)));
-        store = new StoreAccess(vertx, storage, new ObjectCache(cacheBytes), this);
+        store = new StoreAccess(vertx, storage, cache, this);
         onTick();
     }
 

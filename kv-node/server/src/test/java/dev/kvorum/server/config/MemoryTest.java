@@ -33,6 +33,12 @@ class MemoryTest {
     }
 
     @Test
+    void theSmallestHeapKeepsLittleForHashTables() {
+        assertThat(image(512).cacheIndexBytes()).isLessThan(8 * MIB);
+        assertThat(image(1_024).cacheIndexBytes()).isGreaterThan(16 * MIB);
+    }
+
+    @Test
     void aHeapOfAnotherShareMakesTheCachesSmaller() {
         assertThat(new Memory(65_536 * MIB, 256 * MIB, 320 * MIB).shareOut(FORMULAS))
                 .isEqualTo(image(1_024).shareOut(FORMULAS));

@@ -54,7 +54,7 @@ class StoreAccessIT {
         try (storage) {
             Budget budget = Budget.of(1 << 20, 1 << 20);
             Loop loop = new Loop(vertx, context, 0, new Idle(), budget);
-            var access = new StoreAccess(vertx, storage, new ObjectCache(1 << 20), loop);
+            var access = new StoreAccess(vertx, storage, new ObjectCache(1 << 20, 1 << 20), loop);
             inOneTurn(access, store(KvObject.ABSENT, tooLarge), store(tooLarge, value(2, 1)));
             inOneTurn(access, store(KvObject.ABSENT, later));
         }

@@ -39,6 +39,7 @@ final class SmallNode implements AutoCloseable {
                 "-Xms128m",
                 "-Xmx128m",
                 "-XX:+UseSerialGC",
+                "-XX:+UseCompactObjectHeaders",
                 "-XX:+ExitOnOutOfMemoryError",
                 // The optimising compiler's CPU time would count against a PING that does not wait for it.
                 "-XX:TieredStopAtLevel=1",

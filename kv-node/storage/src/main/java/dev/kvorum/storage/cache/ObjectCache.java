@@ -51,11 +51,13 @@ public final class ObjectCache {
     /**
      * @param capacityBytes for keys, values and 8 bytes per record. Memory is allocated as the cache fills. The least
      *     capacity is two chunks of {@link RecordLog#CHUNK_BYTES}
+     * @param indexBytes the most heap for the hash table, which needs 8 bytes for each cached record
      */
-    public ObjectCache(long capacityBytes) {
+    public ObjectCache(long capacityBytes, long indexBytes) {
         log = new RecordLog(capacityBytes);
         largestBytes = (int) Math.min(RecordLog.CHUNK_BYTES / 4, log.capacityBytes() / LARGEST_SHARE);
-        words = new long[tableSize(log.capacityBytes() / BYTES_PER_WORD)];
+        int wanted = tableSize(log.capacityBytes() / BYTES_PER_WORD);
+        words = new long[Integer.highestOneBit(Math.clamp(indexBytes / Long.BYTES, WAYS, wanted))];
     }
 
     private static int tableSize(long wanted) {

@@ -6,13 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ObjectCacheTest {
 
     private static final long SMALL = 2L * RecordLog.CHUNK_BYTES;
 
-    private final ObjectCache cache = new ObjectCache(SMALL);
+    private final ObjectCache cache = new ObjectCache(SMALL, SMALL);
 
     @Test
     void whatWasPutIsThere() {
@@ -117,7 +118,7 @@ class ObjectCacheTest {
 
     @Test
     void whatIsUsedStaysWhileOthersPassThrough() {
-        ObjectCache larger = new ObjectCache(8L * RecordLog.CHUNK_BYTES);
+        ObjectCache larger = new ObjectCache(8L * RecordLog.CHUNK_BYTES, SMALL);
         larger.put(key(1), value(1));
         byte[] other = new byte[4_000];
         for (int i = 0; i < 40_000; i++) {
@@ -131,7 +132,7 @@ class ObjectCacheTest {
 
     @Test
     void memoryIsTakenAsItFillsAndNeverAboveTheLimit() {
-        ObjectCache larger = new ObjectCache(8L * RecordLog.CHUNK_BYTES);
+        ObjectCache larger = new ObjectCache(8L * RecordLog.CHUNK_BYTES, SMALL);
         assertThat(larger.sizeBytes()).isEqualTo(RecordLog.CHUNK_BYTES);
 
         byte[] other = new byte[4_000];
@@ -140,6 +141,17 @@ class ObjectCacheTest {
         }
 
         assertThat(larger.sizeBytes()).isEqualTo(8L * RecordLog.CHUNK_BYTES);
+    }
+
+    @Test
+    void theHashTableStaysWithinItsShareOfTheHeap() {
+        ObjectCache narrow = new ObjectCache(SMALL, 100 * Long.BYTES);
+        for (int i = 0; i < 1_000; i++) {
+            narrow.put(key(i), value(i));
+        }
+
+        assertThat(IntStream.range(0, 1_000).filter(i -> narrow.get(key(i)) != null))
+                .hasSize(64);
     }
 
     /** Compares the cache with a map: it may have evicted a key, but never returns an outdated value. */
@@ -152,7 +164,7 @@ class ObjectCacheTest {
 
     private static void agreesWithAMap(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        ObjectCache cache = new ObjectCache(SMALL);
+        ObjectCache cache = new ObjectCache(SMALL, SMALL);
         Map<Integer, byte[]> map = new HashMap<>();
         int shown = 0;
         for (int i = 0; i < 200_000; i++) {
