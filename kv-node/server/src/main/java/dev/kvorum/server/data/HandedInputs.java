@@ -1,6 +1,5 @@
 package dev.kvorum.server.data;
 
-import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.ReplicationInput.Received;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
@@ -8,10 +7,9 @@ import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.node.data.LoopInput;
-import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.shard.memory.Charges;
 import dev.kvorum.server.memory.Allowance;
+import dev.kvorum.server.peer.LostReplies;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class HandedInputs {
 
     private static final int MAX_OVERDRAW_FACTOR = 3;
-    private static final ClientReply LOST =
-            ClientReply.Failed.unknown(ErrorCode.OVERLOADED, "this node has no memory for the reply");
 
     private record Handed(LoopInput input, long bytes) {}
 
@@ -50,11 +46,10 @@ final class HandedInputs {
             work.add(bytes);
             queue.add(new Handed(input, bytes));
         } else if (input instanceof LoopInput.Answer answer) {
-            queue.add(new Handed(new LoopInput.Answer(answer.requestId(), LOST), 0));
+            queue.add(new Handed(new LoopInput.Answer(answer.requestId(), LostReplies.ERROR), 0));
         } else if (input instanceof LoopInput.ForLane(Received received, long handedMs)
-                && (message instanceof Forwarded || message instanceof LeaderMessage.Unconfirmed)) {
-            var failed = new Received(
-                    received.from(), new Forwarded(received.message().id(), LOST));
+                && LostReplies.inPlaceOf(received.message()) instanceof Forwarded refusal) {
+            var failed = new Received(received.from(), refusal);
             queue.add(new Handed(new LoopInput.ForLane(failed, handedMs), 0));
         } else if (input instanceof LoopInput.ForLane(Received received, long _)
                 && (message instanceof WriteReplica || message instanceof HashedWrite)) {

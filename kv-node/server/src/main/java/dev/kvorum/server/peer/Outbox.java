@@ -3,6 +3,7 @@ package dev.kvorum.server.peer;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.shard.memory.Charges;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
@@ -22,10 +23,17 @@ public final class Outbox {
     /** A larger frame leaves at once. Frames have a limit, and a writer keeps the buffer of its largest frame. */
     private static final int FRAME_BYTES = 256 << 10;
 
+    /**
+     * A link that is full still takes so many bytes of small messages. Without them, a burst of large values would cost
+     * other requests their answers.
+     */
+    private static final int RESERVE_BYTES = 128 << 10;
+
     private static final class Waiting {
         final PeerLink link;
         FrameWriter frame = new FrameWriter();
         boolean due;
+        int reserveUsedBytes;
 
         Waiting(PeerLink link) {
             this.link = link;
@@ -77,12 +85,38 @@ public final class Outbox {
         return waiting == null ? 0 : waiting.link.waitingBytes();
     }
 
-    /** Returns false if the message is dropped. */
+    /** Returns false if the message is dropped. A client is then told so, if the message was its reply. */
     public boolean send(NodeId to, ReplicationMessage message) {
         Waiting waiting = peers.get(to);
-        if (waiting == null || !waiting.link.takes(waiting.frame.sizeBytes(), allowance)) {
+        if (waiting == null) {
             return false;
         }
+        if (waiting.link.takes(waiting.frame.sizeBytes(), allowance)) {
+            waiting.reserveUsedBytes = 0;
+        } else if (!takeReserve(waiting, message)) {
+            waiting.link.onDropped();
+            ReplicationMessage refusal = LostReplies.inPlaceOf(message);
+            if (refusal != null && takeReserve(waiting, refusal)) {
+                add(waiting, refusal);
+            }
+            return false;
+        }
+        add(waiting, message);
+        return true;
+    }
+
+    private static boolean takeReserve(Waiting waiting, ReplicationMessage message) {
+        if (waiting.reserveUsedBytes >= RESERVE_BYTES || message.valueBytes() > Charges.FREE_BYTES) {
+            return false;
+        }
+        FrameWriter alone = new FrameWriter();
+        alone.add(message);
+        boolean isSmall = alone.sizeBytes() <= 2 * Charges.FREE_BYTES;
+        waiting.reserveUsedBytes += isSmall ? alone.sizeBytes() : 0;
+        return isSmall;
+    }
+
+    private void add(Waiting waiting, ReplicationMessage message) {
         if (!waiting.due) {
             waiting.due = true;
             flushSoon();
@@ -93,7 +127,6 @@ public final class Outbox {
             write(waiting);
             waiting.frame = new FrameWriter();
         }
-        return true;
     }
 
     /** Runs the task at the end of this turn, so that its messages join the turn's frames. */

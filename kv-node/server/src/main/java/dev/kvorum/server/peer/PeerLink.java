@@ -203,7 +203,7 @@ public final class PeerLink {
     // ---- writing, on any thread
 
     /**
-     * Whether the send buffer for this peer has room for another message. If not, the message is counted as dropped. A
+     * Whether the send buffer for this peer has room for another message. A
      * connection takes at most as much as it leaves of the allowance, so a peer that stalls cannot starve the others.
      *
      * @param gatheredBytes the size of the messages that the caller has collected for this peer but not written yet
@@ -211,11 +211,11 @@ public final class PeerLink {
      */
     boolean takes(int gatheredBytes, Allowance all) {
         long leftBytes = all.mostBytes() - all.usedBytes();
-        if (waitingBytes.get() + gatheredBytes > Math.clamp(leftBytes, LEAST_WAITING_BYTES, MOST_WAITING_BYTES)) {
-            dropped.incrementAndGet();
-            return false;
-        }
-        return true;
+        return waitingBytes.get() + gatheredBytes <= Math.clamp(leftBytes, LEAST_WAITING_BYTES, MOST_WAITING_BYTES);
+    }
+
+    void onDropped() {
+        dropped.incrementAndGet();
     }
 
     /**

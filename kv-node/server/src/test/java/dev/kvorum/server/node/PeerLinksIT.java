@@ -13,6 +13,8 @@ import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.node.link.Handshake;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
@@ -31,6 +33,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -107,6 +110,24 @@ class PeerLinksIT {
 
         assertThat(usedBytes[0]).isBetween(allowance.mostBytes() / 4, allowance.mostBytes() / 2 + (256 << 10));
         LoopbackNodes.awaitTrue("all is given back", () -> allowance.usedBytes() == 0);
+    }
+
+    @Test
+    void aFullLinkTakesSmallMessagesAndAnErrorInPlaceOfALargeReply() throws Exception {
+        assertThat(told.poll(SOON_S, TimeUnit.SECONDS)).isEqualTo("opened");
+        var large =
+                new ReplicationMessage.Forwarded(7, ClientReply.Failed.unknown(ErrorCode.TIMEOUT, "x".repeat(10_000)));
+        List<Boolean> taken = new ArrayList<>();
+        onContext(() -> {
+            for (int replies : new int[] {1, 3_000}) {
+                for (int dropped = 0; dropped < replies; ) {
+                    dropped += outbox.send(PEER, large) ? 0 : 1;
+                }
+                taken.add(outbox.send(PEER, new ReplicationMessage.Probe(1, Standing.VOTING, Pace.STEADY, 0)));
+            }
+        });
+
+        assertThat(taken).as("the errors have used up the reserve").containsExactly(true, false);
     }
 
     @Test
