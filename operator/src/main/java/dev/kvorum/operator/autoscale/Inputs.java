@@ -28,7 +28,7 @@ public record Inputs(
         return String.format(
                 Locale.ROOT,
                 "%.0f ops/s, CPU %.0f%%, disk %.0f%%, p99 %.0f ms, queues %d KiB%s;"
-                        + " load for %.1f nodes in %d s, peak %.1f",
+                        + " the load will need %.1f nodes in %d s, its recent peak needed %.1f",
                 ops,
                 cpuPercent,
                 storagePercent,

@@ -9,13 +9,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The journal in the status of a KVCluster: the last 20 actions of the operator and changes of a condition's status or
- * reason.
+ * reason. Changes that have the same message share a line.
  */
 public final class Journal {
 
@@ -27,12 +29,21 @@ public final class Journal {
     static List<String> next(
             @Nullable KVClusterStatus before, List<Condition> conditions, List<Deed> deeds, Instant now) {
         var lines = new ArrayList<>(before == null ? List.of() : before.journal());
-        news(before, conditions, deeds).forEach(news -> lines.add(line(news, now)));
+        deeds.forEach(deed -> lines.add(line(deed.reason().word(), deed.text(), now)));
+        var byMessage = new LinkedHashMap<String, List<Condition>>();
+        conditions.stream()
+                .filter(condition -> isNews(before, condition))
+                .filter(condition ->
+                        deeds.stream().noneMatch(deed -> deed.text().equals(condition.message())))
+                .forEach(condition -> byMessage
+                        .computeIfAbsent(condition.message(), _ -> new ArrayList<>())
+                        .add(condition));
+        byMessage.forEach((message, same) -> lines.add(line(reason(same), states(same) + ": " + message, now)));
         return lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size());
     }
 
     /**
-     * What to report as Kubernetes Events and in the journal: first what the operator did in this pass, then the
+     * What to report as Kubernetes Events: first what the operator did in this pass, then the
      * conditions that changed since the last status.
      */
     public static List<News> news(@Nullable KVClusterStatus before, List<Condition> conditions, List<Deed> deeds) {
@@ -44,9 +55,7 @@ public final class Journal {
         Stream<News> changed = conditions.stream()
                 .filter(condition -> isNews(before, condition))
                 .map(condition -> new News(
-                        condition.reason(),
-                        condition.type() + " is " + condition.status() + ": " + condition.message(),
-                        tone(condition)));
+                        condition.reason(), states(List.of(condition)) + ": " + condition.message(), tone(condition)));
         return Stream.concat(done, changed).toList();
     }
 
@@ -76,8 +85,23 @@ public final class Journal {
         return bad && !condition.reason().equals(Reason.ASLEEP.word()) ? News.Tone.WARNING : News.Tone.NORMAL;
     }
 
-    private static String line(News news, Instant now) {
-        return limited(now.truncatedTo(ChronoUnit.SECONDS) + " " + news.reason() + ": " + news.text());
+    /** The reason of Ready says the least about the cause. */
+    private static String reason(List<Condition> same) {
+        return same.stream()
+                .filter(condition -> !condition.type().equals("Ready"))
+                .findFirst()
+                .orElse(same.getFirst())
+                .reason();
+    }
+
+    private static String states(List<Condition> conditions) {
+        return conditions.stream()
+                .map(condition -> condition.type() + " is " + condition.status())
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String line(String reason, String text, Instant now) {
+        return limited(now.truncatedTo(ChronoUnit.SECONDS) + " " + reason + ": " + text);
     }
 
     /** Cuts a line of the journal to the limit in bytes, without splitting a character. */

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.kvorum.operator.status;
+
+import org.jspecify.annotations.NullMarked;
