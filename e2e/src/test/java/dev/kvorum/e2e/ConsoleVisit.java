@@ -58,7 +58,11 @@ final class ConsoleVisit implements AutoCloseable {
         browser.awaitText("#node-list", nodes);
         browser.awaitText("main", "6 of 6 nodes answered", "First replica");
         turnTo("autoscaler");
-        browser.awaitText("#decisions", "It wants 6 nodes", "OpsHigh");
+        browser.awaitText("#plot .mark", "6 nodes: requests");
+        browser.awaitText("#conditions", "Not RingStable");
+        browser.awaitText("#events", "Wants 6 nodes", "OpsHigh");
+        turnTo("users");
+        browser.awaitText("main", "No users");
         turnTo("backups");
         browser.awaitText("main", "No backups");
         String key = URLEncoder.encode(Base64.getEncoder().encodeToString(KEY.getBytes(UTF_8)), UTF_8);

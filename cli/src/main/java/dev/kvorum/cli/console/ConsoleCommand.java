@@ -1,6 +1,7 @@
 package dev.kvorum.cli.console;
 
 import dev.kvorum.cli.frame.ClusterCommand;
+import dev.kvorum.cli.kube.OperatorPort;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.output.MisuseException;
@@ -18,13 +19,20 @@ public final class ConsoleCommand extends ClusterCommand implements Runnable {
     @Option(names = "--port", paramLabel = "PORT", description = "On 127.0.0.1; by default a free one.")
     int port;
 
+    @Option(
+            names = "--operator-namespace",
+            paramLabel = "NAME",
+            description = "For the history of the load. Default: kvorum-system.")
+    String operatorNamespace = OperatorPort.USUAL_NAMESPACE;
+
     @Override
     public void run() {
         if (port < 0 || port > 65_535) {
             throw new MisuseException("--port must be from 0 to 65535");
         }
         var access = mayWrite ? ConsoleServer.Access.WRITE : ConsoleServer.Access.READ;
-        try (var server = new ConsoleServer(port, access, new Relay(connection(), access)::answer)) {
+        try (var relay = new Relay(connection(), access, operatorNamespace);
+                var server = new ConsoleServer(port, access, relay::answer)) {
             terminal().show(Json.object().put("address", server.address()), _ -> server.address());
             terminal().note("Open this address in a browser, and keep it to yourself. Ctrl-C ends the console.");
             Thread.currentThread().join();

@@ -20,8 +20,11 @@ sealed interface Question {
     /** The KVCluster. */
     record Resource() implements Question {}
 
-    /** The autoscaler's Events. */
-    record Decisions() implements Question {}
+    /** The KVCluster's Events. */
+    record Events() implements Question {}
+
+    /** What the operator remembers of the load of the KVCluster with this uid. */
+    record History(String uid) implements Question {}
 
     /** A document of the HTTP door. */
     record Listing(String path) implements Question {}
@@ -37,11 +40,12 @@ sealed interface Question {
         return Optional.ofNullable(
                 switch (name) {
                     case "about" -> new About();
-                    case "ring", "members", "transitions", "jobs", "backups" -> new Admin(name);
+                    case "ring", "members", "transitions", "jobs", "backups", "users" -> new Admin(name);
                     case "changes" -> new Admin("ring/changes");
                     case "stats" -> new Stats(parameter(query, "node", ".+"));
                     case "resource" -> new Resource();
-                    case "decisions" -> new Decisions();
+                    case "events" -> new Events();
+                    case "history" -> new History(parameter(query, "uid", "[\\w-]+"));
                     case "buckets" -> new Listing("/v1/buckets");
                     case "keys" -> keys(query);
                     case "key" -> key(query);

@@ -7,23 +7,26 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.cli.connection.Answer;
 import dev.kvorum.cli.connection.Connection;
 import dev.kvorum.cli.connection.Request;
-import dev.kvorum.cli.kube.Kind;
+import dev.kvorum.cli.kube.OperatorPort;
 import dev.kvorum.cli.kube.Resources;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.output.MisuseException;
 import java.util.List;
+import java.util.Optional;
 
 /** Gets the answers to the pages' questions. Any thread may call. */
-final class Relay {
+final class Relay implements AutoCloseable {
 
     private final Connection connection;
     private final ConsoleServer.Access access;
+    private final Optional<OperatorPort> operator;
     private volatile List<String> nodes = List.of();
 
-    Relay(Connection connection, ConsoleServer.Access access) {
+    Relay(Connection connection, ConsoleServer.Access access, String operatorNamespace) {
         this.connection = connection;
         this.access = access;
+        this.operator = connection.resources().map(resources -> new OperatorPort(resources, operatorNamespace));
     }
 
     Reply answer(Question question) {
@@ -33,7 +36,8 @@ final class Relay {
                 case Question.Admin(String path) -> reply(connection.send(Request.admin("GET", path)));
                 case Question.Stats(String node) -> stats(node);
                 case Question.Resource() -> reply(resources().cluster());
-                case Question.Decisions() -> reply(decisions());
+                case Question.Events() -> reply(events());
+                case Question.History(String uid) -> history(uid);
                 case Question.Listing(String path) -> reply(connection.send(Request.door("GET", path)));
                 case Question.Batch(String path, String body) ->
                     reply(connection.send(Request.door("POST", path).body("application/json", body.getBytes(UTF_8))));
@@ -68,12 +72,21 @@ final class Relay {
                 : Reply.refusal(404, "No such node runs.");
     }
 
-    private JsonNode decisions() {
+    private JsonNode events() {
         ObjectNode list = Json.object();
-        resources().list(Kind.EVENTS).stream()
-                .filter(event -> Json.text(event, "reason").equals("AutoscalerDecided"))
-                .forEach(list.putArray("items")::add);
+        list.putArray("items").addAll(resources().events());
         return list;
+    }
+
+    private Reply history(String uid) {
+        return operator.flatMap(port -> port.get("/history/" + uid))
+                .map(document -> Reply.json(200, document))
+                .orElse(Reply.refusal(404, "The operator has no samples of this cluster."));
+    }
+
+    @Override
+    public void close() {
+        operator.ifPresent(OperatorPort::close);
     }
 
     private Resources resources() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Calls to a Kubernetes API server. They block, and throw a {@link FailedException} if the server refuses. */
 public interface KubeApi {
@@ -22,4 +23,7 @@ public interface KubeApi {
     void patch(Kind kind, String namespace, String name, JsonNode patch);
 
     Tunnel forward(String namespace, String pod, List<Integer> ports) throws IOException;
+
+    /** The operator's HTTP port on 127.0.0.1, if the operator is a process of this machine instead of a pod. */
+    OptionalInt localOperatorPort() throws IOException;
 }

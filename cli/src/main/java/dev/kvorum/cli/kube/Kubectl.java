@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -80,6 +81,11 @@ public record Kubectl(List<String> program) implements KubeApi {
         words.addAll(List.of("port-forward", "--namespace=" + namespace, "--address=127.0.0.1", "pod/" + pod));
         ports.forEach(port -> words.add(":" + port));
         return Tunnel.open(words, ports.size());
+    }
+
+    @Override
+    public OptionalInt localOperatorPort() {
+        return OptionalInt.empty();
     }
 
     private Said run(String input, String... arguments) {

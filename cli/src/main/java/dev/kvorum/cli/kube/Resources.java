@@ -75,6 +75,12 @@ public record Resources(KubeApi api, String namespace, String name) {
         };
     }
 
+    /** The Events about the KVCluster, and about earlier ones of its name. */
+    public List<JsonNode> events() {
+        return items(Kind.EVENTS.path(namespace)
+                + "?fieldSelector=involvedObject.kind%3DKVCluster,involvedObject.name%3D" + Kind.checked(name));
+    }
+
     /** Whether {@code spec.cluster} of the object is this cluster. */
     public boolean isNamedBy(JsonNode object) {
         JsonNode cluster = object.at("/spec/cluster");

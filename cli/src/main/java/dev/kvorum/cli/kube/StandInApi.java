@@ -11,10 +11,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The API of a checkout's local cluster, over plain HTTP, so that {@code ./kvorum} works without kubectl. */
 public final class StandInApi implements KubeApi {
@@ -56,6 +58,15 @@ public final class StandInApi implements KubeApi {
     @Override
     public Tunnel forward(String namespace, String pod, List<Integer> ports) throws IOException {
         throw new IOException("it has no address on this machine");
+    }
+
+    @Override
+    public OptionalInt localOperatorPort() throws IOException {
+        try {
+            return OptionalInt.of(Integer.parseInt(Files.readString(portFile.resolveSibling("operator-port"))));
+        } catch (NoSuchFileException | NumberFormatException e) {
+            throw new IOException("it has not started", e);
+        }
     }
 
     private HttpResponse<String> send(String method, String path, String body) {

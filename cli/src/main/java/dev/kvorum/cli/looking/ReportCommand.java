@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.cli.frame.ClusterCommand;
+import dev.kvorum.cli.kube.OperatorPort;
 import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.output.Text;
 import java.io.IOException;
@@ -27,7 +28,7 @@ public final class ReportCommand extends ClusterCommand implements Callable<Inte
             Path.of("kvorum-report-" + Text.moment(System.currentTimeMillis()).replaceAll("[-:]", "") + ".zip");
 
     @Option(names = "--operator-namespace", paramLabel = "NAME", description = "For its logs. Default: kvorum-system.")
-    String operatorNamespace = "kvorum-system";
+    String operatorNamespace = OperatorPort.USUAL_NAMESPACE;
 
     @Override
     public Integer call() throws IOException {

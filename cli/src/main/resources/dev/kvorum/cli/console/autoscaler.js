@@ -1,71 +1,94 @@
-// The page "Autoscaler": its settings and decisions, beside all that the operator has done lately.
+// The page "Autoscaler": the present load, its history with the decisions, and the KVCluster's conditions and events.
 
 import {ask} from './api.js';
-import {badge, card, empty, facts, html, problem, quiet, tile, tiles} from './dom.js';
-import {count, duration, when} from './format.js';
+import {badge, card, empty, html, link, problem, quiet, tile} from './dom.js';
+import {count, duration, plural, when} from './format.js';
+import {LOADS, readHistory, targetOf} from './history.js';
+import {OBSTACLES, plot} from './plot.js';
+import {conditionsCard, decisionOf, eventsCard} from './status.js';
 
-const DECIDED = 'AutoscalerDecided';
-const DECISIONS_SHOWN = 20;
-const MODES = {Auto: 'it sets the size', Recommend: 'it only advises', Off: 'spec.replicas sets the size'};
+const RANGES = new Map([['5 min', 5], ['15 min', 15], ['1 h', 60], ['6 h', 360], ['24 h', 1440]]);
+const MINUTE_MS = 60_000;
 
-function journalEntry(line) {
-  const [, time, reason, text] = line.match(/^(\S+) (\w+): (.*)$/s) ?? [line, null, '', line];
-  return {time, reason, text};
+function modeTile({mode = 'Off', minReplicas = 1, maxReplicas}) {
+  const limits = maxReplicas ? `${minReplicas} to ${plural(maxReplicas, 'node')}` : `${minReplicas} or more nodes`;
+  return tile('Mode', mode, mode === 'Off' ? 'spec.replicas sets the size' : limits);
 }
 
-const timeline = entries => html('ol.timeline', entries.map(({time, title, text, tone = 'plain'}) =>
-  html(`li.${tone}`, html('div.head', html('strong.row', title), quiet(when(time))), html('p.quiet', text))));
-
-function decision({time, text}) {
-  const [, wish, reason, why] = text.match(/^(.*?)\. (\w+): (.*)$/s) ?? [text, 'decided', '', text];
-  const tone = /High|Low|Limits/.test(reason) ? 'busy' : /Hot|Maximum|^No/.test(reason) ? 'warn' : 'plain';
-  return {time, title: [`It ${wish}`, badge(reason, tone)], text: why, tone};
+function nodesTile({readyReplicas = 0, replicas = 0, phase}, current) {
+  return tile('Nodes ready', `${readyReplicas} of ${replicas}`,
+    current?.silent ? `${current.silent} silent` : phase, current?.silent ? 'bad' : '');
 }
 
-/** Events end after an hour or so, and the journal after 20 lines. Either may know more than the other. */
-function decisionsCard(uid, journal, events) {
-  const announced = events.items.filter(event => event.involvedObject.uid === uid)
-    .map(event => ({time: event.lastTimestamp ?? event.metadata.creationTimestamp, text: event.message}));
-  const further = journal.filter(entry =>
-    entry.reason === DECIDED && !announced.some(event => event.text.startsWith(entry.text)));
-  const all = [...announced, ...further].sort((a, b) => new Date(b.time) - new Date(a.time));
-  return card('decisions', 'Decisions', 'newest first',
-    events.failure && problem(`Events cannot be read, so decisions may be missing: ${events.failure}`),
-    all.length
-      ? timeline(all.slice(0, DECISIONS_SHOWN).map(decision))
-      : empty('No recent decisions', 'The autoscaler decides while spec.autoscaling.mode is Auto or Recommend.'));
+function loadTile(load, targets, current) {
+  const figure = current?.[load.key];
+  const setting = targets[load.field];
+  const target = current && targetOf(load, current);
+  const isAbove = figure != null && target != null && figure > target;
+  const note = setting == null ? 'no target'
+    : target == null && load.key === 'ops' ? `target ${count(setting)} a node`
+    : `target ${load.text(target ?? setting)}`;
+  return tile(load.title, figure == null ? '–' : load.text(figure), isAbove ? `above ${note}` : note,
+    isAbove ? 'warn' : '');
 }
 
-function targetsCard({targets = {}, scaleUp, scaleDown}, latest) {
-  return card('targets', 'Targets', 'the one that needs most nodes decides', facts(
-    targets.opsPerNode && ['Requests', `${count(targets.opsPerNode)} a second for each node`],
-    targets.cpuUtilization && ['Processor', `${targets.cpuUtilization} %`],
-    targets.storageUtilization && ['Storage', `${targets.storageUtilization} %`],
-    targets.p99Milliseconds && ['p99', `${targets.p99Milliseconds} ms`],
-    scaleUp && ['Grows after', duration(scaleUp.stabilizationSeconds)],
-    scaleDown && ['Shrinks after', duration(scaleDown.stabilizationSeconds)],
-    latest && ['Last decision', latest.reason]));
+/** The present decision in a sentence. Its figures are left out, because they are those of its first moment. */
+function verdict({mode = 'Off'}, latest) {
+  if (mode === 'Off') return 'Autoscaling is off';
+  if (!latest) return 'The autoscaler has not decided yet';
+  const {reason, why} = decisionOf(latest.reason ?? '');
+  return [
+    `${mode === 'Auto' ? 'Wants' : 'Recommends'} ${plural(latest.targetReplicas, 'node')} `,
+    badge(reason, reason in OBSTACLES ? 'warn' : /High|Low|Limits|Resizing/.test(reason) ? 'busy' : ''), ' ',
+    html('span.quiet.why', `${why} · decided `, when(latest.since)),
+  ];
+}
+
+/** The shortest range that shows the last hour and the last change of size, but no time before the first sample. */
+function usualMinutes(points) {
+  const age = point => point ? (Date.now() - point.fromMs) / MINUTE_MS : 0;
+  const changed = points.findLast((point, place) => place && point.wanted !== points[place - 1].wanted);
+  const range = [...RANGES.values()].find(minutes => minutes >= Math.max(60, 1.2 * age(changed))) ?? Infinity;
+  return Math.max(2, Math.min(range, age(points[0])));
+}
+
+function withoutPoints({error}) {
+  if (!error) return empty('', 'Asking the operator …');
+  return error.status === 404
+    ? empty('No samples yet', 'They begin once the nodes form a cluster. An operator before 0.3.0 keeps none.')
+    : empty('The operator’s history cannot be read', html('span', `${error.message}. `),
+      'The console needs to list pods and forward ports in the operator’s namespace (--operator-namespace).');
+}
+
+function historyCard(autoscaling, latest, history, parameters) {
+  const {mode = 'Off', targets = {}, maxReplicas, scaleUp, scaleDown} = autoscaling;
+  const {points, current, error} = history;
+  const minutes = [...RANGES.values()].find(range => range === +parameters.get('minutes')) ?? usualMinutes(points);
+  const hasTarget = load => targets[load.field] != null;
+  const loads = LOADS.filter(load =>
+    load.key === 'ops' || hasTarget(load) || load.key === 'cpu' && !LOADS.some(hasTarget));
+  const ranges = html('nav.ranges', [...RANGES].map(([title, range]) =>
+    html('a', {href: link('autoscaler', {minutes: range}), 'aria-current': range === minutes && 'true'}, title)));
+  if (!points.length) return card('history', verdict(autoscaling, latest), '', withoutPoints(history));
+  return card('history', verdict(autoscaling, latest), ranges,
+    !current && problem(['The last sample was taken ', when(points.at(-1).untilMs), '. ', error?.message]),
+    plot(history, minutes * MINUTE_MS, loads, mode === 'Off' ? undefined : maxReplicas),
+    mode !== 'Off' && scaleUp && scaleDown && quiet(`It grows after ${duration(scaleUp.stabilizationSeconds)} of load`
+      + ` near a target, and shrinks after ${duration(scaleDown.stabilizationSeconds)} of low load.`));
 }
 
 export async function autoscalerPage(parameters, about) {
   if (!about.kubernetes) {
     return empty('The autoscaler is part of the operator', 'Start the console through a kubeconfig to see it.');
   }
-  const [{metadata, spec, status = {}}, events] =
-    await Promise.all([ask('resource'), ask('decisions').catch(error => ({items: [], failure: error.message}))]);
-  const {mode = 'Off', minReplicas, maxReplicas} = spec.autoscaling ?? {};
-  const journal = (status.journal ?? []).map(journalEntry).reverse();
-  const latest = status.autoscaler;
+  const listing = ask('events').catch(error => ({items: [], failure: error.message}));
+  const resource = await ask('resource');
+  const {metadata, spec: {autoscaling = {}}, status = {}} = resource;
+  const [history, events] = await Promise.all([readHistory(metadata.uid), listing]);
   return [
-    tiles(
-      tile('Mode', mode, MODES[mode]),
-      tile('Nodes that serve', `${status.readyReplicas ?? 0} of ${status.replicas ?? 0}`, status.phase),
-      tile('Nodes wanted', count(latest?.targetReplicas), latest ? ['decided ', when(latest.since)] : 'no decision'),
-      tile('Limits', maxReplicas ? `${minReplicas ?? 1} to ${maxReplicas}` : '–', maxReplicas ? 'nodes' : 'none set')),
-    html('div.columns',
-      html('div.stack', mode !== 'Off' && targetsCard(spec.autoscaling, latest),
-        decisionsCard(metadata.uid, journal, events)),
-      card('journal', 'The operator’s journal', 'newest first',
-        timeline(journal.map(entry => ({...entry, title: entry.reason}))))),
+    html('div.tiles.figures', modeTile(autoscaling), nodesTile(status, history.current),
+      LOADS.map(load => loadTile(load, autoscaling.targets ?? {}, history.current))),
+    historyCard(autoscaling, status.autoscaler, history, parameters),
+    html('div.columns.aside', conditionsCard(resource), eventsCard(resource, events)),
   ];
 }

@@ -26,6 +26,10 @@ async function stored(jobs) {
   return listing;
 }
 
+/** The operator names a job KIND/NAME/UID after its resource, and a scheduled rehearsal after the one before. */
+const nameOf = ({name}) =>
+  name?.replace(/^kv(?:backup|restore)\/(.*)\/.*/s, '$1').replace(/^scheduled\/.*/s, 'scheduled');
+
 const phase = ({phase}) => badge(phase, TONES[phase]);
 
 function summary({lastCompleted, lastRehearsal}, {backups}) {
@@ -41,7 +45,7 @@ function summary({lastCompleted, lastRehearsal}, {backups}) {
 
 function jobEntry(job) {
   const isRunning = job.phase === 'running';
-  const figures = [job.name, plural(job.keys, 'key'), size(job.bytes), job.note,
+  const figures = [nameOf(job), plural(job.keys, 'key'), size(job.bytes), job.note,
     job.secondsLeft != null && `about ${duration(job.secondsLeft)} left`];
   return html(`li.${TONES[job.phase] ?? 'plain'}`,
     html('div.head', html('strong.row', job.kind, phase(job)), quiet(when(job.askedAtMs))),
@@ -54,9 +58,11 @@ function storeContent({backups, error}) {
   if (error) return problem(error.message);
   if (!backups) return empty('', 'Reading the backup store …');
   if (!backups.length) return empty('No backups', 'The backup store is empty.');
+  const newest = backups.slice(-BACKUPS_SHOWN).reverse();
   return [
-    table(['Backup', 'Cluster', 'Kind', 'State', '>Objects', '>Size'], backups.slice(-BACKUPS_SHOWN).reverse().map(backup =>
-      [html('span.key', {title: backup.name}, backup.id),
+    table(['Backup', 'Taken', 'Cluster', 'Kind', 'State', '>Objects', '>Size'], newest.map(backup =>
+      [html('div.named', {tabindex: 0}, nameOf(backup) || backup.id, html('span.key.quiet', backup.id)),
+        when(backup.beganAtMs),
         html('span', {title: backup.clusterId}, backup.clusterName ?? backup.clusterId.slice(0, 8)),
         backup.parent ? quiet('incremental') : 'full', phase(backup),
         count(backup.keys), size(backup.bytes)])),
@@ -77,6 +83,6 @@ export async function backupsPage() {
       card('jobs', 'Jobs', 'newest first', work.jobs.length
         ? html('ol.timeline', work.jobs.toReversed().map(jobEntry))
         : empty('No jobs yet', 'Backups, rehearsals and restores show here.')),
-      card('stored', 'In the backup store', 'newest first', storeContent(store))),
+      card('stored', 'In the backup store', 'newest first; choose a name to see its id', storeContent(store))),
   ];
 }

@@ -7,6 +7,7 @@ import {backupsPage} from './backups.js';
 import {keysPage} from './keys.js';
 import {nodesPage} from './nodes.js';
 import {ringPage} from './ring.js';
+import {usersPage} from './users.js';
 
 const RETRY_MS = 3000;
 const PAGES = [
@@ -14,6 +15,7 @@ const PAGES = [
   {name: 'nodes', title: 'Nodes', draw: nodesPage, everyMs: 2000},
   {name: 'autoscaler', title: 'Autoscaler', draw: autoscalerPage, everyMs: 4000},
   {name: 'backups', title: 'Backups', draw: backupsPage, everyMs: 3000},
+  {name: 'users', title: 'Users', draw: usersPage, everyMs: 10_000},
   {name: 'keys', title: 'Keys', draw: keysPage},
 ];
 

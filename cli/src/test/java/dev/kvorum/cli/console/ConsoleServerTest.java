@@ -72,6 +72,7 @@ class ConsoleServerTest {
     void parametersStayParameters() throws IOException {
         try (var console = start(Access.READ)) {
             assertThat(call(console, "GET /api/keys?bucket=..%2Fring")).startsWith("400");
+            assertThat(call(console, "GET /api/history?uid=..%2Fmetrics")).startsWith("400");
             assertThat(call(console, "GET /api/key?bucket=b&key=YQ%22%7D")).startsWith("400");
             assertThat(call(console, "GET /api/keys?bucket=b&prefix=a+%2B%26r%0A&w=1"))
                     .startsWith("200");

@@ -7,6 +7,7 @@ import dev.kvorum.operator.autoscale.NodeLoad;
 import dev.kvorum.operator.autoscale.Policy;
 import dev.kvorum.operator.autoscale.Sample;
 import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.history.Histories;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeAdminException;
@@ -42,6 +43,7 @@ public class LoadPoller {
     final DiskPoller disks;
 
     private final NodeAdmin admin;
+    private final Histories histories = new Histories();
     private final Map<ClusterRef, Watched> watched = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("ask-load-", 0).factory());
@@ -86,6 +88,10 @@ public class LoadPoller {
         });
     }
 
+    public Histories histories() {
+        return histories;
+    }
+
     @PreDestroy
     public void stop() {
         threads.shutdownNow();
@@ -99,19 +105,27 @@ public class LoadPoller {
      */
     public void tick(long nowMs, Executor executor, Consumer<ClusterRef> wake) {
         tickedAtMs = nowMs;
+        histories.tick(nowMs);
         homes.tick(nowMs, executor, wake);
         disks.tick(nowMs, executor, wake);
         watched.values().removeIf(cluster -> nowMs - cluster.watchedAtMs > FORGOTTEN_AFTER_MS);
         watched.forEach((name, cluster) -> {
             if (cluster.isDue(nowMs)) {
                 cluster.dueAtMs = Long.MAX_VALUE;
-                executor.execute(() -> decide(cluster, nowMs, () -> wake.accept(name)));
+                executor.execute(() -> decide(name, cluster, nowMs, () -> wake.accept(name)));
             }
         });
     }
 
     void watch(ClusterRef name, Task task) {
-        Watched cluster = watched.computeIfAbsent(name, first -> new Watched(task, tickedAtMs));
+        // While autoscaling is off, samples serve only the history. Switching it on begins a new look-back.
+        Watched cluster = watched.compute(
+                name,
+                (_, known) -> known == null
+                                || known.task.situation().isOff()
+                                        != task.situation().isOff()
+                        ? new Watched(task, tickedAtMs)
+                        : known);
         cluster.task = task;
         cluster.watchedAtMs = tickedAtMs;
     }
@@ -124,12 +138,15 @@ public class LoadPoller {
         return Optional.ofNullable(watched.get(name)).flatMap(cluster -> cluster.decision);
     }
 
-    private void decide(Watched cluster, long nowMs, Runnable wake) {
+    private void decide(ClusterRef name, Watched cluster, long nowMs, Runnable wake) {
         Task task = cluster.task;
         Policy policy = task.situation().policy();
         try {
-            Decision decision = cluster.autoscaler.decide(nowMs, sample(task, nowMs), policy);
-            if (cluster.decision.filter(decision::agreesWith).isEmpty()) {
+            Sample sample = sample(task, nowMs);
+            Decision decision = cluster.autoscaler.decide(nowMs, sample, policy);
+            histories.add(name.uid(), sample, task.situation().needed(), decision, policy.spec());
+            if (!task.situation().isOff()
+                    && cluster.decision.filter(decision::agreesWith).isEmpty()) {
                 cluster.decision = Optional.of(decision);
                 wake.run();
             }
@@ -177,7 +194,7 @@ public class LoadPoller {
          * decision. Before that, a sample would still show the former cluster size, and could undo the decision.
          */
         boolean isDue(long nowMs) {
-            return nowMs >= dueAtMs && task.told().equals(decision);
+            return nowMs >= dueAtMs && (task.situation().isOff() || task.told().equals(decision));
         }
     }
 }

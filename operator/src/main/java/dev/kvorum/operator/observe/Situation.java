@@ -1,5 +1,6 @@
 package dev.kvorum.operator.observe;
 
+import dev.kvorum.crds.spec.Autoscaling;
 import dev.kvorum.operator.autoscale.Activity;
 import dev.kvorum.operator.autoscale.Policy;
 import java.util.List;
@@ -11,6 +12,11 @@ import java.util.List;
  * @param needed the pods that must all report their load before the autoscaler trusts a sample
  */
 public record Situation(Policy policy, int replicas, Activity activity, List<String> needed) {
+
+    /** Whether autoscaling is off, so that the load is sampled only for its history. */
+    boolean isOff() {
+        return policy.spec().mode() == Autoscaling.Mode.OFF;
+    }
 
     public Situation whileVolumesGrow() {
         return new Situation(policy.whileVolumesGrow(), replicas, activity, needed);

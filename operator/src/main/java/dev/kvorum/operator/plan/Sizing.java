@@ -64,8 +64,8 @@ final class Sizing {
     }
 
     /**
-     * Tells the autoscaler the cluster's size, and whether a resize or repair is running; empty if autoscaling is off
-     * or the size is unknown. During a resize the autoscaler is given the target size, which it can then only raise. If
+     * Tells the autoscaler the cluster's size, and whether a resize or repair is running; empty if the
+     * size is unknown. During a resize the autoscaler is given the target size, which it can then only raise. If
      * the resize is held up, for example by a quota, it is given the present size instead. It then decides freely, and
      * can withdraw the resize when the load changes.
      */
@@ -73,9 +73,7 @@ final class Sizing {
         boolean knowsSize =
                 seen.leader().isPresent() || seen.advice().autoscaler().isPresent();
         var roster = new Roster(seen);
-        if (seen.spec().autoscaling().mode() == Autoscaling.Mode.OFF
-                || roster.owners().isEmpty()
-                || !knowsSize) {
+        if (roster.owners().isEmpty() || !knowsSize) {
             return Optional.empty();
         }
         boolean isHeldUp = seen.leader().isPresent() && findings.stream().anyMatch(Sizing::holdsUp);

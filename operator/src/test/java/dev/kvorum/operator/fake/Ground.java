@@ -344,6 +344,11 @@ public final class Ground {
         return wakes.get();
     }
 
+    /** What the operator would tell the console about the load. */
+    public JsonNode history() {
+        return load.histories().document(cluster().getMetadata().getUid()).orElseThrow();
+    }
+
     public void restartOperator() {
         loop = operator();
     }

@@ -122,6 +122,9 @@ final class Layers {
 
     static final ArchRule VERTX_STAYS_IN_ITS_SHELLS = noClasses()
             .that(not(resideInAnyPackage(SERVER, CLIENT, BENCHMARKS, E2E)))
+            // A route on the HTTP server of Quarkus is written against that server's own Vert.x.
+            .and()
+            .doNotHaveFullyQualifiedName("dev.kvorum.operator.reconcile.HistoryRoute")
             .should()
             .dependOnClassesThat(resideInAnyPackage("io.vertx..", "io.netty.."))
             .because("the store's Vert.x 5 and the Vert.x 4 of Quarkus must never share a class path")

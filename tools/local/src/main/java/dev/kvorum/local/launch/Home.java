@@ -40,6 +40,11 @@ record Home(Path checkout) {
         return state().resolve("port");
     }
 
+    /** Holds the operator's HTTP port, from which the console reads the history of the load. */
+    Path operatorPortFile() {
+        return state().resolve("operator-port");
+    }
+
     Path standInLog() {
         return layout().logs().resolve("stand-in.log");
     }

@@ -64,6 +64,7 @@ final class OperatorProcess implements AutoCloseable {
         command.addAll(home.layout().nameFlags());
         command.addAll(arguments);
         Files.createDirectories(home.operatorLog().getParent());
+        Files.writeString(home.operatorPortFile(), Integer.toString(port));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(home.state().toFile())
                 .redirectInput(new File("/dev/null"))

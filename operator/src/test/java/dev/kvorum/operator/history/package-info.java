@@ -1,0 +1,4 @@
+@NullMarked
+package dev.kvorum.operator.history;
+
+import org.jspecify.annotations.NullMarked;
