@@ -2,6 +2,7 @@ package dev.kvorum.sim;
 
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
@@ -82,11 +83,20 @@ final class Recovery {
 
     private void awaitWholeCluster(WildClocks clocks, Convergence unread) {
         until("the authority comes to rest", MEMBERS_STEP_US, world.authority()::areAtRest);
+        if (world.healing().has(Feature.SLOW_START)) {
+            until("all slow starts have ended", MEMBERS_STEP_US, this::areSteady);
+        }
         until("all nodes go by the true time (I17)", clocks::areFollowed);
         unread.awaitCleanDisks(checker);
         if (world.authority().latest().voters().size() > 1 && dice.chance(30)) {
             recoverByForce(dice.pick(world.nodes()));
         }
+    }
+
+    private boolean areSteady() {
+        return world.nodes().stream()
+                .flatMap(node -> node.machines().stream())
+                .allMatch(machine -> machine.outlook().isSteady());
     }
 
     /**

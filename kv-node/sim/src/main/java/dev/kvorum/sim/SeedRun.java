@@ -39,6 +39,7 @@ import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.Witness;
 import dev.kvorum.sim.world.World;
 import dev.kvorum.sim.world.WorldSettings;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,14 +72,22 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final @Nullable Backups backups;
 
     SeedRun(long seed, Scenario scenario, WorldSettings.Flaws flaws, Trail trail) {
+        this(seed, scenario, flaws, trail, UnaryOperator.identity());
+    }
+
+    /** A run whose drawn settings a test adjusts. */
+    SeedRun(long seed, Scenario scenario, WorldSettings.Flaws flaws, Trail trail, UnaryOperator<RunSettings> adjust) {
         Luck luck = Luck.of(seed);
         this.trail = trail;
         nothingFails = scenario == Scenario.MOVES || scenario == Scenario.SCALE;
         Scenario drawn = scenario.ofSeed(seed, flaws);
-        settings = Draw.of(drawn, flaws, luck.settings());
+        settings = adjust.apply(Draw.of(drawn, flaws, luck.settings()));
 
         boolean takesBackups = scenario.takesBackups(seed, flaws);
         Healing healing = healing(drawn, luck.settings());
+        if (seed % 3 == 1) {
+            healing = healing.withSlowStart();
+        }
         world = new World(settings.world(), takesBackups ? healing.withBackups() : healing, luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
@@ -189,6 +198,10 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     int count(Event event) {
         return world.count(event);
+    }
+
+    World world() {
+        return world;
     }
 
     RunSettings settings() {

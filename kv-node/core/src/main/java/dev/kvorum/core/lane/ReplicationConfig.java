@@ -12,7 +12,32 @@ package dev.kvorum.core.lane;
  * @param maxOperations how many requests may be in progress before further ones are refused as overloaded
  */
 public record ReplicationConfig(
-        int hedgeAfterMs, int holdMs, int rememberedKeys, int maxOperations, RepairLimits repair) {
+        int hedgeAfterMs,
+        int holdMs,
+        int rememberedKeys,
+        int maxOperations,
+        RepairLimits repair,
+        SlowStartLimits slowStart) {
+
+    /**
+     * How fast a lane of a new process takes on work. It counts its clients' requests in windows of {@link #WINDOW_MS}.
+     *
+     * @param windowsPerStep how many busy windows a step of the slow start lasts
+     * @param busyRequests from how many requests on a window is busy; those that the lane serves as a replica count too
+     */
+    public record SlowStartLimits(int windowsPerStep, int busyRequests) {
+
+        public static final int WINDOW_MS = 200;
+
+        /** Ten seconds under load, in which the JIT compiler does most of its work. Busy means 40 requests a second. */
+        public static final SlowStartLimits STANDARD = new SlowStartLimits(7, 8);
+
+        public SlowStartLimits {
+            if (windowsPerStep < 1 || busyRequests < 1) {
+                throw new IllegalArgumentException("the limits of a slow start must be positive");
+            }
+        }
+    }
 
     public ReplicationConfig {
         if (hedgeAfterMs < 1 || holdMs < 0 || maxOperations < 1) {
@@ -25,15 +50,15 @@ public record ReplicationConfig(
 
     /** The limits for production. */
     public static ReplicationConfig standard() {
-        return new ReplicationConfig(50, 200, 1 << 17, 8_192, RepairLimits.STANDARD);
+        return new ReplicationConfig(50, 200, 1 << 17, 8_192, RepairLimits.STANDARD, SlowStartLimits.STANDARD);
     }
 
     public ReplicationConfig with(RepairLimits limits) {
-        return new ReplicationConfig(hedgeAfterMs, holdMs, rememberedKeys, maxOperations, limits);
+        return new ReplicationConfig(hedgeAfterMs, holdMs, rememberedKeys, maxOperations, limits, slowStart);
     }
 
     public ReplicationConfig rememberingAtMost(long keys) {
         int fitting = Integer.highestOneBit(Math.clamp(keys, 2, rememberedKeys));
-        return new ReplicationConfig(hedgeAfterMs, holdMs, fitting, maxOperations, repair);
+        return new ReplicationConfig(hedgeAfterMs, holdMs, fitting, maxOperations, repair, slowStart);
     }
 }

@@ -16,7 +16,7 @@ public interface ShardOutlook {
     /** How many complete replicas of this shard are live, this node included. */
     int liveReplicas(int shard);
 
-    /** Whether this node is steady. Until it is, other replicas are preferred as homes. */
+    /** Whether this node is steady and past its slow start. Until then, other replicas keep some of its homes. */
     boolean isSteady();
 
     /** How many requests this process has coordinated as the shard's home. */

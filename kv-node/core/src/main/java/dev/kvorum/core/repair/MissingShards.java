@@ -44,7 +44,7 @@ public final class MissingShards {
      */
     private final TreeMap<Integer, Long> rebuilt = new TreeMap<>();
 
-    /** Those of them whose report waits for a journal. */
+    /** Those of them whose report waits for a journal, or for this node to get warmer. */
     private final TreeMap<Integer, Long> unreported = new TreeMap<>();
 
     private boolean merging;
@@ -131,11 +131,19 @@ public final class MissingShards {
             int shard = next.getKey();
             if (next.getValue() != here.entry(shard).epoch()) {
                 unreported.remove(shard);
-            } else if (!leading.lacksJournal(shard)) {
+            } else if (!leading.lacksJournal(shard) && isAdmitted(shard)) {
                 unreported.remove(shard);
                 here.emit(new ReplicationEffect.Rebuilt(shard, next.getValue()));
             }
         }
+    }
+
+    /** Only a move may wait for the slow start, and only while the shard has all its replicas without it. */
+    private boolean isAdmitted(int shard) {
+        Row row = here.table().row(shard);
+        return row.predecessorOf(here.self) == null
+                || here.liveReplicas(shard) < here.ring().factor()
+                || here.admitsArrival(shard);
     }
 
     private void endIfMerged() {

@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
@@ -302,8 +303,9 @@ final class Gathers {
     }
 
     /**
-     * The best replica that was not asked yet. In order, prefers this node, nodes that answer probes, steady nodes, and
-     * nodes in this node's zone. Among equals, takes the one with the fewest unanswered reads from this node.
+     * The best replica that was not asked yet. In order, prefers this node, nodes that answer probes, steady nodes,
+     * those that {@linkplain Pace#takes take} the shard, and nodes in this node's zone. Among equals, takes the one
+     * with the fewest unanswered reads from this node.
      */
     private @Nullable NodeId nextCandidate(Gather gather) {
         List<NodeId> voters = voters(gather.shard);
@@ -312,7 +314,7 @@ final class Gathers {
         }
         NodeId best = null;
         for (NodeId replica : voters) {
-            if (isCandidate(gather, replica) && (best == null || isBetter(replica, best))) {
+            if (isCandidate(gather, replica) && (best == null || isBetter(gather.shard, replica, best))) {
                 best = replica;
             }
         }
@@ -336,15 +338,20 @@ final class Gathers {
                 : here.view().isOpenVoting(replica);
     }
 
-    private boolean isBetter(NodeId one, NodeId other) {
+    private boolean isBetter(int shard, NodeId one, NodeId other) {
         if (one.equals(here.self) || other.equals(here.self)) {
             return one.equals(here.self);
         }
         if (here.view().isVoting(one) != here.view().isVoting(other)) {
             return here.view().isVoting(one);
         }
-        if (here.view().isSteady(one) != here.view().isSteady(other)) {
-            return here.view().isSteady(one);
+        Pace pace = here.view().pace(one);
+        Pace otherPace = here.view().pace(other);
+        if (pace.isSteady() != otherPace.isSteady()) {
+            return pace.isSteady();
+        }
+        if (pace.takes(shard) != otherPace.takes(shard)) {
+            return pace.takes(shard);
         }
         String own = here.table().zone(here.self);
         boolean oneNear = here.table().zone(one).equals(own);
@@ -365,7 +372,7 @@ final class Gathers {
         for (NodeId replica : voters(shard)) {
             if (here.view().isOpenVoting(replica)
                     && !except.contains(replica)
-                    && (best == null || isBetter(replica, best))) {
+                    && (best == null || isBetter(shard, replica, best))) {
                 best = replica;
             }
         }

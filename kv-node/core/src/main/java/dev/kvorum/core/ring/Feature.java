@@ -35,6 +35,8 @@ public enum Feature {
     FAIR_TURNS(12),
     /** A restore counts the keys that it has kept, and the authority notes why it wrote none. */
     RESTORE_NOTES(12),
+    /** A node tells its peers whether it is warm, and how many of its shards it takes after a restart. */
+    SLOW_START(12),
     /** A node tells its peers when its disk cannot even store a deletion. */
     EXHAUSTED_DISKS(12);
 

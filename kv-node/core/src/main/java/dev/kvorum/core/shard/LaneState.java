@@ -25,6 +25,7 @@ import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.shard.memory.Charges;
+import dev.kvorum.core.shard.slowstart.SlowStart;
 import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
@@ -54,6 +55,7 @@ public final class LaneState implements ShardOutlook, Host {
     public final SlotHashes hashes;
     public final Throttle throttle;
     public final FullDisks disks;
+    public final SlowStart slowStart;
     public final Explanations explanations;
 
     private final WarmUp warmUp = new WarmUp();
@@ -82,6 +84,7 @@ public final class LaneState implements ShardOutlook, Host {
         this.hashes = new SlotHashes(this, lane);
         this.throttle = new Throttle(Math.ceilDiv(config.repair().bytesPerSecond(), lane.lanes()));
         this.disks = new FullDisks(self);
+        this.slowStart = new SlowStart(config.slowStart());
         this.explanations = new Explanations(self, () -> nowMs * 1_000);
         this.random = random;
         this.session = random.nextLong();
@@ -112,6 +115,7 @@ public final class LaneState implements ShardOutlook, Host {
             trace(Event.STOOD_STILL, -1);
             fall();
         }
+        slowStart.step(stepNowMs, pace);
         findPace();
     }
 
@@ -130,6 +134,13 @@ public final class LaneState implements ShardOutlook, Host {
     private void findPace() {
         Pace former = pace;
         pace = warmUp.isSteady() && !disks.givesUpHomes(nowMs) ? Pace.STEADY : Pace.WARMING_UP;
+        if (pace == Pace.STEADY && table != null && standing != Standing.STARTING) {
+            if (table.has(Feature.SLOW_START)) {
+                pace = slowStart.pace(view.paces());
+            } else {
+                slowStart.skip();
+            }
+        }
         if (disks.isExhausted() && table != null && table.has(Feature.EXHAUSTED_DISKS)) {
             pace = Pace.EXHAUSTED;
         }
@@ -334,6 +345,8 @@ public final class LaneState implements ShardOutlook, Host {
     public void becomeView(LiveView next) {
         LiveView former = view;
         view = next;
+        slowStart.onPeersChanged(former.paces(), next.paces());
+        findPace();
         findHomes();
         for (int shard = lane.number(); hasRing() && shard < ring().shards(); shard += lane.lanes()) {
             if (homes.isSelf(shard) && hasReturned(entry(shard), former)) {
@@ -396,16 +409,23 @@ public final class LaneState implements ShardOutlook, Host {
 
     @Override
     public boolean isSteady() {
-        return warmUp.isSteady();
+        return warmUp.isSteady() && !slowStart.isRunning();
     }
 
-    private boolean isSteady(NodeId node) {
-        return node.equals(self) ? pace == Pace.STEADY : view.isSteady(node);
+    /** Whether a shard that a move has copied to this node may be reported now: see {@link SlowStart}. */
+    public boolean admitsArrival(int shard) {
+        int replicas = ring().shards() * ring().factor();
+        return slowStart.admitsArrival(shard, replicas / (ring().nodes().size() * lane.lanes()));
+    }
+
+    private Pace paceOf(NodeId node) {
+        return node.equals(self) ? pace : view.pace(node);
     }
 
     /**
      * The shard's home: the first complete replica that is live, in the order in which the ring lists them. Replicas
-     * that are warming up, or whose disk is full, are chosen only if there is no other. Null if there is none at all.
+     * that are warming up, whose disk is full, or whose slow start has not reached the shard are chosen only if there
+     * is no better one. Null if there is none at all.
      */
     @Override
     public @Nullable NodeId home(int shard) {
@@ -418,26 +438,20 @@ public final class LaneState implements ShardOutlook, Host {
         }
         for (int shard = lane.number(); shard < table.ring().shards(); shard += lane.lanes()) {
             Row row = table.row(shard);
-            homes.become(shard, firstOf(row.voters()));
+            homes.become(shard, firstOf(shard, row.voters()));
         }
     }
 
-    private @Nullable NodeId firstOf(List<NodeId> replicas) {
-        NodeId firstLive = null;
+    private @Nullable NodeId firstOf(int shard, List<NodeId> replicas) {
+        NodeId best = null;
         for (NodeId replica : replicas) {
-            boolean live = isLive(replica);
-            if (live && isSteady(replica)) {
-                return replica;
-            }
-            if (live && (firstLive == null || (isExhausted(firstLive) && !isExhausted(replica)))) {
-                firstLive = replica;
+            if (isLive(replica)
+                    && (best == null
+                            || paceOf(replica).rank(shard) > paceOf(best).rank(shard))) {
+                best = replica;
             }
         }
-        return firstLive;
-    }
-
-    private boolean isExhausted(NodeId node) {
-        return node.equals(self) ? pace == Pace.EXHAUSTED : view.exhausted().contains(node);
+        return best;
     }
 
     public Achieved achieved(List<NodeId> nodes, Durability durability, ShardEntry entry, Achieved.Repair repair) {

@@ -144,8 +144,8 @@ public final class Links {
     }
 
     /**
-     * Tells every peer at once when this node has finished its warm-up, or has to warm up again after a pause. Peers
-     * choose homes by that, so it goes out before any message that the current input causes.
+     * Tells every peer at once when this node's pace has changed. Peers choose homes by that, so it goes out before any
+     * message that the current input causes.
      */
     public void tellPace() {
         if (here.pace() != toldPace) {
@@ -173,10 +173,12 @@ public final class Links {
 
     public LiveView view() {
         changed = false;
+        SortedSet<NodeId> live = those(this::isLive);
+        TreeMap<NodeId, Pace> paces = new TreeMap<>();
+        live.forEach(node -> paces.put(node, peer(node).pace));
         return new LiveView(
-                those(this::isLive),
-                those(node -> isLive(node) && peer(node).pace == Pace.STEADY),
-                those(node -> isLive(node) && peer(node).pace == Pace.EXHAUSTED),
+                live,
+                paces,
                 those(node -> isLive(node) && here.votes(peer(node).standing)),
                 those(this::isOpen),
                 those(node -> isOpen(node) && here.votes(peer(node).standing)));

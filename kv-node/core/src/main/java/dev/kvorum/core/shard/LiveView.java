@@ -1,8 +1,11 @@
 package dev.kvorum.core.shard;
 
+import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.ring.NodeId;
 import java.util.Collections;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -11,8 +14,7 @@ import java.util.TreeSet;
  *
  * @param live nodes that can take writes and coordinate. Membership does not suspect them, their connection is open,
  *     they answer probes within 500 ms, and they report that they can serve
- * @param steady live nodes that have not recently started, paused or had a full disk; they are preferred as homes
- * @param exhausted live nodes whose disks cannot even store a deletion; they are the last choice as homes
+ * @param paces what each live node last said of its pace, by which homes and the replicas for reads are chosen
  * @param voting live nodes whose answers count towards a read quorum
  * @param open connected nodes that can serve, including those that leave probes unanswered. They are asked when the
  *     live ones do not suffice, because a node that is merely slow usually still answers before the deadline
@@ -20,20 +22,18 @@ import java.util.TreeSet;
  */
 public record LiveView(
         SortedSet<NodeId> live,
-        SortedSet<NodeId> steady,
-        SortedSet<NodeId> exhausted,
+        SortedMap<NodeId, Pace> paces,
         SortedSet<NodeId> voting,
         SortedSet<NodeId> open,
         SortedSet<NodeId> openVoting) {
 
     /** No other node is reachable. */
-    public static final LiveView ALONE = new LiveView(
-            new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    public static final LiveView ALONE =
+            new LiveView(new TreeSet<>(), new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
 
     public LiveView {
         live = Collections.unmodifiableSortedSet(new TreeSet<>(live));
-        steady = Collections.unmodifiableSortedSet(new TreeSet<>(steady));
-        exhausted = Collections.unmodifiableSortedSet(new TreeSet<>(exhausted));
+        paces = Collections.unmodifiableSortedMap(new TreeMap<>(paces));
         voting = Collections.unmodifiableSortedSet(new TreeSet<>(voting));
         open = Collections.unmodifiableSortedSet(new TreeSet<>(open));
         openVoting = Collections.unmodifiableSortedSet(new TreeSet<>(openVoting));
@@ -43,8 +43,9 @@ public record LiveView(
         return live.contains(node);
     }
 
-    public boolean isSteady(NodeId node) {
-        return steady.contains(node);
+    /** The node's pace. One that is not live counts as warming up. */
+    public Pace pace(NodeId node) {
+        return paces.getOrDefault(node, Pace.WARMING_UP);
     }
 
     /**

@@ -128,6 +128,12 @@ public record Healing(
         return new Healing(features, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, Feature.KNOWN_LEVEL);
     }
 
+    public Healing withSlowStart() {
+        EnumSet<Feature> more = features.clone();
+        more.add(Feature.SLOW_START);
+        return new Healing(more, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, Feature.KNOWN_LEVEL);
+    }
+
     EnumSet<Feature> featuresAt(long decision, long nowMs) {
         EnumSet<Feature> known = EnumSet.copyOf(features);
         known.removeIf(feature -> feature == Feature.STREAMS && decision < streamsFrom);

@@ -5,6 +5,7 @@ import dev.kvorum.core.authority.rules.VoterChoice;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.ConsensusConfig;
 import dev.kvorum.core.lane.ReplicationConfig;
+import dev.kvorum.core.lane.ReplicationConfig.SlowStartLimits;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.request.ClientReply;
@@ -38,6 +39,9 @@ public final class World {
     /** The answer that a client gets from a node that accepts no connections. */
     static final ClientReply REFUSED =
             ClientReply.Failed.notApplied(ErrorCode.STARTING, "the node does not accept connections");
+
+    /** Simulated clients are few, and runs are short. */
+    private static final SlowStartLimits SLOW_START = new SlowStartLimits(2, 1);
 
     private static final Ports PORTS = new Ports(8080, 6379, 7600, 7601, 9600);
 
@@ -251,7 +255,8 @@ public final class World {
                 standard.holdMs(),
                 settings.rememberedKeys(),
                 standard.maxOperations(),
-                healing.limits());
+                healing.limits(),
+                SLOW_START);
     }
 
     public int indexOf(NodeId id) {

@@ -89,6 +89,7 @@ final class MessageRouting {
                 || message instanceof Confirm
                 || message instanceof Forward) {
             here.throttle.onClientWork(here.nowMs());
+            here.slowStart.onClientWork();
         }
         takeMessage(from, message);
     }

@@ -279,6 +279,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     private void onSubmit(long requestId, ClientRequest request) {
         here.throttle.onClientWork(here.nowMs());
         coordinator.onSubmit(requestId, request);
+        here.slowStart.onClientWork();
     }
 
     private void onResumed(long id) {
@@ -422,6 +423,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
             return;
         }
         here.becomeView(view);
+        links.tellPace();
         claims.onChanged();
         coordinator.onViewChanged(former);
         watching.onViewChanged();
