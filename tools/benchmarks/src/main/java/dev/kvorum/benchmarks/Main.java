@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        subcommands = {LookUpCost.class, Demo.class},
+        subcommands = {Busy.class, ScaleOut.class, LookUpCost.class, Demo.class},
         description =
                 "Measures rates, percentiles and cost. Without --server it starts servers of its own and removes them.")
 public final class Main implements Callable<Integer> {

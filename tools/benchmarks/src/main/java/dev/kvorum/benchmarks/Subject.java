@@ -29,9 +29,9 @@ final class Subject {
     private static final String ETCD = "etcd";
     private static final List<String> TARGETS = List.of("kvorum", "redis", "redis-fsync", "etcd", "cassandra", VALKEY);
     private static final List<String> LIBRARIES = List.of("vertx-redis", "jedis", "jedis-pipeline");
-    private static final int LEAST_NODES = 3;
-    private static final int MOST_NODES = 30;
-    private static final int MOST_LOOPS = 64;
+    static final int LEAST_NODES = 3;
+    static final int MOST_NODES = 30;
+    static final int MOST_LOOPS = 64;
 
     @Option(
             names = "--target",
@@ -211,7 +211,7 @@ final class Subject {
         return KvorumCluster.start(shape(home()));
     }
 
-    private static Path home() {
+    static Path home() {
         return Path.of(System.getProperty("kvorum.home", "."));
     }
 

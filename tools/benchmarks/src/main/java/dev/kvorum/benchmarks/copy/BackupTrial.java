@@ -2,23 +2,19 @@ package dev.kvorum.benchmarks.copy;
 
 import dev.kvorum.benchmarks.dataset.Dataset;
 import dev.kvorum.benchmarks.dataset.Sweep;
+import dev.kvorum.benchmarks.servers.Backups;
 import dev.kvorum.benchmarks.servers.KvorumCluster;
 import dev.kvorum.benchmarks.servers.Pause;
 import dev.kvorum.benchmarks.servers.ProcessUsage;
-import dev.kvorum.keys.KeyFiles;
-import dev.kvorum.keys.Keys;
-import dev.kvorum.keys.Policy;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,7 +48,7 @@ final class BackupTrial {
      */
     boolean run(String keys) {
         long replicaBytes = cluster.withSavedData((saved, _) -> storedBytes(saved));
-        cluster.restore(Map.of("KV_NODE_KEYS", keys.isEmpty() ? ownKeys() : keys));
+        cluster.restore(Map.of("KV_NODE_KEYS", keys.isEmpty() ? Backups.temporaryStore(cluster) : keys));
         Traffic.Counts counts = full();
         double fullBytes = job.getLong("bytes");
         say(
@@ -69,15 +65,6 @@ final class BackupTrial {
         long lost = new Audit(cluster, ledger).lostOn(NODES) + counts.wrong();
         say("%d keys lost", lost);
         return lost == 0 && counts.failed() == 0;
-    }
-
-    private String ownKeys() {
-        Path directory = cluster.directory("backup-keys");
-        var files = new Keys(Policy.OPEN, new TreeMap<>(), null, List.of()).files();
-        files.put("backup.yaml", ("directory: " + cluster.directory("backups")).getBytes(StandardCharsets.UTF_8));
-        files.put("backup-key-current", new byte[32]);
-        KeyFiles.write(directory, files);
-        return directory.toString();
     }
 
     private Traffic.Counts full() {
@@ -99,13 +86,10 @@ final class BackupTrial {
 
     private void backUp(JsonObject order) {
         job = cluster.admin().send(0, "POST", "backups", order);
-        while (job.getValue("endedAtMs") == null) {
+        while (!Backups.isCompleted(job)) {
             Pause.of(LOOK);
             cluster.requireAlive();
             job = cluster.admin().get(0, "jobs/" + job.getString("id"));
-        }
-        if (!job.getString("phase").equals("completed")) {
-            throw new IllegalStateException("the backup did not complete: " + job);
         }
     }
 

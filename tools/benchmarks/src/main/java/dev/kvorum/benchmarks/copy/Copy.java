@@ -23,7 +23,7 @@ public enum Copy {
      * @param done replicas of shards that have arrived
      * @param all replicas that have to arrive
      */
-    record Progress(int done, int all, boolean isOver) {}
+    public record Progress(int done, int all, boolean isOver) {}
 
     static final int SHARDS = 256;
 
@@ -40,7 +40,7 @@ public enum Copy {
     }
 
     /** The nodes that receive the shards. The clients use those before them. */
-    List<Integer> targets() {
+    public List<Integer> targets() {
         return switch (this) {
             case REBUILD -> List.of(2);
             case MOVE -> List.of(3, 4, 5);
@@ -51,7 +51,7 @@ public enum Copy {
      * Starts the targets, and returns when the copy begins. The result asks the first node for the progress, and is
      * empty while that node does not answer or has not heard of the copy.
      */
-    Supplier<Optional<Progress>> begin(KvorumCluster cluster) {
+    public Supplier<Optional<Progress>> begin(KvorumCluster cluster) {
         return switch (this) {
             case REBUILD -> beginRebuild(cluster);
             case MOVE -> beginMove(cluster);
@@ -70,10 +70,14 @@ public enum Copy {
     }
 
     private Supplier<Optional<Progress>> beginMove(KvorumCluster cluster) {
-        KvorumAdmin admin = cluster.admin();
         cluster.join(targets());
+        return beginRingChange(cluster.admin(), targets().getLast() + 1);
+    }
+
+    /** Divides the shards among the first {@code size} nodes. The result is that of {@link #begin}. */
+    public static Supplier<Optional<Progress>> beginRingChange(KvorumAdmin admin, int size) {
         JsonArray nodes = new JsonArray();
-        for (int node = 0; node <= targets().getLast(); node++) {
+        for (int node = 0; node < size; node++) {
             nodes.add(JsonObject.of("name", KvorumCluster.name(node)));
         }
         JsonObject target = JsonObject.of("nodes", nodes);

@@ -26,6 +26,8 @@ public final class RespLink implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final byte[] GET = ascii("*2\r\n$3\r\nGET\r\n");
     private static final byte[] SET = ascii("*3\r\n$3\r\nSET\r\n");
+    private static final byte[] INCR = ascii("*2\r\n$4\r\nINCR\r\n");
+    private static final byte[] SELECT = ascii("*2\r\n$6\r\nSELECT\r\n");
     private static final byte[] END = ascii("\r\n");
 
     private final Socket socket;
@@ -39,6 +41,27 @@ public final class RespLink implements AutoCloseable {
         socket.setSoTimeout(TIMEOUT_MS);
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
         out = new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES);
+    }
+
+    /** Connects, and selects a database. */
+    public static RespLink to(SocketAddress server, int database) throws IOException {
+        RespLink link = new RespLink(server);
+        try {
+            if (database != 0) {
+                link.out.write(SELECT);
+                link.bulk(ascii(Integer.toString(database)));
+                link.reply();
+            }
+            return link;
+        } catch (IOException | ErrorReply failed) {
+            link.close();
+            throw new IOException("SELECT " + database + " failed: " + failed.getMessage(), failed);
+        }
+    }
+
+    public void increment(int key) throws IOException {
+        out.write(INCR);
+        bulk(Requests.key(key));
     }
 
     public void get(int key) throws IOException {

@@ -42,6 +42,7 @@ public final class Sweep {
     private static final Executor THREADS = task -> Thread.ofPlatform().daemon().start(task);
 
     private final String name;
+    private final int database;
     private final Command command;
     private final Listener listener;
     private final AtomicLong done = new AtomicLong();
@@ -50,7 +51,12 @@ public final class Sweep {
      * @param name for the lines that show the progress
      */
     public Sweep(String name, Command command, Listener listener) {
+        this(name, 0, command, listener);
+    }
+
+    public Sweep(String name, int database, Command command, Listener listener) {
         this.name = name;
+        this.database = database;
         this.command = command;
         this.listener = listener;
     }
@@ -83,7 +89,7 @@ public final class Sweep {
     }
 
     private void work(SocketAddress node, int[] keys, AtomicInteger next) {
-        try (RespLink link = new RespLink(node)) {
+        try (RespLink link = RespLink.to(node, database)) {
             int size = LEAST_PIPELINE;
             for (int from = next.getAndAdd(size); from < keys.length; from = next.getAndAdd(size)) {
                 int tries = insist(link, Arrays.copyOfRange(keys, from, Math.min(keys.length, from + size)));

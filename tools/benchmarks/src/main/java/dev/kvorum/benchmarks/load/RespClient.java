@@ -23,12 +23,18 @@ public final class RespClient implements Client {
     private final NetClient client;
     private final List<SocketAddress> servers;
     private final Entrance entrance;
+    private final int database;
 
     public RespClient(Vertx vertx, List<SocketAddress> servers) {
         this(vertx, servers, Entrance.OPEN);
     }
 
     public RespClient(Vertx vertx, List<SocketAddress> servers, Entrance entrance) {
+        this(vertx, servers, entrance, 0);
+    }
+
+    public RespClient(Vertx vertx, List<SocketAddress> servers, Entrance entrance, int database) {
+        this.database = database;
         this.vertx = vertx;
         this.client = vertx.createNetClient(entrance.sockets());
         this.servers = servers;
@@ -57,6 +63,15 @@ public final class RespClient implements Client {
     }
 
     Future<NetSocket> connect(int number) {
-        return client.connect(servers.get(number % servers.size())).compose(entrance::logIn);
+        return client.connect(servers.get(number % servers.size()))
+                .compose(entrance::logIn)
+                .compose(this::select);
+    }
+
+    private Future<NetSocket> select(NetSocket socket) {
+        String number = Integer.toString(database);
+        return database == 0
+                ? Future.succeededFuture(socket)
+                : Entrance.prepare(socket, "*2\r\n$6\r\nSELECT\r\n$" + number.length() + "\r\n" + number + "\r\n");
     }
 }

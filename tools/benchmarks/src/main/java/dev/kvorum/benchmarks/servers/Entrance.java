@@ -30,13 +30,15 @@ public record Entrance(String caPem, String password) {
 
     /** Logs a new RESP connection in. */
     public Future<NetSocket> logIn(NetSocket socket) {
-        if (isOpen()) {
-            return Future.succeededFuture(socket);
-        }
+        return isOpen() ? Future.succeededFuture(socket) : prepare(socket, auth(password));
+    }
+
+    /** Sends a command on a new RESP connection, and fails unless the reply is {@code OK}. */
+    public static Future<NetSocket> prepare(NetSocket socket, String command) {
         Promise<Buffer> answer = Promise.promise();
         socket.handler(RecordParser.newDelimited("\r\n", answer::tryComplete));
-        socket.closeHandler(closed -> answer.tryFail("a connection was closed during its login"));
-        socket.write(auth(password));
+        socket.closeHandler(closed -> answer.tryFail("a connection was closed before its first reply"));
+        socket.write(command);
         return answer.future()
                 .map(Buffer::toString)
                 .compose(line -> line.equals("+OK") ? Future.succeededFuture(socket) : Future.failedFuture(line));

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,11 @@ public final class KvorumCluster implements Servers {
         return start(shape, "127.8.0.", cluster -> cluster.foundIn("leader"));
     }
 
+    /** Like {@link #start(Shape)}, but with a bucket of each {@link BucketKind}, and a store for backups. */
+    public static KvorumCluster startMixed(Shape shape) {
+        return start(shape, "127.8.0.", KvorumCluster::foundMixed);
+    }
+
     /** Starts a cluster on other addresses than {@link #start(Shape)}, so that both can run at the same time. */
     public static KvorumCluster startSecond(Shape shape) {
         return start(shape, "127.8.4.", KvorumCluster::found);
@@ -96,11 +102,22 @@ public final class KvorumCluster implements Servers {
     }
 
     private KvorumCluster foundIn(String mode) {
+        return foundWith(List.of(KvorumAdmin.bucket(shape.read()).put("mode", mode)));
+    }
+
+    private KvorumCluster foundMixed() {
+        processes.killAtTheEnd();
+        settings = Map.of("KV_NODE_KEYS", Backups.temporaryStore(this));
+        foundWith(Stream.of(BucketKind.values()).map(BucketKind::document).toList());
+        IntStream.range(0, shape.nodes()).forEach(this::awaitSteady);
+        return this;
+    }
+
+    private KvorumCluster foundWith(List<JsonObject> buckets) {
         IntStream.range(0, shape.nodes()).forEach(this::startNode);
         List<JsonObject> nodes =
                 IntStream.range(0, shape.nodes()).mapToObj(this::awaitIdentity).toList();
-        document = document(nodes, shape.read());
-        document.getJsonArray("buckets").getJsonObject(0).put("mode", mode);
+        document = document(nodes, shape.read()).put("buckets", new JsonArray(buckets));
         IntStream.range(0, shape.nodes()).forEach(node -> admin.found(node, document));
         int level = FeatureLevel.knownTo(shape.jar());
         for (int node = 0; node < shape.nodes(); node++) {
@@ -213,7 +230,7 @@ public final class KvorumCluster implements Servers {
     /** Kills the node, deletes its data, and starts it again. Returns when it has its former place in the cluster. */
     public void replaceVolume(int node) {
         processes.kill(node);
-        processes.withFiles(all -> Directories.delete(all.resolve(NODES).resolve(name(node))));
+        deleteVolume(node);
         startNode(node);
         awaitIdentity(node);
         admin.found(node, document);
@@ -232,6 +249,24 @@ public final class KvorumCluster implements Servers {
             admin.send(node, "POST", "join", admin.get(0, "invitation"));
         }
         nodes.forEach(this::awaitSteady);
+    }
+
+    /** Drains, retires and stops all but the first {@code size} nodes. They must hold no shards. */
+    public void retireDownTo(int size) {
+        for (int node = pids().size() - 1; node >= size; node--) {
+            String id = admin.get(node, "node").getString("id");
+            admin.send(node, "POST", "drain", JsonObject.of());
+            admin.send(0, "POST", "nodes/" + id + "/retire", JsonObject.of());
+            processes.removeLast();
+            deleteVolume(node);
+        }
+    }
+
+    /** Stops the node with SIGTERM, on which it drains, and starts it again. Returns when it is steady. */
+    public void restart(int node) {
+        processes.stop(node);
+        startNode(node);
+        awaitSteady(node);
     }
 
     /** Fails with the log of a node whose process has ended. */
@@ -254,8 +289,12 @@ public final class KvorumCluster implements Servers {
         processes.close();
     }
 
-    private void awaitSteady(int node) {
+    public void awaitSteady(int node) {
         processes.await(node, patience(), () -> admin.isReady(node) && admin.isSteady(node));
+    }
+
+    private void deleteVolume(int node) {
+        processes.withFiles(all -> Directories.delete(all.resolve(NODES).resolve(name(node))));
     }
 
     private void startNode(int node) {

@@ -102,6 +102,19 @@ final class OwnProcesses implements Servers {
         processes.get(index).destroyForcibly().onExit().join();
     }
 
+    /** Sends the server SIGTERM, and waits for its end. */
+    void stop(int index) {
+        processes.get(index).destroy();
+        awaitEnd(processes.get(index));
+    }
+
+    /** Stops the last server, and forgets it. */
+    void removeLast() {
+        stop(processes.size() - 1);
+        processes.removeLast();
+        addresses.removeLast();
+    }
+
     /** Asks all servers to stop, waits for that, and forgets them. Their files stay. */
     void stopAll() {
         processes.forEach(Process::destroy);
