@@ -568,6 +568,7 @@ components:
         cpuSeconds: {type: number}
         operations: {type: object}
         readings: {type: object}
+        unservedPerSecond10s: {type: number}
         bytesPerSecond: {type: object, additionalProperties: {type: number}}
         queueBytes: {type: object, additionalProperties: {type: number}}
         disk: {type: object, additionalProperties: {type: number}}

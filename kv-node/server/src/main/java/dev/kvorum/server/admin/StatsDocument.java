@@ -68,6 +68,8 @@ final class StatsDocument {
         json.field("uptimeMs", (nowNs - startedNs) / 1_000_000);
         json.name("cpuSeconds").raw(cpuSeconds());
         operations(nowNs, json);
+        json.name("unservedPerSecond10s");
+        tenths(recent.unservedTenthsPerSecond(nowNs), json);
         json.name("bytesPerSecond").beginObject();
         json.field("read", recent.readPerSecond(nowNs));
         json.field("written", recent.writtenPerSecond(nowNs)).endObject();

@@ -95,6 +95,12 @@ public final class Recent {
         return tenths(now.requestsSince(before, verb), nowNs - before.atNs());
     }
 
+    /** Ten times the requests per second that ended with {@code overloaded} or {@code timeout}, over ten seconds. */
+    public long unservedTenthsPerSecond(long nowNs) {
+        Totals before = before(10, nowNs);
+        return tenths(metrics.totals(nowNs).unservedSince(before), nowNs - before.atNs());
+    }
+
     /** A latency percentile of the last 60 seconds, in microseconds. A {@code perMille} of 990 gives the p99. */
     public long perMilleUs(Verb verb, int perMille, long nowNs) {
         return metrics.totals(nowNs).perMilleUs(before(60, nowNs), verb, perMille);

@@ -2,6 +2,7 @@ package dev.kvorum.server.metrics;
 
 import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Capacity;
@@ -113,6 +114,7 @@ public final class RequestMeter {
     private static final int ACCEPTED = 1;
     private static final int HITS = 2;
     private static final int MISSES = 3;
+    private static final int UNSERVED = 4;
 
     private final String protocol;
     private final AtomicLongArray ends = new AtomicLongArray(Verb.values().length * ENDS);
@@ -121,7 +123,7 @@ public final class RequestMeter {
     private final AtomicLongArray refusals = new AtomicLongArray(1);
     private final AtomicLongArray connections = new AtomicLongArray(1);
     private final AtomicLongArray bytes = new AtomicLongArray(2);
-    private final AtomicLongArray counts = new AtomicLongArray(4);
+    private final AtomicLongArray counts = new AtomicLongArray(5);
     private final List<RequestMeter> all;
     private final Supplier<Capacity.Load> loadOfNode;
 
@@ -157,6 +159,10 @@ public final class RequestMeter {
         add(ends, verb * ENDS + End.of(reply).column, 1);
         add(buckets, verb * BUCKETS + bucketOf(tookNs), 1);
         add(sumsNs, verb, tookNs);
+        if (reply instanceof ClientReply.Failed failed
+                && (failed.code() == ErrorCode.OVERLOADED || failed.code() == ErrorCode.TIMEOUT)) {
+            add(counts, UNSERVED, 1);
+        }
         if (operation.plain() instanceof Operation.Put put) {
             add(bytes, WRITTEN, put.value().length);
         } else if (operation instanceof Operation.Append append) {
@@ -235,6 +241,11 @@ public final class RequestMeter {
 
     long sumNs(Verb verb) {
         return sumsNs.getOpaque(verb.row);
+    }
+
+    /** Requests that ended with {@code overloaded} or {@code timeout}. */
+    long unserved() {
+        return counts.getOpaque(UNSERVED);
     }
 
     long refusals() {

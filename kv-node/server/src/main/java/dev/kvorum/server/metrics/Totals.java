@@ -17,11 +17,13 @@ final class Totals {
     private final long[] buckets = new long[VERBS * BUCKETS];
     private final long read;
     private final long written;
+    private final long unserved;
 
     private Totals(List<RequestMeter> meters, long atNs) {
         this.atNs = atNs;
         this.read = meters.stream().mapToLong(RequestMeter::bytesRead).sum();
         this.written = meters.stream().mapToLong(RequestMeter::bytesWritten).sum();
+        this.unserved = meters.stream().mapToLong(RequestMeter::unserved).sum();
         for (RequestMeter meter : meters) {
             for (Verb verb : Verb.values()) {
                 add(meter, verb);
@@ -54,6 +56,10 @@ final class Totals {
     /** Bytes of values that clients wrote. */
     long bytesWritten() {
         return written;
+    }
+
+    long unservedSince(Totals before) {
+        return unserved - before.unserved;
     }
 
     Capacity.Load loadSince(Totals before) {

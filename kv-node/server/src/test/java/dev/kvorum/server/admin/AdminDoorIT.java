@@ -162,6 +162,7 @@ class AdminDoorIT {
         String idle = "{\"perSecond1s\":0.0,\"perSecond10s\":0.0,\"perSecond60s\":0.0,\"p50Us\":0,\"p99Us\":0}";
         assertThat(get("/admin/v1/stats").body())
                 .contains("\"operations\":{\"get\":" + idle + ",\"put\":" + idle + ",")
+                .contains("\"unservedPerSecond10s\":0.0,")
                 .contains("\"bytesPerSecond\":{\"read\":0,\"written\":0},\"queueBytes\":{\"committer\":4096},"
                         + "\"disk\":{\"volumeBytes\":0,\"usedBytes\":0,\"freeBytes\":0,\"liveDataBytes\":0,"
                         + "\"tableBytes\":0,\"reserveBytes\":0},"

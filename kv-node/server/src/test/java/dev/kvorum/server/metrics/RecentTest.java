@@ -70,6 +70,16 @@ class RecentTest {
     }
 
     @Test
+    void refusedAndTimedOutRequestsCountAsRequestsAndAsUnserved() {
+        read(70, 70_000);
+        for (ErrorCode code : List.of(ErrorCode.OVERLOADED, ErrorCode.TIMEOUT, ErrorCode.WRONG_KIND)) {
+            IntStream.range(0, 10).forEach(_ -> meter.finished(READ, ClientReply.Failed.notApplied(code, ""), 0, 1));
+        }
+        assertThat(recent.tenthsPerSecond(Verb.GET, 10, 10 * SECOND)).isEqualTo(100);
+        assertThat(recent.unservedTenthsPerSecond(10 * SECOND)).isEqualTo(20);
+    }
+
+    @Test
     void aYoungProcessTellsTheRateSinceItsStart() {
         read(40, 70_000);
         assertThat(recent.tenthsPerSecond(Verb.GET, 60, 4 * SECOND)).isEqualTo(100);
