@@ -9,6 +9,6 @@ public enum Activity {
     STEADY,
     /** The number of nodes is changing: new pods start, shards move, or emptied nodes are removed. */
     RESIZING,
-    /** A node rebuilds, or a rolling restart runs. Reported instead of {@link #RESIZING} if both apply. */
+    /** A node rebuilds or a rolling restart runs, and no node is down. It goes before {@link #RESIZING}. */
     REPAIRING
 }

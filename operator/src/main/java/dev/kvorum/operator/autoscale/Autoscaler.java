@@ -1,6 +1,7 @@
 package dev.kvorum.operator.autoscale;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -10,7 +11,8 @@ import java.util.stream.Stream;
  *
  * <p>It does not assume that a decision is carried out, but reads the cluster's size from later samples. So it works
  * alike whether it sets the size or only recommends one. A new instance removes no node until it has watched the load
- * for {@code scaleDown.stabilizationSeconds}. Not safe for use by several threads.
+ * for {@code scaleDown.stabilizationSeconds}. While nodes are silent it judges by the others, and only grows. Not safe
+ * for use by several threads.
  */
 public final class Autoscaler {
 
@@ -54,7 +56,8 @@ public final class Autoscaler {
             learn(nowMs, policy);
         }
         last = choose(nowMs, sample.activity(), policy);
-        return new Decision(last.replicas(), last.cause(), window.inputs(policy, resizes.leadMs()));
+        List<String> silent = sample.activity() == Activity.REPAIRING ? List.of() : window.silent();
+        return new Decision(last.replicas(), last.cause(), window.inputs(policy, resizes.leadMs()), silent);
     }
 
     private void follow(Sample sample) {
@@ -68,6 +71,9 @@ public final class Autoscaler {
     }
 
     private void learn(long nowMs, Policy policy) {
+        if (hasSilentNodes()) {
+            resizes.onSilence();
+        }
         if (isSlowUnderLoad(policy)) {
             slowAtMs = nowMs;
         } else if (window.staysFast(policy)) {
@@ -80,16 +86,21 @@ public final class Autoscaler {
     }
 
     private Choice choose(long nowMs, Activity activity, Policy policy) {
-        if (activity == Activity.REPAIRING) {
-            return hold(Cause.REPAIRING);
-        }
         boolean fresh = window.isFresh(nowMs, policy);
-        if (activity == Activity.RESIZING) {
+        if (activity != Activity.STEADY) {
+            // A resize that waits for a silent node may not end for hours, so it can be raised more than once.
+            boolean mayRaise = fresh && (hasSilentNodes() || !resizes.isRedirected());
             return forDemand(policy)
-                    .filter(choice -> fresh && !resizes.isRedirected() && choice.replicas() > replicas)
-                    .orElse(hold(Cause.RESIZING));
+                    .filter(choice -> mayRaise && choice.replicas() > replicas)
+                    .orElse(hold(activity == Activity.REPAIRING ? Cause.REPAIRING : Cause.RESIZING));
         }
-        return fresh ? chooseAtRest(nowMs, policy) : hold(Cause.SAMPLES_MISSING);
+        if (!fresh) {
+            return holdForSilenceOr(Cause.SAMPLES_MISSING);
+        }
+        Choice choice = chooseAtRest(nowMs, policy);
+        return choice.replicas() >= replicas || window.isComplete(nowMs, policy)
+                ? choice
+                : holdForSilenceOr(Cause.SAMPLES_MISSING);
     }
 
     private Choice chooseAtRest(long nowMs, Policy policy) {
@@ -103,7 +114,7 @@ public final class Autoscaler {
                 .or(() -> forHotShard(policy))
                 .or(() -> forLatency(policy))
                 .or(() -> forLowLoad(nowMs, policy))
-                .orElse(hold(Cause.STEADY));
+                .orElse(holdForSilenceOr(Cause.STEADY));
     }
 
     private Optional<Choice> forDemand(Policy policy) {
@@ -169,6 +180,14 @@ public final class Autoscaler {
     private Choice growTo(double nodes, Cause cause, Policy policy) {
         int more = Math.clamp(policy.wholeRounds(nodes), policy.min(), policy.max());
         return more > replicas ? new Choice(more, cause) : hold(Cause.AT_MAXIMUM);
+    }
+
+    private boolean hasSilentNodes() {
+        return !window.silent().isEmpty();
+    }
+
+    private Choice holdForSilenceOr(Cause cause) {
+        return hold(hasSilentNodes() ? Cause.NODE_SILENT : cause);
     }
 
     private Choice hold(Cause cause) {

@@ -9,6 +9,9 @@ import java.util.Map;
  * <p>The estimate is the request rate times the usual CPU cost of a request, capped at the measured CPU use. So more
  * requests raise the estimate at once. CPU use that rises without more requests, as in a compaction, raises it only if
  * it lasts.
+ *
+ * <p>Requests that were refused or timed out count with the same cost, and raise the cap in proportion. Otherwise
+ * saturated nodes would hide how many more are needed.
  */
 final class ClientCpu {
 
@@ -21,26 +24,31 @@ final class ClientCpu {
      */
     private static final double MOST_SECONDS_PER_REQUEST = 0.01;
 
+    /** Clients that retry at once multiply the refusals, so the estimate is at most this multiple of the CPU use. */
+    private static final double MAX_OVERLOAD = 2;
+
     private final Series costs = new Series();
     private Map<String, NodeLoad> before = Map.of();
     private double secondsPerRequest;
+    private double capCores;
 
-    /**
-     * Takes the next sample to which all nodes answered, and returns the estimated number of cores that serve clients.
-     */
+    /** Takes the next sample, and returns how many cores its nodes would need to serve all their requests. */
     double estimate(Sample sample) {
         double ops = sample.sum(NodeLoad::ops);
+        double served = Math.max(0, ops - sample.sum(NodeLoad::unserved));
         double measured = measuredCores(sample);
         before = sample.nodes();
-        if (Double.isNaN(measured)) {
-            return ops * secondsPerRequest;
+        if (Double.isNaN(measured) || ops == 0) {
+            return Math.min(ops * secondsPerRequest, Math.max(capCores, MAX_OVERLOAD * served * secondsPerRequest));
         }
-        if (sample.activity() == Activity.STEADY && ops > 0) {
-            double cost = Math.min(measured / ops, MOST_SECONDS_PER_REQUEST);
+        capCores = measured * Math.min(ops / served, MAX_OVERLOAD);
+        if (sample.activity() == Activity.STEADY) {
+            // Per served request, or a flood of cheap refusals would lower the usual cost for minutes.
+            double cost = Math.min(measured / Math.max(served, Double.MIN_NORMAL), MOST_SECONDS_PER_REQUEST);
             costs.add(sample.atMs(), cost, COST_SPAN_MS);
             secondsPerRequest = Math.min(cost, costs.quantile(0.25));
         }
-        return Math.min(measured, ops * secondsPerRequest);
+        return Math.min(capCores, ops * secondsPerRequest);
     }
 
     /**

@@ -21,13 +21,13 @@ final class Demand {
     private double rise;
 
     /**
-     * Records the load at one time. {@code divisible} is the fraction of it (0 to 1) that more nodes could share, which
-     * excludes the requests to a hot shard.
+     * Records the load at one time. Level and trend take it times {@code weight}, which leaves out the requests to a
+     * hot shard, and adds a share for silent nodes.
      */
-    void add(long atMs, double amount, double divisible, Policy policy, long leadMs) {
+    void add(long atMs, double amount, double weight, Policy policy, long leadMs) {
         long periodMs = Math.max(policy.upMs(), leadMs / 2);
-        recent.add(atMs, amount * divisible, policy.upMs());
-        trend.add(atMs, amount * divisible, 16 * periodMs);
+        recent.add(atMs, amount * weight, policy.upMs());
+        trend.add(atMs, amount * weight, 16 * periodMs);
         addToPeak(atMs, amount, policy);
         latest = amount;
         level = recent.quantile(0.5);
@@ -41,17 +41,14 @@ final class Demand {
         lookBack.add(atMs, amount, policy.lookBackMs());
     }
 
-    /**
-     * Called after a period in which not all nodes reported their load, so that the total load in it is unknown. Clears
-     * the history used for scaling up, and the one used for scaling down, each only if the gap is too long for it.
-     */
-    void skip(long gapMs, Policy policy) {
-        if (gapMs > Math.max(policy.freshMs(), policy.upMs() / 20)) {
-            recent.clear();
-        }
-        if (gapMs > Math.max(policy.freshMs(), policy.lookBackMs() / 20)) {
-            lookBack.clear();
-        }
+    /** Clears the history used for scaling up. */
+    void forgetLevel() {
+        recent.clear();
+    }
+
+    /** Clears the history used for scaling down. */
+    void forgetPeak() {
+        lookBack.clear();
     }
 
     double latest() {

@@ -3,9 +3,9 @@ package dev.kvorum.operator.autoscale;
 import java.util.Locale;
 
 /**
- * The load figures behind a decision of the autoscaler, as of the last sample to which all nodes answered.
+ * The load figures behind a decision of the autoscaler, as of the last sample to which most nodes answered.
  *
- * @param ops requests per second to the whole cluster
+ * @param ops requests per second to all nodes that answered
  * @param cpuPercent CPU that the average node spends on clients, as a percentage of {@code requests.cpu}
  * @param storagePercent live data of the average node, as a percentage of its volume
  * @param hotShard the shard that gets far more requests than the others; -1 if there is none

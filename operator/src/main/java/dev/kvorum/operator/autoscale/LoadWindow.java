@@ -13,8 +13,8 @@ final class LoadWindow {
     private static final int FRESH_SAMPLES = 3;
 
     /**
-     * Nodes report the p99 latency of the last minute. After a resize or a repair it is ignored for this long, because
-     * it still includes the slowdown from copying data.
+     * Nodes report the p99 latency of the last minute. After a resize, a repair or the failure of a node it is ignored
+     * for this long, because it still includes the slowdown from that.
      */
     private static final long P99_LAG_MS = 60_000;
 
@@ -23,23 +23,29 @@ final class LoadWindow {
     private final Demand storage = new Demand();
     private final Series p99 = new Series();
     private final ClientCpu clientCpu = new ClientCpu();
+    private final Silence silence = new Silence();
     private Skew skew = Skew.NONE;
-    private Sample complete = new Sample(0, 1, Activity.STEADY, Map.of(), 0);
+    private Sample usable = new Sample(0, 1, Activity.STEADY, Map.of(), List.of(), 0);
+    private int usableInARow;
     private int completeInARow;
+    private long completeAtMs = Long.MIN_VALUE;
     private long p99CountsFromMs = Long.MIN_VALUE;
 
-    void add(Sample sample, Policy policy, long leadMs) {
-        if (sample.activity() != Activity.STEADY) {
+    void add(Sample answered, Policy policy, long leadMs) {
+        Sample sample = silence.fill(answered, policy);
+        if (sample.activity() != Activity.STEADY || !sample.silent().equals(usable.silent())) {
             p99CountsFromMs = sample.atMs() + P99_LAG_MS;
         }
-        if (!isComplete(sample, policy)) {
+        if (!isUsable(sample, policy)) {
+            usableInARow = 0;
             completeInARow = 0;
             ops.addToPeak(sample.atMs(), sample.sum(NodeLoad::ops), policy);
             return;
         }
-        skip(complete.nodes().isEmpty() ? Long.MAX_VALUE : sample.atMs() - complete.atMs(), policy);
-        complete = sample;
-        completeInARow = Math.min(FRESH_SAMPLES, completeInARow + 1);
+        skip(usable.nodes().isEmpty() ? Long.MAX_VALUE : sample.atMs() - usable.atMs(), policy);
+        usable = sample;
+        usableInARow = Math.min(FRESH_SAMPLES, usableInARow + 1);
+        countComplete(answered, policy);
         addDemand(sample, policy, leadMs);
         p99.add(sample.atMs(), sample.p99Ms(), policy.upMs());
         if (sample.atMs() < p99CountsFromMs) {
@@ -47,24 +53,41 @@ final class LoadWindow {
         }
     }
 
-    private static boolean isComplete(Sample sample, Policy policy) {
+    /** A minority says too little about the others, and could not change the ring either. */
+    private static boolean isUsable(Sample sample, Policy policy) {
         boolean lacksCpu =
                 policy.spec().targets().cpuUtilization() != null && Double.isNaN(sample.sum(NodeLoad::cpuSeconds));
-        return sample.missing() == 0 && !sample.nodes().isEmpty() && !lacksCpu;
+        return sample.nodes().size() > sample.silent().size() && !lacksCpu;
     }
 
     private void skip(long gapMs, Policy policy) {
         if (gapMs > policy.freshMs()) {
-            completeInARow = 0;
+            usableInARow = 0;
             p99.clear();
-            List.of(ops, cpu, storage).forEach(demand -> demand.skip(gapMs, policy));
         }
+        if (gapMs > Math.max(policy.freshMs(), policy.upMs() / 20)) {
+            List.of(ops, cpu, storage).forEach(Demand::forgetLevel);
+        }
+    }
+
+    /** A silent node may have served a peak that nobody saw, so the look-back begins again after a long silence. */
+    private void countComplete(Sample answered, Policy policy) {
+        if (!answered.silent().isEmpty()) {
+            completeInARow = 0;
+            return;
+        }
+        if (completeAtMs < answered.atMs() - policy.longestGapMs()) {
+            List.of(ops, cpu, storage).forEach(Demand::forgetPeak);
+        }
+        completeAtMs = answered.atMs();
+        completeInARow = Math.min(FRESH_SAMPLES, completeInARow + 1);
     }
 
     private void addDemand(Sample sample, Policy policy, long leadMs) {
         skew = Skew.of(sample, policy.shards());
-        ops.add(sample.atMs(), sample.sum(NodeLoad::ops), skew.divisible(), policy, leadMs);
-        cpu.add(sample.atMs(), clientCpu.estimate(sample), skew.divisible(), policy, leadMs);
+        double weight = skew.divisible() * sample.extrapolation();
+        ops.add(sample.atMs(), sample.sum(NodeLoad::ops), weight, policy, leadMs);
+        cpu.add(sample.atMs(), clientCpu.estimate(sample), weight, policy, leadMs);
         // Keep the last storage figure during a resize or repair, which would distort it. A moving shard is stored on
         // one volume more than usual, and a shard under repair on one fewer.
         double volumes = sample.activity() == Activity.STEADY ? volumes(sample, policy) : storage.latest();
@@ -73,14 +96,24 @@ final class LoadWindow {
 
     /** One full node puts the cluster at its target, from which it grows, however empty the other nodes are. */
     private static double volumes(Sample sample, Policy policy) {
-        double volumes = sample.sum(NodeLoad::volumeShare);
+        double volumes = sample.sum(NodeLoad::volumeShare) * sample.extrapolation();
         Integer percent = policy.spec().targets().storageUtilization();
         boolean isAnyFull = sample.nodes().values().stream().anyMatch(node -> node.volumeShare() >= 1);
         return isAnyFull && percent != null ? Math.max(volumes, sample.replicas() * percent / 100.0) : volumes;
     }
 
+    /** Whether most nodes have answered the last samples. That is enough to add nodes. */
     boolean isFresh(long nowMs, Policy policy) {
-        return completeInARow == FRESH_SAMPLES && nowMs - complete.atMs() <= policy.freshMs();
+        return usableInARow == FRESH_SAMPLES && nowMs - usable.atMs() <= policy.freshMs();
+    }
+
+    /** Whether every node has answered the last samples, and none was silent lately. Removing nodes needs that. */
+    boolean isComplete(long nowMs, Policy policy) {
+        return completeInARow == FRESH_SAMPLES && silence.isOver(nowMs, policy);
+    }
+
+    List<String> silent() {
+        return silence.nodes();
     }
 
     Demand demand(Signal signal) {
@@ -120,13 +153,13 @@ final class LoadWindow {
     }
 
     Inputs inputs(Policy policy, long leadMs) {
-        int nodes = Math.max(1, complete.nodes().size());
+        int nodes = Math.max(1, usable.nodes().size());
         return new Inputs(
                 ops.latest(),
                 100 * cpu.latest() / policy.cpuCores() / nodes,
-                100 * storage.latest() / nodes,
-                complete.p99Ms(),
-                (long) complete.sum(NodeLoad::queueBytes),
+                100 * storage.latest() / usable.extrapolation() / nodes,
+                usable.p99Ms(),
+                (long) usable.sum(NodeLoad::queueBytes),
                 skew.hotShard(),
                 nodesFor(Demand::forecast, policy),
                 nodesFor(Demand::peak, policy),

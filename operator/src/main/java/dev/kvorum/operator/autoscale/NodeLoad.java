@@ -9,7 +9,8 @@ import java.util.function.ToDoubleFunction;
  * The load that one node reports. A request is counted by the node to which the client sent it, not by the replicas.
  *
  * @param cpuSeconds CPU time of the whole process since its start; NaN if the node's version does not report it
- * @param ops requests per second in the last ten seconds
+ * @param ops requests per second in the last ten seconds, however they ended
+ * @param unserved the part of {@code ops} that was refused as {@code overloaded} or timed out; 0 from an older node
  * @param minuteOps requests per second in the last minute
  * @param p99Ms p99 latency of the slowest kind of request in the last minute
  * @param volumeShare the fraction of their room that the table files take, from 0 to 1 for a full node
@@ -19,6 +20,7 @@ public record NodeLoad(
         long uptimeMs,
         double cpuSeconds,
         double ops,
+        double unserved,
         double minuteOps,
         double p99Ms,
         long queueBytes,
@@ -47,6 +49,7 @@ public record NodeLoad(
                 stats.path("uptimeMs").asLong(),
                 stats.path("cpuSeconds").asDouble(Double.NaN),
                 sum(operations, "perSecond10s"),
+                stats.path("unservedPerSecond10s").asDouble(),
                 minuteOps,
                 slowestMs(operations, minuteOps),
                 stats.path("queueBytes")

@@ -71,6 +71,11 @@ public record Policy(Autoscaling spec, int round, int fewest, int shards, double
         return Math.max(spec.scaleDown().stabilizationSeconds() * 1000L, 2 * sampleEveryMs());
     }
 
+    /** The longest time without a sample of every node after which the look-back still counts. */
+    long longestGapMs() {
+        return Math.max(freshMs(), lookBackMs() / 20);
+    }
+
     int wholeRounds(double nodes) {
         return (int) Math.ceil(Math.min(nodes, 1_000_000) / round) * round;
     }

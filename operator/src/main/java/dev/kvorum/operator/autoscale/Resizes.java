@@ -40,6 +40,11 @@ final class Resizes {
         }
     }
 
+    /** The running scale-up may wait for a silent node, so its time says nothing about the next one. */
+    void onSilence() {
+        growing = false;
+    }
+
     /**
      * How long the last scale-up took, from the request for more nodes until they held their shards. Five minutes are
      * assumed until one has been measured.

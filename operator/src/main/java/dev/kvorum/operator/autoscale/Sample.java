@@ -1,6 +1,7 @@
 package dev.kvorum.operator.autoscale;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
@@ -11,15 +12,29 @@ import java.util.function.ToDoubleFunction;
  * @param atMs the time of the sample, on a monotonic clock
  * @param replicas the cluster's number of nodes; from the start of a resize, its target number
  * @param nodes the answers, by the name of the node
- * @param missing how many nodes hold shards and did not answer
+ * @param silent the names of the nodes that hold shards and did not answer
+ * @param postponed how many of {@code replicas} get no shards until a node of their zone is back
  */
-public record Sample(long atMs, int replicas, Activity activity, Map<String, NodeLoad> nodes, int missing) {
+public record Sample(
+        long atMs, int replicas, Activity activity, Map<String, NodeLoad> nodes, List<String> silent, int postponed) {
 
     public Sample {
-        if (replicas < 1 || missing < 0) {
-            throw new IllegalArgumentException("a sample of " + replicas + " nodes, " + missing + " of them missing");
+        if (replicas < 1 || postponed < 0) {
+            throw new IllegalArgumentException(
+                    "a sample of " + replicas + " nodes, " + postponed + " of them postponed");
         }
         nodes = Collections.unmodifiableMap(new TreeMap<>(nodes));
+        silent = silent.stream().sorted().toList();
+    }
+
+    /**
+     * The factor from the load of the nodes that answer to that of a whole cluster whose nodes are as busy. It is right
+     * whether a silent node is down, so that the others have its clients, or only cut off from the operator. It is 1
+     * during a repair, because a planned restart is no reason to grow.
+     */
+    double extrapolation() {
+        int size = Math.max(replicas, nodes.size() + silent.size());
+        return activity == Activity.REPAIRING ? 1 : (double) size / Math.max(1, size - silent.size() - postponed);
     }
 
     double sum(ToDoubleFunction<NodeLoad> figure) {

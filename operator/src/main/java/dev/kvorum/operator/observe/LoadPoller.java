@@ -14,6 +14,7 @@ import dev.kvorum.operator.node.NodeAdminException;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -164,9 +165,9 @@ public class LoadPoller {
                                     .ifPresent(load -> loads.put(pod, load))));
         }
         Situation now = task.situation();
-        long missing =
-                now.needed().stream().filter(pod -> !loads.containsKey(pod)).count();
-        return new Sample(nowMs, now.replicas(), now.activity(), loads, (int) missing);
+        List<String> silent =
+                now.needed().stream().filter(pod -> !loads.containsKey(pod)).toList();
+        return new Sample(nowMs, now.replicas(), now.activity(), loads, silent, now.postponed());
     }
 
     private Optional<NodeLoad> ask(Door door, long claimBytes, ToDoubleFunction<DiskUse> share) {

@@ -9,9 +9,10 @@ import java.util.List;
  * What the autoscaler must know about a cluster besides its load.
  *
  * @param replicas the cluster's number of nodes; during a resize, its target number
- * @param needed the pods that must all report their load before the autoscaler trusts a sample
+ * @param needed the pods that hold shards or are to get some; one that does not report its load counts as silent
+ * @param postponed how many of {@code replicas} get no shards until a node of their zone is back
  */
-public record Situation(Policy policy, int replicas, Activity activity, List<String> needed) {
+public record Situation(Policy policy, int replicas, Activity activity, List<String> needed, int postponed) {
 
     /** Whether autoscaling is off, so that the load is sampled only for its history. */
     boolean isOff() {
@@ -19,6 +20,6 @@ public record Situation(Policy policy, int replicas, Activity activity, List<Str
     }
 
     public Situation whileVolumesGrow() {
-        return new Situation(policy.whileVolumesGrow(), replicas, activity, needed);
+        return new Situation(policy.whileVolumesGrow(), replicas, activity, needed, postponed);
     }
 }

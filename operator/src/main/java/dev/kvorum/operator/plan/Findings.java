@@ -46,12 +46,14 @@ final class Findings {
     private final Observed seen;
     private final DesiredState desired;
     private final Rebuilds rebuilds;
+    private final Growth growth;
     private final List<Finding> findings = new ArrayList<>();
 
     private Findings(Observed seen, DesiredState desired, Instant now) {
         this.seen = seen;
         this.desired = desired;
         this.rebuilds = new Rebuilds(seen, desired, now);
+        this.growth = new Growth(seen, desired.roster());
     }
 
     static List<Finding> of(FollowedSpec followed, DesiredState desired, Replacement replacement, Instant now) {
@@ -66,6 +68,7 @@ final class Findings {
         remarks.rebuilds.finding().ifPresent(remarks.findings::add);
         remarks.sayFailing();
         remarks.sayRefusedPods();
+        remarks.growth.finding().ifPresent(remarks.findings::add);
         remarks.sayNoHost(now);
         remarks.findings.addAll(new Holdups(followed.seen(), desired.roster()).findings());
         remarks.findings.addAll(desired.roster().leavers().findings());
@@ -259,7 +262,8 @@ final class Findings {
 
     private boolean isNew(PodSeen pod) {
         return !desired.roster().isNeeded(pod.name())
-                && desired.roster().wanted().has(pod.place());
+                && desired.roster().wanted().has(pod.place())
+                && !growth.isPostponed(pod.place());
     }
 
     private Zone zone(PodSeen pod) {
@@ -308,7 +312,7 @@ final class Findings {
     }
 
     private void sayRingChange() {
-        findings.addAll(new Scaling(seen, desired.roster()).findings());
+        findings.addAll(new Scaling(seen, desired.roster(), growth).findings());
         int asked = seen.spec().replication().factor();
         seen.ring()
                 .filter(ring -> ring.factor() != asked)

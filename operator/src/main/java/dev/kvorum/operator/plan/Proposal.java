@@ -31,7 +31,8 @@ record Proposal(Observed seen, Roster roster, RingOrder.Change change, Advice.Es
 
     String summary() {
         PlanReport plan = estimate.plan();
-        return "from " + roster.owners().size() + " nodes to " + change.nodes().size() + " (" + roster.wanted() + "): "
+        return "from " + roster.owners().size() + " nodes to " + change.nodes().size() + " ("
+                + new Growth(seen, roster).topology() + "): "
                 + plan.moves() + " moves (lower bound " + plan.lowerBound() + "), about " + mib(plan.bytes()) + " in "
                 + plan.seconds() + " s, " + plan.shardsAtRisk() + " shards at risk"
                 + plan.warnings().stream().map(warning -> "; " + warning).collect(Collectors.joining());

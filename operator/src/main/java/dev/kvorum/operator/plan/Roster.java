@@ -1,7 +1,6 @@
 package dev.kvorum.operator.plan;
 
 import dev.kvorum.crds.spec.Zone;
-import dev.kvorum.operator.desired.Spread;
 import dev.kvorum.operator.desired.Topology;
 import dev.kvorum.operator.desired.Topology.ZoneSize;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
@@ -43,9 +42,7 @@ final class Roster {
 
     Roster(Observed seen) {
         this.seen = seen;
-        this.wanted = Spread.of(
-                Math.max(Sizing.wanted(seen), seen.spec().zones().size()),
-                seen.spec().zones());
+        this.wanted = Sizing.spread(seen, Sizing.wanted(seen));
         for (Zone pool : seen.spec().zones()) {
             Pools.nodeWeight(seen, pool).ifPresent(weight -> nodeWeights.put(pool.name(), weight));
         }
@@ -87,8 +84,13 @@ final class Roster {
     }
 
     boolean areOwnersAsWanted() {
-        return Set.copyOf(wantedPods()).equals(owners().stream().map(Node::name).collect(Collectors.toSet()))
-                && owners().stream().allMatch(node -> wantedWeight(node) == weight(node));
+        return owners().stream().map(Node::name).distinct().count() == wanted.size() && keepsOwners();
+    }
+
+    /** Whether every owner is wanted with its present weight, so that a ring change would only add nodes. */
+    boolean keepsOwners() {
+        Set<String> pods = Set.copyOf(wantedPods());
+        return owners().stream().allMatch(node -> pods.contains(node.name()) && wantedWeight(node) == weight(node));
     }
 
     /** The share of the shards that this member is to have, relative to the others. */

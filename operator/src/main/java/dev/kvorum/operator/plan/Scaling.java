@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * shards move, emptied nodes leave, and shards are split. The step is derived from the observed state alone, so a
  * restart of the operator or a changed spec needs no special case.
  */
-record Scaling(Observed seen, Roster roster) {
+record Scaling(Observed seen, Roster roster, Growth growth) {
     private static final int LEAST_TO_SPLIT = 8;
 
     // The lowest rate for moving shards that the cluster accepts, in bytes per second. The CRD allows a wider range, so
@@ -46,6 +46,10 @@ record Scaling(Observed seen, Roster roster) {
         static Turn refused(Finding why) {
             return new Turn(List.of(), why);
         }
+    }
+
+    Scaling(Observed seen, Roster roster) {
+        this(seen, roster, new Growth(seen, roster));
     }
 
     /**
@@ -80,16 +84,20 @@ record Scaling(Observed seen, Roster roster) {
      */
     Optional<RingOrder.Change> dueChange() {
         if (!mayOrder()
-                || roster.areOwnersAsWanted()
+                || !needsChange()
                 || roster.refusal().isPresent()
                 || !awaited().isEmpty()) {
             return Optional.empty();
         }
-        List<RingOrder.Share> shares = roster.wantedPods().stream()
+        List<RingOrder.Share> shares = growth.pods().stream()
                 .map(pod -> roster.member(pod).orElseThrow())
                 .map(node -> new RingOrder.Share(node.id(), roster.wantedWeight(node)))
                 .toList();
         return seen.transitions().map(report -> new RingOrder.Change(shares, report.changeId()));
+    }
+
+    private boolean needsChange() {
+        return !roster.areOwnersAsWanted() && !growth.rests();
     }
 
     private boolean mayOrder() {
@@ -108,6 +116,7 @@ record Scaling(Observed seen, Roster roster) {
                 .or(this::beginning)
                 .or(this::moving)
                 .or(this::leaving)
+                .or(this::postponing)
                 .or(this::splitting);
     }
 
@@ -117,8 +126,8 @@ record Scaling(Observed seen, Roster roster) {
      * changed the cluster's size for that very reason.
      */
     private List<String> awaited() {
-        return roster.wantedPods().stream()
-                .filter(pod -> !(roster.isMoving() && roster.isNeeded(pod)))
+        return growth.pods().stream()
+                .filter(pod -> !(roster.isMoving() && roster.isNeeded(pod)) && !growth.passes(pod))
                 .filter(pod -> roster.member(pod).isEmpty()
                         || seen.pod(pod).filter(Roster::serves).isEmpty())
                 .toList();
@@ -126,7 +135,7 @@ record Scaling(Observed seen, Roster roster) {
 
     private Optional<Turn> joining() {
         List<String> awaited = awaited();
-        if (roster.areOwnersAsWanted() || awaited.isEmpty()) {
+        if (!needsChange() || awaited.isEmpty()) {
             return Optional.empty();
         }
         // A node that was leaving and is wanted again stays unready until it restarts, so delete its pod.
@@ -138,13 +147,13 @@ record Scaling(Observed seen, Roster roster) {
         String who = awaited.stream().map(pod -> Planner.trouble(seen, pod)).collect(Collectors.joining("; "));
         return Optional.of(Turn.of(
                 Reason.NODES_JOINING,
-                "shards move when all of " + roster.wanted() + " serve. Now: " + who
+                "shards move when all of " + growth.topology() + " serve. Now: " + who
                         + new Remedies(seen, roster).ifStuck(awaited),
                 restarts));
     }
 
     private Optional<Turn> beginning() {
-        if (roster.areOwnersAsWanted()) {
+        if (!needsChange()) {
             return Optional.empty();
         }
         Advice.Estimate estimate = seen.advice()
@@ -155,7 +164,7 @@ record Scaling(Observed seen, Roster roster) {
                     case Advice.Estimate.Missing(String why) ->
                         Turn.of(
                                 Reason.SHARDS_MOVING,
-                                "waits for a plan for " + roster.wanted() + ": " + why,
+                                "waits for a plan for " + growth.topology() + ": " + why,
                                 List.of());
                     case Advice.Estimate.Made made ->
                         begin(new Proposal(seen, roster, dueChange().orElseThrow(), made));
@@ -180,6 +189,12 @@ record Scaling(Observed seen, Roster roster) {
                                 + roster.topology(roster.owners()) + "; "
                                 + new Holdups(seen, roster).ofMoves().orElse("status.ring shows what is left"),
                         List.of()));
+    }
+
+    private Optional<Turn> postponing() {
+        return growth.rests()
+                ? Optional.of(Turn.of(Reason.NODES_JOINING, growth.postponement(), List.of()))
+                : Optional.empty();
     }
 
     /**

@@ -9,6 +9,9 @@ import dev.kvorum.operator.autoscale.Activity;
 import dev.kvorum.operator.autoscale.Cause;
 import dev.kvorum.operator.autoscale.Decision;
 import dev.kvorum.operator.autoscale.Policy;
+import dev.kvorum.operator.desired.Spread;
+import dev.kvorum.operator.desired.Topology;
+import dev.kvorum.operator.desired.Topology.Place;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.Situation;
@@ -24,6 +27,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Decides how many nodes a cluster should have, from the spec or from the autoscaler's decision. It also describes the
@@ -44,15 +48,19 @@ final class Sizing {
             return asked(seen.spec());
         }
         Policy policy = policy(seen.spec());
+        return decided(seen)
+                .or(() -> seen.transitions().map(report -> report.owners().size()))
+                .or(() -> seen.ring().map(ring -> ring.nodes().size()))
+                .orElseGet(() -> Math.clamp(seen.spec().replicas(), policy.min(), policy.max()));
+    }
+
+    private static Optional<Integer> decided(Observed seen) {
         return seen.advice()
                 .autoscaler()
                 .map(Decision::replicas)
                 .or(() -> Optional.ofNullable(seen.status())
                         .map(KVClusterStatus::autoscaler)
-                        .map(AutoscalerStatus::targetReplicas))
-                .or(() -> seen.transitions().map(report -> report.owners().size()))
-                .or(() -> seen.ring().map(ring -> ring.nodes().size()))
-                .orElseGet(() -> Math.clamp(seen.spec().replicas(), policy.min(), policy.max()));
+                        .map(AutoscalerStatus::targetReplicas));
     }
 
     /** An HPA asks for any number, but the smallest zone limits the cluster. So the spec may ask for whole rounds. */
@@ -64,32 +72,59 @@ final class Sizing {
     }
 
     /**
-     * Tells the autoscaler the cluster's size, and whether a resize or repair is running; empty if the
-     * size is unknown. During a resize the autoscaler is given the target size, which it can then only raise. If
-     * the resize is held up, for example by a quota, it is given the present size instead. It then decides freely, and
-     * can withdraw the resize when the load changes.
+     * Tells the autoscaler the cluster's size, and whether a resize or repair is running; empty if the size is unknown.
+     * During a resize the autoscaler is given the target size, which it can then only raise. If the resize is held up,
+     * for example by a quota, it is given the present size instead. It then decides freely, and can withdraw the resize
+     * when the load changes. A scale-up whose rest is postponed ({@link Growth}) counts as done.
      */
     static Optional<Situation> situation(Observed seen, List<Finding> findings) {
-        boolean knowsSize =
-                seen.leader().isPresent() || seen.advice().autoscaler().isPresent();
+        boolean knowsSize = seen.leader().isPresent() || decided(seen).isPresent();
         var roster = new Roster(seen);
         if (roster.owners().isEmpty() || !knowsSize) {
             return Optional.empty();
         }
+        var growth = new Growth(seen, roster);
         boolean isHeldUp = seen.leader().isPresent() && findings.stream().anyMatch(Sizing::holdsUp);
         boolean resizes = roster.isMoving()
                 || (!isHeldUp
+                        && !growth.rests()
                         && findings.stream()
                                 .anyMatch(finding -> finding.reason().isOfTheRing()));
-        boolean repairs = findings.stream().map(Finding::reason).anyMatch(REPAIRS::contains);
+        // A restart or a rebuild can wait for a node that is down for as long as that lasts.
+        boolean repairs = findings.stream().map(Finding::reason).anyMatch(REPAIRS::contains)
+                && findings.stream().noneMatch(Sizing::saysDown);
+        int size = isHeldUp ? presentSize(seen, roster) : roster.wanted().size();
         return Optional.of(new Situation(
                 policy(seen.spec()),
-                isHeldUp ? roster.owners().size() : roster.wanted().size(),
+                size,
                 repairs ? Activity.REPAIRING : resizes ? Activity.RESIZING : Activity.STEADY,
                 roster.members().stream()
                         .map(Node::name)
                         .filter(roster::isNeeded)
-                        .toList()));
+                        .toList(),
+                growth.shortfall(spread(seen, size))));
+    }
+
+    /** The number of owners, with the rest of a round that only some zones have got so far. */
+    private static int presentSize(Observed seen, Roster roster) {
+        int owners = roster.owners().size();
+        if (!roster.keepsOwners()) {
+            return owners;
+        }
+        int round = policy(seen.spec()).round();
+        List<Place> places = roster.topology(roster.owners()).places();
+        return IntStream.range(owners, roster.wanted().size())
+                .filter(size -> size % round == 0 && places.stream().allMatch(spread(seen, size)::has))
+                .findFirst()
+                .orElse(roster.wanted().size());
+    }
+
+    static Topology spread(Observed seen, int size) {
+        return Spread.of(Math.max(size, seen.spec().zones().size()), seen.spec().zones());
+    }
+
+    private static boolean saysDown(Finding finding) {
+        return finding.type() == ConditionType.DEGRADED && finding.reason() == Reason.NODE_DOWN;
     }
 
     private static boolean holdsUp(Finding finding) {
@@ -110,6 +145,11 @@ final class Sizing {
                             ConditionType.SCALING_LIMITED,
                             Reason.AUTOSCALER_LIMITED,
                             cause.word() + ": " + cause.explanation())));
+            seen.advice()
+                    .autoscaler()
+                    .map(Decision::silent)
+                    .filter(silent -> !silent.isEmpty())
+                    .ifPresent(silent -> findings.add(silence(seen, silent)));
             if (seen.spec().replicas() != wanted(seen) && wereReplicasChanged(seen)) {
                 findings.add(new Finding(
                         ConditionType.SCALING_LIMITED,
@@ -118,6 +158,17 @@ final class Sizing {
             }
         }
         return findings;
+    }
+
+    private static Finding silence(Observed seen, List<String> silent) {
+        String effect = seen.leader().isEmpty()
+                ? "no node is added or removed until a leader of the authority answers"
+                : "no node is removed, and the others decide about growth while they are the majority";
+        return new Finding(
+                ConditionType.SCALING_LIMITED,
+                Reason.AUTOSCALER_LIMITED,
+                Cause.NODE_SILENT.word() + ": the autoscaler gets no load from " + String.join(", ", silent) + "; "
+                        + effect);
     }
 
     private static boolean wereReplicasChanged(Observed seen) {

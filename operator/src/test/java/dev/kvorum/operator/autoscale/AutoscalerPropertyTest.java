@@ -36,9 +36,9 @@ class AutoscalerPropertyTest {
         seen.put(cluster.nowMs, ops);
         if (after != before) {
             assertThat(after).as(seed).isBetween(3, 30).matches(size -> size % 3 == 0);
-            assertThat(cluster.repairing || cluster.missing > 0).as(seed).isFalse();
         }
         if (after < before) {
+            assertThat(cluster.repairing || cluster.missing > 0).as(seed).isFalse();
             long fromMs = cluster.nowMs - cluster.policy.lookBackMs();
             assertThat(seen.firstKey()).as(seed).isLessThanOrEqualTo(fromMs);
             assertThat(seen.tailMap(fromMs).values()).as(seed).allMatch(past -> past <= after * 1000);

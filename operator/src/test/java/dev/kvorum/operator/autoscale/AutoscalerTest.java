@@ -64,7 +64,7 @@ class AutoscalerTest {
             Scaled cluster = new Scaled(6, Scaled.OPS, 60, 3600);
             cluster.run(3000, 0);
             cluster.missing = 1;
-            assertThat(cluster.run(gapSeconds, 0).reason()).isEqualTo(Cause.SAMPLES_MISSING);
+            assertThat(cluster.run(gapSeconds, 0).reason()).isEqualTo(Cause.NODE_SILENT);
             cluster.missing = 0;
             assertThat(cluster.run(3000, 0).replicas()).isEqualTo(gapSeconds == 60 ? 3 : 6);
         }

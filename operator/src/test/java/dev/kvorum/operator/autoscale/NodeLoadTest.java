@@ -18,7 +18,8 @@ class NodeLoadTest {
     @Test
     void sumsTheKindsOfRequestsAndIgnoresTheLatencyOfRareOnes() throws IOException {
         JsonNode stats = json.readTree("""
-                {"uptimeMs": 9, "cpuSeconds": 1.5, "queueBytes": {"peers": 1, "committer": 2},
+                {"uptimeMs": 9, "cpuSeconds": 1.5, "unservedPerSecond10s": 40,
+                 "queueBytes": {"peers": 1, "committer": 2},
                  "operations": {"get": {"perSecond10s": 800, "perSecond60s": 400, "p99Us": 1000},
                                 "put": {"perSecond10s": 100, "perSecond60s": 50, "p99Us": 2500},
                                 "delete": {"perSecond10s": 0, "perSecond60s": 1, "p99Us": 900000}},
@@ -26,7 +27,7 @@ class NodeLoadTest {
                  "topShards": [{"shard": 17, "perSecond": 61.5}]}
                 """);
         assertThat(NodeLoad.of(stats, 0, DiskUse::share))
-                .isEqualTo(new NodeLoad(9, 1.5, 900, 451, 2.5, 3, 0.25, Map.of(17, 61.5)));
+                .isEqualTo(new NodeLoad(9, 1.5, 900, 40, 451, 2.5, 3, 0.25, Map.of(17, 61.5)));
     }
 
     @ParameterizedTest

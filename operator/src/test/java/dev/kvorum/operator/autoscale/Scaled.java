@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * A simulated cluster of three zones that takes the size that its autoscaler decides. All clients are connected to its
- * first node.
+ * first node, and its last nodes are the silent ones.
  */
 final class Scaled {
 
@@ -25,6 +25,9 @@ final class Scaled {
     long nowMs = -5_000_000;
     long resizeMs = 30_000;
     int missing;
+    int postponed;
+    boolean isFirstLate;
+    double unserved;
     boolean repairing;
     double hotOps;
     double p99Ms = 1;
@@ -60,7 +63,8 @@ final class Scaled {
 
     Decision step(double ops) {
         nowMs += policy.sampleEveryMs();
-        cpuSeconds += (ops / 2000 / replicas + backgroundCores) * policy.sampleEveryMs() / 1000;
+        cpuSeconds +=
+                ((ops - unserved) / 2000 / (replicas - missing) + backgroundCores) * policy.sampleEveryMs() / 1000;
         Decision decision = autoscaler.decide(nowMs, sample(ops), policy);
         if (decision.replicas() != replicas) {
             replicas = decision.replicas();
@@ -77,13 +81,20 @@ final class Scaled {
 
     Sample sample(double ops) {
         Map<String, NodeLoad> nodes = new TreeMap<>();
-        for (int node = 0; node < replicas - missing; node++) {
+        List<String> silent = new ArrayList<>();
+        for (int node = 0; node < replicas - postponed; node++) {
+            if (node >= replicas - postponed - missing || (node == 0 && isFirstLate)) {
+                silent.add("n" + node);
+                continue;
+            }
             double own = node == 0 ? ops : 0;
             Map<Integer, Double> shards = node == 0 ? Map.of(7, hotOps) : Map.of();
             double share = node == 0 && isFirstFull ? 1 : volumes / replicas;
-            nodes.put("n" + node, new NodeLoad(nowMs, cpuSeconds, own, own, p99Ms, 0, share, shards));
+            nodes.put(
+                    "n" + node,
+                    new NodeLoad(nowMs, cpuSeconds, own, node == 0 ? unserved : 0, own, p99Ms, 0, share, shards));
         }
         Activity activity = nowMs <= resizedAtMs ? Activity.RESIZING : Activity.STEADY;
-        return new Sample(nowMs, replicas, repairing ? Activity.REPAIRING : activity, nodes, missing);
+        return new Sample(nowMs, replicas, repairing ? Activity.REPAIRING : activity, nodes, silent, postponed);
     }
 }

@@ -63,6 +63,7 @@ final class Controllers {
     private final Set<String> broken = new HashSet<>();
     private final Set<String> ended = new HashSet<>();
     private final Set<String> hostless = new HashSet<>();
+    private final Set<String> pending = new HashSet<>();
     private final Map<String, ContainerState> beside = new TreeMap<>();
     private Optional<String> refusal = Optional.empty();
     private final IdentityHashMap<StatefulSet, String> revisions = new IdentityHashMap<>();
@@ -126,6 +127,10 @@ final class Controllers {
         end(pod);
     }
 
+    void keepPending(String pod) {
+        pending.add(pod);
+    }
+
     private void delete(String pod) {
         if (hostless.contains(pod)) {
             api.edit(Pod.class, pod, live -> live.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z"));
@@ -136,6 +141,7 @@ final class Controllers {
 
     void start(String pod) {
         ended.remove(pod);
+        pending.remove(pod);
         nodes.resume(address(pod));
     }
 
@@ -257,7 +263,7 @@ final class Controllers {
 
     private void schedule(Pod pod) {
         String name = pod.getMetadata().getName();
-        if (fails(pod, PodFault.PENDING) || api.volumes.cannotProvision("data-" + name)) {
+        if (pending.contains(name) || fails(pod, PodFault.PENDING) || api.volumes.cannotProvision("data-" + name)) {
             api.edit(Pod.class, name, live -> live.setStatus(PENDING));
         } else if (fails(pod, PodFault.CRASH)) {
             api.edit(Pod.class, name, live -> live.setStatus(status(ENDED, null, false)));

@@ -19,6 +19,16 @@ public final class FakeLinks {
 
     private final Map<String, String> images = new TreeMap<>();
     private final Set<Set<String>> cuts = new HashSet<>();
+    private final Set<String> hidden = new HashSet<>();
+
+    /** Cuts only the operator off from this node, which goes on serving clients and peers. */
+    public void hide(String address) {
+        hidden.add(address);
+    }
+
+    public boolean isHidden(String address) {
+        return hidden.contains(address);
+    }
 
     void runs(String address, String image) {
         images.put(address, image);

@@ -32,6 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -277,7 +279,11 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     }
 
     private FakeAuthority authority(BootstrapDocument document) {
-        return authorities.computeIfAbsent(document.clusterId(), id -> new FakeAuthority(document));
+        FakeAuthority authority = authorities.computeIfAbsent(document.clusterId(), id -> new FakeAuthority(document));
+        Stream<Volume> stopped =
+                down.stream().filter(claimByAddress::containsKey).map(this::volume);
+        authority.ring().see(stopped.map(volume -> volume.id).collect(Collectors.toSet()), keys.featureLevel());
+        return authority;
     }
 
     @Override
@@ -385,7 +391,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     }
 
     private Volume reach(Door door) {
-        if (down.contains(door.host()) || !claimByAddress.containsKey(door.host())) {
+        if (down.contains(door.host()) || links.isHidden(door.host()) || !claimByAddress.containsKey(door.host())) {
             throw new NodeAdminException(door + " does not answer", 0);
         }
         keys.connect(door);

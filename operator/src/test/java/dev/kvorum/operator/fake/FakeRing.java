@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fakes how the authority adds and retires members and changes the ring. A ring change ends at once, unless the test
- * has called {@link #hold}.
+ * has called {@link #hold}, or it needs a node that is down.
  */
 public final class FakeRing {
     private final BootstrapDocument founding;
@@ -37,6 +37,8 @@ public final class FakeRing {
     private List<String> seated = List.of();
     private boolean isByZone;
     private boolean isHeld;
+    private Set<String> down = Set.of();
+    private int featureLevel;
     private long epoch = 1;
     private int shards;
 
@@ -183,10 +185,45 @@ public final class FakeRing {
         owners = change.nodes().stream().map(RingOrder.Share::id).toList();
         assertThat(owners).allMatch(this::has);
         change.nodes().forEach(share -> weigh(share.id(), share.weight()));
+        assertThat(owners).noneMatch(lost::contains);
         running = "change-" + epoch;
-        if (!isHeld) {
+        goOn();
+    }
+
+    /** Tells which nodes are down now, by id. */
+    void see(Set<String> ids, int level) {
+        down = ids;
+        featureLevel = level;
+        goOn();
+    }
+
+    private void goOn() {
+        if (running != null && !isHeld && members.stream().noneMatch(this::holdsUp)) {
             finish();
         }
+    }
+
+    /** From feature level 12, moves wait only for their source and target. Before that they need every replica. */
+    private boolean holdsUp(Node node) {
+        if (!down.contains(node.id())
+                || lost.contains(node.id())
+                || !(holders.contains(node.id()) || owners.contains(node.id()))) {
+            return false;
+        }
+        boolean movesWithinZones = members.stream().map(Node::zone).distinct().count() == founding.factor();
+        return featureLevel < 12
+                || members.stream()
+                        .filter(other -> !movesWithinZones || other.zone().equals(node.zone()))
+                        .anyMatch(other -> holders.contains(other.id()) != owners.contains(other.id()));
+    }
+
+    /** The pods whose nodes hold shards. During a ring change, those that held them before it. */
+    public List<String> holders() {
+        return members.stream()
+                .filter(node -> holders.contains(node.id()))
+                .map(Node::name)
+                .sorted()
+                .toList();
     }
 
     /** A fixed cost estimate for a ring change, in which each of the requested nodes receives 1 GiB. */

@@ -242,6 +242,11 @@ public final class Ground {
         controllers.loseHost(pod);
     }
 
+    /** Lets these pods find no host until {@link #start} is called. */
+    public void keepPending(String... pods) {
+        Stream.of(pods).forEach(controllers::keepPending);
+    }
+
     /** Annotates the claim of this pod, as a person does to give its node up. */
     public void giveUp(String pod) {
         api.edit(

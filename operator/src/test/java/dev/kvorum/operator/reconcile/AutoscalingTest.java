@@ -72,18 +72,6 @@ class AutoscalingTest {
     }
 
     @Test
-    void silentNodeMeansHold() {
-        mode("Auto");
-        ground.end("demo-zone-c-0");
-        ground.runUntilIdle();
-
-        serve(900);
-
-        assertThat(status().replicas()).isEqualTo(3);
-        assertThat(String.valueOf(status().autoscaler())).contains("SamplesMissing");
-    }
-
-    @Test
     void growthThatIsHeldUpIsTakenBackWhenTheLoadFalls() {
         mode("Auto");
         ground.refusePods("exceeded quota");

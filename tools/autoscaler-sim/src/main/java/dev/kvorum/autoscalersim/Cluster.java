@@ -4,6 +4,7 @@ import dev.kvorum.operator.autoscale.Activity;
 import dev.kvorum.operator.autoscale.NodeLoad;
 import dev.kvorum.operator.autoscale.Sample;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -27,6 +28,12 @@ final class Cluster {
     static final double SECONDS_PER_MOVE = 0.05;
     static final double VOLUME_BYTES = 4e9;
 
+    /** How many times longer moves take on saturated nodes, where they get only their guaranteed share of the CPU. */
+    static final double SATURATED_MOVE_SLOWDOWN = 3;
+
+    /** The share of their throughput that clients keep on saturated nodes while shards move. */
+    static final double SATURATED_CLIENT_SHARE = 0.5;
+
     private static final double REST_P99_MS = 2;
     private static final double SATURATED_P99_MS = 27;
     private static final double COPYING_P99_MS = 86;
@@ -44,7 +51,14 @@ final class Cluster {
     private final double[] lastHotOps = new double[6];
     private int owners;
     private int ordered;
-    private int resizedAtTick;
+
+    /** The number of nodes after the running ring change. It is less than ordered while a node is down. */
+    private int next;
+
+    private double startSecondsLeft;
+    private double moveSecondsLeft;
+    private boolean isDown;
+    private int downZoneNodes;
     private double cpuSeconds;
 
     Cluster(Trace trace) {
@@ -53,64 +67,96 @@ final class Cluster {
         noise = random.nextDouble(0.01, 0.05);
         owners = Trace.sizeFor(trace.demand(0));
         ordered = owners;
+        next = owners;
     }
 
     int serving() {
-        return Math.min(owners, ordered);
+        return Math.min(owners, next) - (isDown ? 1 : 0);
     }
 
     int paid() {
-        return Math.max(owners, ordered);
+        return Math.max(owners, next);
     }
 
+    /** As with the operator, the zone of a node that is down keeps its size, and no scale-down begins meanwhile. */
     void order(int tick, int replicas) {
-        if (replicas != ordered) {
-            ordered = replicas;
-            resizedAtTick = tick + trace.resizeTicks(tick, owners, replicas);
+        ordered = replicas;
+        if (!isDown) {
+            downZoneNodes = replicas / Trace.ROUND;
         }
+        int reachable = isDown ? Math.max(next, downZoneNodes + replicas / Trace.ROUND * (Trace.ROUND - 1)) : replicas;
+        if (reachable != next) {
+            next = reachable;
+            startSecondsLeft = next > owners ? trace.startSeconds() : 0;
+            moveSecondsLeft = trace.moveSeconds(tick, owners, next);
+        }
+    }
+
+    /** Simulates one tick (10 s) of traffic, and returns the metrics that the nodes report. */
+    Sample advance(int tick) {
+        isDown = trace.isDown(tick);
+        double even = trace.evenOps(tick);
+        double offered = (even + trace.hotOps(tick)) * (1 + noise * random.nextGaussian());
+        double served = Math.min(offered, move(offered) * serving() / SECONDS_PER_REQUEST);
+        double ops = trace.clientsWait() ? served : offered;
+        lastOps[tick % lastOps.length] = ops;
+        lastHotOps[tick % lastOps.length] = ops * trace.hotOps(tick) / (even + trace.hotOps(tick));
+        double cores = served * SECONDS_PER_REQUEST / running() * (1 + noise * random.nextGaussian());
+        boolean background = owners != next || tick % 240 >= 222;
+        boolean saturated = served < offered;
+        cpuSeconds += Trace.TICK_SECONDS * (saturated ? 1 : Math.min(1, cores + (background ? BACKGROUND_CORES : 0)));
+        return sample(tick, report(tick, ops, ops - served));
     }
 
     /**
-     * Simulates one tick (10 s) of traffic, and returns the metrics that the nodes report. Saturated nodes report only
-     * the requests that they served, which hides the true demand from the autoscaler.
+     * Advances the resize by one tick, and returns the share of the nodes' capacity that clients keep. Moves begin to
+     * yield when clients need the cores that background work takes, and yield fully on saturated nodes.
      */
-    Sample advance(int tick) {
-        if (tick >= resizedAtTick) {
-            owners = ordered;
+    private double move(double offered) {
+        if (owners == next) {
+            return 1;
         }
-        double offered = trace.evenOps(tick) + trace.hotOps(tick);
-        double ops = Math.min(offered * (1 + noise * random.nextGaussian()), serving() / SECONDS_PER_REQUEST);
-        lastOps[tick % lastOps.length] = ops;
-        lastHotOps[tick % lastOps.length] = ops * trace.hotOps(tick) / offered;
-        double cores = ops * SECONDS_PER_REQUEST / owners * (1 + noise * random.nextGaussian());
-        boolean background = owners != ordered || tick % 240 >= 222;
-        cpuSeconds += Trace.TICK_SECONDS * Math.min(1, cores + (background ? BACKGROUND_CORES : 0));
-        return sample(tick, report(tick, ops));
+        double seconds = Math.max(0, Trace.TICK_SECONDS - startSecondsLeft);
+        startSecondsLeft -= Trace.TICK_SECONDS - seconds;
+        double busy = offered * SECONDS_PER_REQUEST / serving();
+        double pressure = seconds == 0 ? 0 : Math.clamp(1 - (1 - busy) / BACKGROUND_CORES, 0, 1);
+        moveSecondsLeft -= seconds / (1 + pressure * (SATURATED_MOVE_SLOWDOWN - 1));
+        if (moveSecondsLeft <= 0) {
+            owners = next;
+        }
+        return 1 - pressure * (1 - SATURATED_CLIENT_SHARE);
     }
 
-    private NodeLoad report(int tick, double ops) {
-        double minuteOps = Arrays.stream(lastOps).average().orElseThrow() / owners;
-        double hotOps = Arrays.stream(lastHotOps).average().orElseThrow() / owners;
-        double busiest = Math.min(1, SECONDS_PER_REQUEST * (minuteOps - hotOps + hotOps * owners / Trace.ROUND));
+    private int running() {
+        return owners - (isDown ? 1 : 0);
+    }
+
+    private NodeLoad report(int tick, double ops, double unserved) {
+        int nodes = running();
+        double minuteOps = Arrays.stream(lastOps).average().orElseThrow() / nodes;
+        double hotOps = Arrays.stream(lastHotOps).average().orElseThrow() / nodes;
+        double busiest = Math.min(1, SECONDS_PER_REQUEST * (minuteOps - hotOps + hotOps * nodes / Trace.ROUND));
         double p99Ms = REST_P99_MS / (1 - busiest * (1 - REST_P99_MS / SATURATED_P99_MS));
         return new NodeLoad(
                 tick * 1000L * Trace.TICK_SECONDS,
                 cpuSeconds,
-                ops / owners,
+                ops / nodes,
+                unserved / nodes,
                 minuteOps,
-                owners == ordered ? p99Ms : COPYING_P99_MS,
+                owners == next ? p99Ms : COPYING_P99_MS,
                 0,
                 trace.volumes(tick) / owners,
                 Map.of(0, hotOps + (minuteOps - hotOps) / Trace.SHARDS));
     }
 
     private Sample sample(int tick, NodeLoad each) {
-        int missing = trace.lacksSample(tick) ? 1 : 0;
+        List<String> silent = trace.isSilent(tick) ? List.of("0") : List.of();
         Map<String, NodeLoad> nodes = new TreeMap<>();
-        for (int node = missing; node < owners; node++) {
+        for (int node = silent.size(); node < owners; node++) {
             nodes.put(Integer.toString(node), each);
         }
-        Activity activity = owners == ordered ? Activity.STEADY : Activity.RESIZING;
-        return new Sample(each.uptimeMs(), ordered, activity, nodes, missing);
+        int postponed = isDown ? Math.max(0, ordered - next) : 0;
+        Activity activity = owners == next && next + postponed == ordered ? Activity.STEADY : Activity.RESIZING;
+        return new Sample(each.uptimeMs(), ordered, activity, nodes, silent, postponed);
     }
 }

@@ -43,6 +43,11 @@ record Course(int[] ordered, int[] serving, int[] paid) {
         return new Course(sizes, sizes, paid);
     }
 
+    /** Whether fewer nodes serve than the oracle has. While a node is down, whether fewer serve than demand needs. */
+    boolean hasTooFew(int tick, Trace trace, Course oracle) {
+        return serving[tick] < (trace.isDown(tick) ? trace.demand(tick) : oracle.serving[tick]);
+    }
+
     double nodeHours() {
         return (double) Arrays.stream(paid).sum() / Trace.TICKS_PER_HOUR;
     }

@@ -16,7 +16,8 @@ enum Kind {
     SQUARE,
     DISK,
     HOT_SHARD,
-    MISSING;
+    MISSING,
+    FAILURE;
 
     String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -40,7 +41,7 @@ enum Kind {
         double high = low * random.nextDouble(2, 4.5);
         return switch (this) {
             case STEP -> pulses(low, high, 24, random.nextDouble(2, 5));
-            case RAMP -> ramp(low, high, random.nextDouble(2, 4));
+            case RAMP, FAILURE -> ramp(low, high, random.nextDouble(2, 4));
             case DAILY, MISSING -> hour -> low + (high - low) * (1 - Math.cos(hour * Math.PI / 12)) / 2;
             case SPIKES -> pulses(low, high, random.nextDouble(0.5, 4), random.nextDouble(10, 120) / 3600);
             case SQUARE -> square(low, high, Math.pow(180, random.nextDouble()) / 30);

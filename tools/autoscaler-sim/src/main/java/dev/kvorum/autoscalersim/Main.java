@@ -2,6 +2,7 @@ package dev.kvorum.autoscalersim;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -31,12 +32,23 @@ public final class Main {
 
     private static int run(Options options) throws IOException {
         Files.createDirectories(options.out());
+        return options.recordings().isEmpty() ? simulate(options) : drawRecordings(options);
+    }
+
+    private static int drawRecordings(Options options) throws IOException {
+        Path file = options.out().resolve("recorded.png");
+        Recording.plot(options.recordings()).write(file);
+        System.out.println(file);
+        return 0;
+    }
+
+    private static int simulate(Options options) throws IOException {
         Table table = new Table();
         for (Kind kind : Kind.values()) {
             for (int seed = options.firstSeed(); seed < options.firstSeed() + options.seeds(); seed++) {
                 Trial trial = Trial.of(new Trace(kind, seed));
                 table.add(trial);
-                Plot.write(trial, options.out().resolve(trial.trace().name() + ".png"));
+                trial.plot().write(options.out().resolve(trial.trace().name() + ".png"));
             }
         }
         Files.write(options.out().resolve("traces.txt"), table.byTrace());

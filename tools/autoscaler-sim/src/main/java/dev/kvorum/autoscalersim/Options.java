@@ -1,6 +1,8 @@
 package dev.kvorum.autoscalersim;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -9,10 +11,12 @@ import picocli.CommandLine.ParameterException;
  * The parsed command line of the autoscaler simulation.
  *
  * @param seeds how many random traces to simulate for each pattern of traffic
+ * @param recordings the files of real runs to draw instead
  */
-record Options(int seeds, int firstSeed, Path out) {
+record Options(int seeds, int firstSeed, Path out, List<Path> recordings) {
 
-    static final String USAGE = "Usage: ./kvorum sim autoscaler [--seeds COUNT] [--first-seed N] [--out DIRECTORY]";
+    static final String USAGE = "Usage: ./kvorum sim autoscaler [--seeds COUNT] [--first-seed N] [--out DIRECTORY]\n"
+            + "       ./kvorum sim autoscaler --plot RECORDING... [--out DIRECTORY]";
 
     /** What picocli fills in. */
     static final class Given {
@@ -24,6 +28,9 @@ record Options(int seeds, int firstSeed, Path out) {
 
         @Option(names = "--out", arity = "0..1")
         Path out = Path.of(System.getProperty("kvorum.home", "."), "target", "autoscaler");
+
+        @Option(names = "--plot", arity = "1..*")
+        List<Path> recordings = new ArrayList<>();
     }
 
     Options {
@@ -44,7 +51,7 @@ record Options(int seeds, int firstSeed, Path out) {
         } catch (ParameterException wrong) {
             throw new IllegalArgumentException(wrong.getMessage(), wrong);
         }
-        return new Options(given.seeds, given.firstSeed, given.out);
+        return new Options(given.seeds, given.firstSeed, given.out, given.recordings);
     }
 
     private static void requireUpTo(String option, int value, int most) {

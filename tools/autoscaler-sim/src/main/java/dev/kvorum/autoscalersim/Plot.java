@@ -8,47 +8,64 @@ import java.awt.RenderingHints;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.Locale;
+import java.util.List;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 
-/**
- * Draws the cluster size over time for one traffic trace, as a PNG image. The upper panel shows our autoscaler, the
- * lower one Kubernetes' HPA. Both also show the demand and the ideal size.
- */
+/** Draws demand and cluster size over time as a PNG image, in panels with the same axes. */
 final class Plot {
 
     private static final int LEFT = 50;
     private static final int WIDTH = 820;
     private static final int HEIGHT = 190;
+    private static final int BETWEEN = 66;
     private static final Color DEMAND = new Color(0xd5dae0);
     private static final Color HOT = new Color(0xf6d9a0);
+    private static final Color DOWN = new Color(0xfbe9e7);
     private static final Color SERVING = new Color(0x0062a8);
     private static final Color PAID = new Color(0x8cc4ec);
     private static final Color TOO_FEW = new Color(0xd03800);
 
-    private final Trial trial;
-    private final Trace trace;
-    private final BufferedImage image = new BufferedImage(900, 560, BufferedImage.TYPE_INT_RGB);
-    private final Graphics2D pen = image.createGraphics();
+    /**
+     * The state from this second until the next point. Loads are counted in nodes.
+     *
+     * @param reference the size that is drawn as a thin line
+     * @param paid the nodes that serve, join, leave or are down
+     */
+    record Point(
+            int second,
+            double demand,
+            double hot,
+            int reference,
+            int serving,
+            int paid,
+            boolean tooFew,
+            boolean down) {}
+
+    record Panel(String title, List<Point> points) {}
+
+    private final String title;
+    private final String reference;
+    private final List<Panel> panels;
+    private final BufferedImage image;
+    private final Graphics2D pen;
     private final int topNodes;
+    private final int seconds;
 
-    private Plot(Trial trial) {
-        this.trial = trial;
-        trace = trial.trace();
-        topNodes = Trace.ROUND
-                + Stream.of(trial.autoscaler(), trial.hpa(), trial.oracle())
-                        .flatMapToInt(course -> Arrays.stream(course.paid()))
-                        .max()
-                        .orElseThrow();
+    /** {@code reference} is the name of the thin line. */
+    Plot(String title, String reference, List<Panel> panels) {
+        this.title = title;
+        this.reference = reference;
+        this.panels = panels;
+        image = new BufferedImage(900, 48 + panels.size() * (HEIGHT + BETWEEN), BufferedImage.TYPE_INT_RGB);
+        pen = image.createGraphics();
+        topNodes =
+                Trace.ROUND * (1 + Math.ceilDiv(most(point -> Math.max(point.paid(), point.reference())), Trace.ROUND));
+        seconds = Math.max(1, most(Point::second) + Trace.TICK_SECONDS);
     }
 
-    static void write(Trial trial, Path file) throws IOException {
-        ImageIO.write(new Plot(trial).draw(), "png", file.toFile());
-    }
-
-    private BufferedImage draw() {
+    void write(Path file) throws IOException {
         pen.setRenderingHint(RenderingHints.KEY_TEXT_ANTIALIASING, RenderingHints.VALUE_TEXT_ANTIALIAS_ON);
         pen.setFont(new Font(Font.SANS_SERIF, Font.PLAIN, 13));
         pen.setColor(Color.WHITE);
@@ -56,23 +73,35 @@ final class Plot {
         pen.translate(LEFT, 24);
         legend();
         pen.translate(0, 50);
-        panel("Autoscaler", trial.autoscaler());
-        pen.translate(0, HEIGHT + 66);
-        panel("HPA", trial.hpa());
+        for (Panel panel : panels) {
+            panel(panel);
+            pen.translate(0, HEIGHT + BETWEEN);
+        }
         pen.dispose();
-        return image;
+        ImageIO.write(image, "png", file.toFile());
+    }
+
+    private Stream<Point> points() {
+        return panels.stream().flatMap(panel -> panel.points().stream());
+    }
+
+    private int most(ToIntFunction<Point> figure) {
+        return points().mapToInt(figure).max().orElseThrow();
     }
 
     private void legend() {
         int x = key(0, DEMAND, "demand");
-        x = key(x, Color.BLACK, "oracle");
+        x = key(x, Color.BLACK, reference);
         x = key(x, SERVING, "serving");
         x = key(x, PAID, "joining or leaving");
         x = key(x, TOO_FEW, "too few");
-        if (trace.kind() == Kind.HOT_SHARD) {
+        if (points().anyMatch(point -> point.hot() > 0)) {
             x = key(x, HOT, "hot shard");
         }
-        pen.drawString(trace.name() + (trace.targetsCpu() ? ", CPU target" : ", ops target"), x + 20, 0);
+        if (points().anyMatch(Point::down)) {
+            x = key(x, DOWN, "node down");
+        }
+        pen.drawString(title, x + 20, 0);
     }
 
     private int key(int x, Color color, String label) {
@@ -83,46 +112,38 @@ final class Plot {
         return x + 36 + pen.getFontMetrics().stringWidth(label);
     }
 
-    private void panel(String name, Course course) {
-        for (int tick = 0; tick < trace.ticks(); tick++) {
-            bar(tick, HOT, y(trace.demand(tick) + trace.hotOps(tick) / Trace.OPS_PER_NODE), y(trace.demand(tick)));
-            bar(tick, DEMAND, y(trace.demand(tick)), HEIGHT);
-            bar(tick, PAID, y(course.paid()[tick]), y(course.serving()[tick]));
-            if (course.serving()[tick] < trial.oracle().serving()[tick]) {
-                bar(tick, TOO_FEW, HEIGHT + 1, HEIGHT + 7);
-            }
+    private void panel(Panel panel) {
+        List<Point> points = panel.points();
+        for (int at = 0; at < points.size() - 1; at++) {
+            Point point = points.get(at);
+            Point next = points.get(at + 1);
+            bar(point, next, DOWN, point.down() ? 0 : HEIGHT, y(point.demand()));
+            bar(point, next, HOT, y(point.demand() + point.hot()), y(point.demand()));
+            bar(point, next, DEMAND, y(point.demand()), HEIGHT);
+            bar(point, next, PAID, y(point.paid() - (point.down() ? 1 : 0)), y(point.serving()));
+            bar(point, next, TOO_FEW, HEIGHT + 1, HEIGHT + (point.tooFew() ? 7 : 1));
         }
-        line(course.serving(), SERVING, 3);
-        line(trial.oracle().serving(), Color.BLACK, 1);
+        line(points, Point::serving, SERVING, 3);
+        line(points, Point::reference, Color.BLACK, 1);
         axes();
-        Score score = trial.score(course);
-        pen.drawString(
-                String.format(
-                        Locale.ROOT,
-                        "%s: %d changes, %d flaps, too few nodes %.1f %% of the time, %.2f × the oracle's node-hours",
-                        name,
-                        score.changes(),
-                        score.flaps(),
-                        score.shortPercent(),
-                        score.cost()),
-                10,
-                -10);
+        pen.drawString(panel.title(), 10, -10);
     }
 
-    private void bar(int tick, Color color, int top, int bottom) {
+    private void bar(Point from, Point to, Color color, int top, int bottom) {
         pen.setColor(color);
-        pen.fillRect(x(tick), top, 1, bottom - top);
+        pen.fillRect(x(from.second()), top, Math.max(1, x(to.second()) - x(from.second())), bottom - top);
     }
 
-    private void line(int[] sizes, Color color, int width) {
+    private void line(List<Point> points, ToIntFunction<Point> size, Color color, int width) {
         pen.setColor(color);
         pen.setStroke(new BasicStroke(width));
-        int since = 0;
-        for (int tick = 1; tick < sizes.length; tick++) {
-            if (sizes[tick] != sizes[since] || tick == sizes.length - 1) {
-                pen.drawLine(x(since), y(sizes[since]), x(tick), y(sizes[since]));
-                pen.drawLine(x(tick), y(sizes[since]), x(tick), y(sizes[tick]));
-                since = tick;
+        Point since = points.getFirst();
+        for (Point point : points) {
+            if (size.applyAsInt(point) != size.applyAsInt(since) || point.equals(points.getLast())) {
+                int level = y(size.applyAsInt(since));
+                pen.drawLine(x(since.second()), level, x(point.second()), level);
+                pen.drawLine(x(point.second()), level, x(point.second()), y(size.applyAsInt(point)));
+                since = point;
             }
         }
     }
@@ -134,13 +155,15 @@ final class Plot {
             String label = nodes == topNodes ? "nodes" : Integer.toString(nodes);
             pen.drawString(label, -6 - pen.getFontMetrics().stringWidth(label), y(nodes) + 5);
         }
-        for (int hour = 0; hour <= trace.kind().hours(); hour += 2) {
-            pen.drawString(hour + " h", x(hour * Trace.TICKS_PER_HOUR) - 10, HEIGHT + 22);
+        boolean isLong = seconds > 7200;
+        int step = isLong ? 7200 : 60 * Math.ceilDiv(seconds, 720);
+        for (int second = 0; second <= seconds; second += step) {
+            pen.drawString(isLong ? second / 3600 + " h" : second / 60 + " min", x(second) - 10, HEIGHT + 22);
         }
     }
 
-    private int x(int tick) {
-        return tick * WIDTH / trace.ticks();
+    private int x(int second) {
+        return (int) ((long) second * WIDTH / seconds);
     }
 
     private int y(double nodes) {

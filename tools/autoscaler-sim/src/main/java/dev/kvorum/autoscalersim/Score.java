@@ -10,8 +10,9 @@ import java.util.stream.IntStream;
  * @param reversals resizes within an hour of a resize in the other direction
  * @param flaps reversals that could have been avoided. Growing again after a shrink is no flap if the demand has risen
  *     above its peak in the hour before that shrink
- * @param shortTicks number of time steps at which fewer nodes served than with a scaler that knows the future
+ * @param shortTicks number of time steps at which too few nodes served
  * @param outsideTicks number of time steps at which the size was below the minimum or above the maximum
+ * @param blindShrinks orders for fewer nodes that were given while a node was silent
  */
 record Score(
         int changes,
@@ -20,6 +21,7 @@ record Score(
         long ticks,
         long shortTicks,
         long outsideTicks,
+        long blindShrinks,
         double nodeHours,
         double oracleHours) {
 
@@ -37,8 +39,11 @@ record Score(
                 flaps += next.direction() > 0 && peakBefore(trace, next) > peakBefore(trace, former) ? 0 : 1;
             }
         }
-        long tooFew = count(trace, tick -> course.serving()[tick] < oracle.serving()[tick]);
-        long outside = count(trace, tick -> course.serving()[tick] < Trace.MIN || course.paid()[tick] > Trace.MAX);
+        long tooFew = count(trace, tick -> course.hasTooFew(tick, trace, oracle));
+        long outside = count(trace, tick -> course.ordered()[tick] < Trace.MIN || course.paid()[tick] > Trace.MAX);
+        long blind = changes.stream()
+                .filter(change -> change.direction() < 0 && trace.isSilent(change.tick()))
+                .count();
         return new Score(
                 changes.size(),
                 reversals,
@@ -46,6 +51,7 @@ record Score(
                 trace.ticks(),
                 tooFew,
                 outside,
+                blind,
                 course.nodeHours(),
                 oracle.nodeHours());
     }
@@ -58,6 +64,7 @@ record Score(
                 ticks + other.ticks,
                 shortTicks + other.shortTicks,
                 outsideTicks + other.outsideTicks,
+                blindShrinks + other.blindShrinks,
                 nodeHours + other.nodeHours,
                 oracleHours + other.oracleHours);
     }

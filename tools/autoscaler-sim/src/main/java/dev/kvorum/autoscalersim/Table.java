@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Collects the scores of the simulated traffic traces and formats them as tables. It also checks the autoscaler's
- * goals: no flapping, seldom too few nodes, low cost, and a size within the limits.
+ * goals: no flapping, seldom too few nodes, low cost, a size within the limits, and no shrinking while a node
+ * is silent.
  */
 final class Table {
 
@@ -57,7 +58,8 @@ final class Table {
                 new Goal(all.flaps() == 0, "no flaps: " + all.flaps()),
                 new Goal(shortPercent < MOST_SHORT_PERCENT, "too few nodes < 2 % of slow growth: " + tooFew),
                 new Goal(all.cost() <= MOST_COST, "node-hours <= 1.3 x the oracle's: " + cost),
-                new Goal(all.outsideTicks() == 0, "never outside min and max: " + all.outsideTicks()));
+                new Goal(all.outsideTicks() == 0, "never outside min and max: " + all.outsideTicks()),
+                new Goal(all.blindShrinks() == 0, "never shrinks while a node is silent: " + all.blindShrinks()));
     }
 
     private static String spread(List<Row> rows, ToDoubleFunction<Score> figure, double limit) {

@@ -10,8 +10,8 @@ import java.util.Random;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * The input of one simulation: the traffic, the amount of data and the gaps in metrics over time, without measurement
- * noise. The traffic pattern and the seed determine all of these.
+ * The input of one simulation: the traffic, the amount of data, failures and gaps in metrics over time, without
+ * measurement noise. The traffic pattern and the seed determine all of these.
  */
 final class Trace {
 
@@ -35,6 +35,8 @@ final class Trace {
     private final int startSeconds;
     private final int gapTicks;
     private final long noiseSeed;
+    private final int downFromTick;
+    private final int downTicks;
 
     Trace(Kind kind, long seed) {
         this.kind = kind;
@@ -47,6 +49,8 @@ final class Trace {
         startSeconds = random.nextInt(30, 180);
         gapTicks = kind == Kind.MISSING ? random.nextInt(1, 60) : 0;
         noiseSeed = random.nextLong();
+        downFromTick = random.nextInt(TICKS_PER_HOUR, 2 * TICKS_PER_HOUR);
+        downTicks = kind == Kind.FAILURE ? random.nextInt(TICKS_PER_HOUR / 2, 10 * TICKS_PER_HOUR) : 0;
     }
 
     Kind kind() {
@@ -73,6 +77,14 @@ final class Trace {
         return seed % 2 == 0;
     }
 
+    /**
+     * Whether the clients of saturated nodes wait for their answers, which hides the true demand. In the other half of
+     * the traces they keep sending, and the nodes refuse the excess.
+     */
+    boolean clientsWait() {
+        return seed % 4 < 2;
+    }
+
     Policy policy() {
         Targets targets = targetsCpu()
                 ? new Targets(null, CPU_PERCENT, STORAGE_PERCENT, 20)
@@ -95,12 +107,18 @@ final class Trace {
         return firstVolumes + addedVolumes * tick / ticks();
     }
 
+    /** Whether one node is down at this time step. It fails while the load rises, for up to ten hours. */
+    boolean isDown(int tick) {
+        return tick >= downFromTick && tick < downFromTick + downTicks;
+    }
+
     /**
-     * Whether the metrics of one node are missing at this time step. In traces with such gaps, a node misses one sample
-     * every quarter of an hour. It is also silent for up to ten minutes every three hours.
+     * Whether the metrics of one node are missing at this time step. In traces with gaps it goes on serving, but misses
+     * one sample every quarter of an hour, and is silent for up to ten minutes every three hours.
      */
-    boolean lacksSample(int tick) {
-        return gapTicks > 0 && (tick % 91 == 90 || (tick + TICKS_PER_HOUR) % (3 * TICKS_PER_HOUR) < gapTicks);
+    boolean isSilent(int tick) {
+        return isDown(tick)
+                || (gapTicks > 0 && (tick % 91 == 90 || (tick + TICKS_PER_HOUR) % (3 * TICKS_PER_HOUR) < gapTicks));
     }
 
     /**
@@ -111,15 +129,21 @@ final class Trace {
         return Math.max(evenOps(tick) / OPS_PER_NODE, 100 * volumes(tick) / STORAGE_PERCENT);
     }
 
-    /**
-     * How many time steps a resize from one number of nodes to another takes. New pods must start, and each node that
-     * receives shards must copy the data that it lacks, and pass the barriers of their moves.
-     */
+    /** How long new pods take to start. */
+    int startSeconds() {
+        return startSeconds;
+    }
+
+    /** How many time steps a resize from one number of nodes to another takes if they have CPU time to spare. */
     int resizeTicks(int tick, int from, int to) {
+        return (int) Math.ceil(((to > from ? startSeconds : 0) + moveSeconds(tick, from, to)) / TICK_SECONDS);
+    }
+
+    /** How long the nodes that receive shards take at full speed to copy them, and to pass the moves' barriers. */
+    double moveSeconds(int tick, int from, int to) {
         double share = to > from ? 1.0 / to : 1.0 / to - 1.0 / from;
         double copySeconds = share * volumes(tick) * Cluster.VOLUME_BYTES / Cluster.COPY_BYTES_PER_SECOND;
-        double barrierSeconds = share * ROUND * SHARDS * Cluster.SECONDS_PER_MOVE;
-        return (int) Math.ceil(((to > from ? startSeconds : 0) + copySeconds + barrierSeconds) / TICK_SECONDS);
+        return copySeconds + share * ROUND * SHARDS * Cluster.SECONDS_PER_MOVE;
     }
 
     /**
