@@ -42,14 +42,15 @@ final class ChangeTables {
         }
         int moves = change.path("moves").asInt();
         int done = Math.max(0, moves - change.path("movesLeft").asInt());
-        return "%s %s %d of %d moves, about %s and %s left%n"
+        return "%s %s %d of %d moves, about %s and %s left%s%n"
                 .formatted(
                         Json.text(change, "id"),
                         Text.bar(done, moves),
                         done,
                         moves,
                         bytes(change, "bytesLeft"),
-                        time(change, "secondsLeft"));
+                        time(change, "secondsLeft"),
+                        change.path("yielding").isEmpty() ? "" : "; the moves yield to clients");
     }
 
     static String transitions(JsonNode transitions, JsonNode ring) {

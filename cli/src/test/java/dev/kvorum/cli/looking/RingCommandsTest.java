@@ -22,7 +22,10 @@ class RingCommandsTest {
         JsonNode now = json("{'change':{'id':'ab','moves':9,'movesLeft':6,'bytesLeft':25000000,'secondsLeft':150}}");
 
         assertThat(ChangeTables.progress(now))
-                .startsWith("ab [##########--------------------] 3 of 9 moves, about 25 MB and 3 min left");
+                .startsWith("ab [##########--------------------] 3 of 9 moves, about 25 MB and 3 min left")
+                .doesNotContain("yield");
+        assertThat(ChangeTables.progress(json("{'change':{'id':'ab','moves':9,'yielding':['5b1f']}}")))
+                .contains("the moves yield to clients");
     }
 
     private static JsonNode json(String text) {

@@ -49,14 +49,24 @@ public record TransitionReport(
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Owner(String id, String name, String zone, int weight) {}
 
-    /** A running ring change, with its progress. Bytes and seconds are estimates. */
+    /**
+     * A running ring change, with its progress. Bytes and seconds are estimates.
+     *
+     * @param yielding the ids of the nodes whose clients slow it down; null from an older build
+     */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Change(
             String id,
             int moves,
             int movesLeft,
             long bytesLeft,
-            @Nullable Long secondsLeft) {}
+            @Nullable Long secondsLeft,
+            @Nullable List<String> yielding) {
+
+        public boolean yieldsToClients() {
+            return yielding != null && !yielding.isEmpty();
+        }
+    }
 
     /**
      * The move of one replica between two nodes, which are named by id.

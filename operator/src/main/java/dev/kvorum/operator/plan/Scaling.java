@@ -187,7 +187,10 @@ record Scaling(Observed seen, Roster roster, Growth growth) {
                         Reason.SHARDS_MOVING,
                         "ring change " + change.id() + " makes " + change.moves() + " moves to "
                                 + roster.topology(roster.owners()) + "; "
-                                + new Holdups(seen, roster).ofMoves().orElse("status.ring shows what is left"),
+                                + new Holdups(seen, roster)
+                                        .ofMoves()
+                                        .orElse((change.yieldsToClients() ? "the moves yield to clients, and " : "")
+                                                + "status.ring shows what is left"),
                         List.of()));
     }
 

@@ -29,6 +29,7 @@ public final class FakeRing {
     private final Set<String> lost = new HashSet<>();
     private final Set<String> incomplete = new HashSet<>();
     private List<String> awaited = List.of();
+    private List<String> yielding = List.of();
     private String loss = "none";
     private List<String> holders;
     private List<String> owners;
@@ -52,6 +53,10 @@ public final class FakeRing {
 
     public void hold() {
         isHeld = true;
+    }
+
+    public void yieldToClientsOf(String pod) {
+        yielding = List.of(id(pod));
     }
 
     /** Lets the held change stand in this move. It ends when the nodes that the move needs are declared lost. */
@@ -250,7 +255,7 @@ public final class FakeRing {
                         .map(node -> new TransitionReport.Owner(node.id(), node.name(), node.zone(), node.weight()))
                         .toList(),
                 throttle,
-                running == null ? null : new TransitionReport.Change(running, 24, 12, 1_000, 10L),
+                running == null ? null : new TransitionReport.Change(running, 24, 12, 1_000, 10L, yielding),
                 moves);
     }
 

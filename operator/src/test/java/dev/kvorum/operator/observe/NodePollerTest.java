@@ -239,7 +239,7 @@ class NodePollerTest {
 
         @Override
         public Optional<TransitionReport> transitions(Door door) {
-            var change = new TransitionReport.Change("change", 384, 1, asked.get(), null);
+            var change = new TransitionReport.Change("change", 384, 1, asked.get(), null, null);
             return isMoving
                     ? Optional.of(new TransitionReport(
                             asked.get(), List.of(), new RingOrder.Throttle(2, 1), change, List.of()))

@@ -42,6 +42,10 @@ class ScalingTest {
         assertThat(ground.cluster().getStatus().ring())
                 .extracting("movesRemaining", "bytesRemaining", "etaSeconds")
                 .containsExactly(12, 1_000L, 10L);
+        assertThat(ground.condition(ConditionType.RING_STABLE).message()).doesNotContain("yield");
+        ring.yieldToClientsOf(FOURTH);
+        ground.runOnce();
+        assertThat(ground.condition(ConditionType.RING_STABLE).message()).contains("the moves yield to clients");
 
         ring.finish();
 

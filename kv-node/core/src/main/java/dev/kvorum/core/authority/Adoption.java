@@ -2,7 +2,9 @@ package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.AuthorityEffect.RingChanged;
 import dev.kvorum.core.authority.command.Command.BarrierPassed;
+import dev.kvorum.core.authority.command.Command.PaceMoves;
 import dev.kvorum.core.authority.command.Command.Rebuilt;
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.rules.Rules;
@@ -12,6 +14,7 @@ import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.change.RingChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -20,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Hands the authority's decisions to this node's lanes, and prepares the node's progress reports.
  *
- * <p>There are two reports. {@link BarrierPassed} names shards whose entry has changed and on which the node has
- * settled. {@link Rebuilt} names shards whose data it has copied or deleted as required.
+ * <p>There are three reports. {@link BarrierPassed} names shards whose entry has changed and on which the node has
+ * settled. {@link Rebuilt} names shards whose data it has copied or deleted as required. {@link PaceMoves} says
+ * how fast a ring change may go.
  */
 final class Adoption {
 
@@ -31,6 +35,7 @@ final class Adoption {
     private @Nullable AuthorityState adopted;
     private @Nullable Ring ring;
     private long settledEpoch;
+    private MovePace pace = MovePace.FULL;
     private final TreeMap<Integer, Long> rebuilt = new TreeMap<>();
 
     Adoption(@Nullable Bootstrap document) {
@@ -70,6 +75,20 @@ final class Adoption {
 
     void rebuild(int shard, long epoch) {
         rebuilt.put(shard, epoch);
+    }
+
+    void pace(MovePace next) {
+        pace = next;
+    }
+
+    /** Null if no ring change runs, or the replicated state shows this node's pace already. */
+    @Nullable
+    PaceMoves reportPace(AuthorityState durable, NodeId self, VolumeId volume) {
+        RingChange running = durable.history().running();
+        boolean isKnown = durable.featureLevel() >= Feature.MOVE_PACE.level() && durable.isCurrent(self, volume);
+        return running == null || !isKnown || durable.history().paces().get(self) == pace
+                ? null
+                : new PaceMoves(running.id(), pace, self);
     }
 
     /**

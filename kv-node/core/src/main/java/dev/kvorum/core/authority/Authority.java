@@ -30,6 +30,7 @@ import dev.kvorum.core.authority.Waiting.Purpose;
 import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.rules.Rules;
@@ -79,6 +80,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private final Adoption adoption;
     private final ReportPace barrierPace = new ReportPace();
     private final ReportPace rebuiltPace = new ReportPace();
+    private final ReportPace sharePace = new ReportPace();
     private final Map<Long, CommandId> proposals = new LinkedHashMap<>();
 
     private @Nullable NodeId leader;
@@ -174,6 +176,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
             case Stored(long opId) -> onStored(opId);
             case Settled(long epoch) -> report(() -> adoption.settle(epoch));
             case AuthorityInput.Rebuilt(int shard, long epoch) -> report(() -> adoption.rebuild(shard, epoch));
+            case AuthorityInput.BackgroundShare(int perMille) -> adoption.pace(MovePace.atShare(perMille));
             case MembersChanged(SortedSet<NodeId> now) -> alive = now;
             case AuthorityInput.Introduced(List<NodeId> nodes) -> contacts.introduce(nodes);
         }
@@ -357,6 +360,8 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
             barrierPace.onAnswered(index);
         } else if (own == Purpose.REBUILT) {
             rebuiltPace.onAnswered(index);
+        } else if (own == Purpose.MOVE_PACE) {
+            sharePace.onAnswered(index);
         }
     }
 
@@ -398,10 +403,11 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         report();
     }
 
-    /** Tells the leader which shards this node has copied or deleted, and which barriers it has passed. */
+    /** Tells the leader which shards this node has copied or deleted, which barriers it has passed, and its pace. */
     private void report() {
         AuthorityState known = keeper.durable().state();
         VolumeId volume = registration.start().volume().volume();
+        report(Purpose.MOVE_PACE, sharePace, () -> adoption.reportPace(known, self, volume));
         report(Purpose.BARRIER, barrierPace, () -> adoption.report(known, self, volume));
         report(Purpose.REBUILT, rebuiltPace, () -> adoption.reportRebuilt(known, self, volume));
     }

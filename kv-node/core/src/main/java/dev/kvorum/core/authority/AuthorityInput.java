@@ -87,6 +87,9 @@ public sealed interface AuthorityInput {
      */
     record Rebuilt(int shard, long epoch) implements AuthorityInput {}
 
+    /** The node's scheduler gives background work this share of the CPU. Until it says so, the share is full. */
+    record BackgroundShare(int perMille) implements AuthorityInput {}
+
     /** Membership's view has changed: these nodes are alive now. */
     record MembersChanged(SortedSet<NodeId> alive) implements AuthorityInput {
         public MembersChanged {

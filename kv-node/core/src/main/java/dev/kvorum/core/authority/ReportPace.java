@@ -15,17 +15,19 @@ import java.util.stream.Stream;
 /**
  * Decides when this node sends the next of its reports of one kind. Each report is an entry of the log that every node
  * stores, and most bring a new ring and with it further barriers. So a report waits for about two seconds, and then
- * names many shards, unless some node would meanwhile run out of shards to copy.
+ * names many shards, unless some node would meanwhile run out of shards to copy. While moves yield to clients it waits
+ * even then, which also limits how often a shard changes its stage.
  */
 final class ReportPace {
 
     private static final int GATHER_MS = 2_000;
+    private static final int YIELDING_GATHER_MS = 2_500;
 
     private long answerIndex;
-    private long gathersUntilMs = Long.MIN_VALUE;
+    private long sentMs = Long.MIN_VALUE / 2;
 
     void onSent(long nowMs) {
-        gathersUntilMs = nowMs + GATHER_MS;
+        sentMs = nowMs;
     }
 
     void onAnswered(long index) {
@@ -34,7 +36,12 @@ final class ReportPace {
 
     boolean allows(long nowMs, Command report, Snapshot durable) {
         // Until the stored state shows the last report, the next one would repeat it.
-        return durable.index() >= answerIndex && (nowMs >= gathersUntilMs || isUrgent(report, durable.state()));
+        if (durable.index() < answerIndex) {
+            return false;
+        }
+        return durable.state().history().yielding().isEmpty()
+                ? nowMs - sentMs >= GATHER_MS || isUrgent(report, durable.state())
+                : nowMs - sentMs >= YIELDING_GATHER_MS;
     }
 
     private static boolean isUrgent(Command report, AuthorityState state) {

@@ -24,6 +24,7 @@ final class Waiting {
         REGISTRATION,
         BARRIER,
         REBUILT,
+        MOVE_PACE,
         FOUNDING,
         VOTERS,
         FEATURE_LEVEL

@@ -151,6 +151,8 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
             case Settled(long epoch) -> toAuthority.add(new AuthorityInput.Settled(epoch));
             case AuthorityGroupInput.Rebuilt(int shard, long epoch) ->
                 toAuthority.add(new AuthorityInput.Rebuilt(shard, epoch));
+            case AuthorityGroupInput.BackgroundShare(int perMille) ->
+                toAuthority.add(new AuthorityInput.BackgroundShare(perMille));
             case MembersChanged(var members) -> toAuthority.add(members);
             case AuthorityGroupInput.Introduced(var nodes) -> toAuthority.add(nodes);
         }

@@ -33,6 +33,9 @@ public sealed interface AuthorityGroupInput {
      */
     record Rebuilt(int shard, long epoch) implements AuthorityGroupInput {}
 
+    /** The share of the CPU that clients leave to background work, which paces ring changes. */
+    record BackgroundShare(int perMille) implements AuthorityGroupInput {}
+
     /** The set of nodes that membership considers alive has changed. */
     record MembersChanged(AuthorityInput.MembersChanged members) implements AuthorityGroupInput {}
 

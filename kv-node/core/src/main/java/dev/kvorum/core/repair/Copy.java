@@ -1,5 +1,6 @@
 package dev.kvorum.core.repair;
 
+import dev.kvorum.core.lane.Background;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
@@ -111,6 +112,10 @@ final class Copy {
             boolean mayMatch = !here.isComplete(shard) && here.table().has(Feature.STREAMS);
             become(mayMatch ? new Matching(this, source) : new Paging(this, source, allSlots()));
         }
+    }
+
+    Background.Kind kind() {
+        return predecessor() == null ? Background.Kind.REBUILD : Background.Kind.MOVE;
     }
 
     SlotRange slots() {

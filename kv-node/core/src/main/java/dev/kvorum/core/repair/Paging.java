@@ -136,7 +136,7 @@ final class Paging extends CopyStep {
     private void endPage() {
         here.trace(Event.PAGE_MERGED, copy.shard);
         if (here.standing() != Standing.MERGING) {
-            here.throttle.spend(pageBytes, askedMs, here.nowMs());
+            here.throttle.spend(copy.kind(), pageBytes, askedMs, here.nowMs());
         }
         Row row = here.table().row(copy.shard);
         Move move = row.move();

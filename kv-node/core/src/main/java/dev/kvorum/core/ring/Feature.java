@@ -33,6 +33,8 @@ public enum Feature {
     BUCKET_DELETION(12),
     /** A forwarded program names its connection, so that the home can share its time fairly. */
     FAIR_TURNS(12),
+    /** Nodes tell the authority how many moves their clients can bear at once. */
+    MOVE_PACE(12),
     /** A restore counts the keys that it has kept, and the authority notes why it wrote none. */
     RESTORE_NOTES(12),
     /** A node tells its peers whether it is warm, and how many of its shards it takes after a restart. */

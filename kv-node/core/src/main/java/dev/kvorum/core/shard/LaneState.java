@@ -82,7 +82,7 @@ public final class LaneState implements ShardOutlook, Host {
         this.lane = lane;
         this.homes = new Homes(self, lane);
         this.hashes = new SlotHashes(this, lane);
-        this.throttle = new Throttle(Math.ceilDiv(config.repair().bytesPerSecond(), lane.lanes()));
+        this.throttle = new Throttle(config.repair().bytesPerSecond(), lane.lanes());
         this.disks = new FullDisks(self);
         this.slowStart = new SlowStart(config.slowStart());
         this.explanations = new Explanations(self, () -> nowMs * 1_000);

@@ -1,21 +1,21 @@
 package dev.kvorum.core.shard;
 
+import dev.kvorum.core.lane.Background;
+
 /**
- * Limits the rate of background repair in one lane, to its share of the node's bytes per second. While clients are
- * active, repair also pauses after each page of objects for longer than the page took. A page takes longer when a disk,
- * a processor or the network is busy, so repair slows down whichever of them is the bottleneck.
+ * Paces the background work of one lane, page by page. It keeps to the lane's part of the node's bytes per second, and
+ * rests as the node's scheduler says. The scheduler is charged the time that a page took, which is longer when a disk, a
+ * processor or the network is busy.
  */
 public final class Throttle {
 
-    private static final int REST_FACTOR = 4;
-
     /**
-     * The longest pause of repair after a page of objects. Repair must finish even on an overloaded node, because the
-     * data have too few copies until then.
+     * The longest rest after a page of objects. A page may have waited for a node that has failed, which says nothing
+     * about its cost.
      */
     private static final int MOST_REST_MS = 250;
 
-    /** Clients count as active for this long after their last request. Repair runs slower while they are. */
+    /** Clients count as active for this long after their last request. */
     private static final int CLIENTS_MS = 100;
 
     /**
@@ -25,12 +25,19 @@ public final class Throttle {
     private static final int BURST_MS = 20;
 
     private final long bytesPerSecond;
+    private final int lanes;
+    private Background background = Background.UNLIMITED;
     private long paidUntilUs = Long.MIN_VALUE;
     private long restsUntilMs = Long.MIN_VALUE;
     private long clientsUntilMs = Long.MIN_VALUE;
 
-    Throttle(long bytesPerSecond) {
-        this.bytesPerSecond = bytesPerSecond;
+    Throttle(long nodeBytesPerSecond, int lanes) {
+        this.bytesPerSecond = Math.ceilDiv(nodeBytesPerSecond, lanes);
+        this.lanes = lanes;
+    }
+
+    public void paceBy(Background scheduler) {
+        background = scheduler;
     }
 
     public void onClientWork(long nowMs) {
@@ -46,14 +53,17 @@ public final class Throttle {
         return nowMs >= restsUntilMs && nowMs * 1_000 >= paidUntilUs;
     }
 
-    /**
-     * Charges a finished page of objects to the rate limit. The delay that its bytes require counts from {@code
-     * begunMs}, when the page was started.
-     */
+    /** Charges a finished page of repair or removal, which was started at {@code begunMs}. */
     public void spend(long bytes, long begunMs, long nowMs) {
+        spend(Background.Kind.REPAIR, bytes, begunMs, nowMs);
+    }
+
+    public void spend(Background.Kind kind, long bytes, long begunMs, long nowMs) {
         paidUntilUs = Math.max(paidUntilUs, (begunMs - BURST_MS) * 1_000) + bytes * 1_000_000 / bytesPerSecond;
-        if (bytes > 0 && hasClients(nowMs)) {
-            restsUntilMs = nowMs + Math.min(MOST_REST_MS, REST_FACTOR * (nowMs - begunMs));
+        if (bytes > 0) {
+            // A page mostly waits for the disk or a peer, and all lanes can wait at the same time.
+            long costUs = Math.min(MOST_REST_MS, nowMs - begunMs) * 1_000 / lanes;
+            restsUntilMs = nowMs + Math.min(MOST_REST_MS, background.spend(nowMs, kind, costUs));
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.authority.rules.RingPlan;
@@ -64,6 +65,15 @@ class ReportPaceTest {
 
         cluster.apply(rebuilt(TARGET, 4, 5, 6, 7));
         assertThat(allows(1, rebuilt(SOURCE, 0))).isTrue();
+    }
+
+    @Test
+    void nothingIsUrgentWhileMovesYieldToClients() {
+        String change = cluster.state.history().changes().getLast().id();
+        cluster.apply(new Command.PaceMoves(change, MovePace.HALF, id(BYSTANDER)));
+
+        assertThat(allows(2_499, rebuilt(TARGET, 0, 1))).isFalse();
+        assertThat(allows(2_500, rebuilt(TARGET, 0, 1))).isTrue();
     }
 
     @Test

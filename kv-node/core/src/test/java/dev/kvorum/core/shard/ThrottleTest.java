@@ -2,11 +2,12 @@ package dev.kvorum.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.lane.Background;
 import org.junit.jupiter.api.Test;
 
 class ThrottleTest {
 
-    private final Throttle throttle = new Throttle(1_000_000);
+    private final Throttle throttle = new Throttle(8_000_000, 8);
 
     @Test
     void workThatGoesOnAtTicksReachesTheLimitAndDoesNotPassIt() {
@@ -21,20 +22,22 @@ class ThrottleTest {
     }
 
     @Test
-    void restsAfterAPageOnlyWhileThereAreClients() {
-        throttle.spend(100, 0, 10);
-        assertThat(throttle.isOpen(10)).isTrue();
+    void restsAsTheSchedulerSaysForItsPartOfThePagesTime() {
+        throttle.paceBy((nowMs, kind, cpuUs) -> kind == Background.Kind.REPAIR ? cpuUs / 100 : 0);
 
-        throttle.onClientWork(15);
-        throttle.spend(100, 10, 20);
-        assertThat(throttle.isOpen(59)).isFalse();
-        assertThat(throttle.isOpen(60)).isTrue();
+        throttle.spend(100, 4, 20);
+        assertThat(throttle.isOpen(39)).isFalse();
+        assertThat(throttle.isOpen(40)).isTrue();
+
+        throttle.spend(Background.Kind.REBUILD, 100, 40, 56);
+        assertThat(throttle.isOpen(56)).isTrue();
     }
 
     @Test
     void verySlowPageDoesNotStopRepairForLong() {
-        throttle.onClientWork(9_000);
+        throttle.paceBy((nowMs, kind, cpuUs) -> cpuUs);
         throttle.spend(100, 0, 9_000);
+
         assertThat(throttle.isOpen(9_250)).isTrue();
     }
 }

@@ -57,8 +57,9 @@ record ChangeDocuments(AuthorityState state) {
         RingTarget target = state.history().target();
         int left = target.movesFrom(state.rows());
         change(running, json.beginObject()).field("movesLeft", left).field("bytesLeft", left * cost.shardBytes());
-        json.field("secondsLeft", cost.seconds(target.mostMovesOfANode(state.rows())))
-                .endObject();
+        json.field("secondsLeft", cost.seconds(target.mostMovesOfANode(state.rows())));
+        RingDocument.ids("yielding", state.history().yielding(), json);
+        json.endObject();
     }
 
     private JsonText change(RingChange change, JsonText json) {

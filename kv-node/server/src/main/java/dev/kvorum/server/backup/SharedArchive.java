@@ -4,7 +4,6 @@ import dev.kvorum.backup.Archive;
 import dev.kvorum.backup.Chain;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.server.stream.JobPace;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -47,10 +46,9 @@ final class SharedArchive implements AutoCloseable {
     }
 
     /** Lends a chain that no other thread uses. All ranges of a job name the same backup. */
-    <T> T withChain(@Nullable BackupRef backup, JobPace pace, Function<Chain, T> work) {
+    <T> T withChain(@Nullable BackupRef backup, Function<Chain, T> work) {
         Chain chain = idle.poll();
         if (chain == null) {
-            pace.begin();
             chain = archive().chain(backup);
         }
         try {

@@ -15,12 +15,12 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.keys.InvalidKeys;
 import dev.kvorum.keys.backup.BackupFiles;
 import dev.kvorum.keys.backup.BackupSettings;
+import dev.kvorum.server.background.JobPace;
 import dev.kvorum.server.data.Cuts;
 import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.restore.WriteBack;
-import dev.kvorum.server.stream.JobPace;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.transfer.SlotExport;
 import java.nio.charset.StandardCharsets;
@@ -69,9 +69,8 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
                 yield new JobInput.Done(id);
             }
             case JobEffect.TakeRange take ->
-                store.withChain(take.backup().parentRef().orElse(null), pace, parent -> take(take, parent, errand));
-            case JobEffect.ReadRange read ->
-                store.withChain(read.backup(), pace, chain -> read(read, store, chain, errand));
+                store.withChain(take.backup().parentRef().orElse(null), parent -> take(take, parent, errand));
+            case JobEffect.ReadRange read -> store.withChain(read.backup(), chain -> read(read, store, chain, errand));
             case JobEffect.Submit _ -> throw new IllegalArgumentException("a command is no work for the store");
         };
     }

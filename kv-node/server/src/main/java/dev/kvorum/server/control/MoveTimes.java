@@ -24,8 +24,8 @@ final class MoveTimes {
     /** To count the moves that are left takes a look at every shard, and a change brings many states a second. */
     private static final int COUNT_EVERY_MS = 500;
 
-    /** A ring change, for as long as its conditions stay the same. */
-    private record Stretch(String change, Conditions conditions, MoveClock clock) {}
+    /** A ring change, for as long as its conditions stay the same, and it yields to clients or does not. */
+    private record Stretch(String change, Conditions conditions, boolean yields, MoveClock clock) {}
 
     /** Estimates the size of an average shard. */
     private final Function<AuthorityState, Future<Long>> shardBytes;
@@ -55,7 +55,11 @@ final class MoveTimes {
         }
         running = change == null
                 ? null
-                : new Stretch(change.id(), conditions(state), new MoveClock(nowMs, countMovesLeft(nowMs, state)));
+                : new Stretch(
+                        change.id(),
+                        conditions(state),
+                        yields(state),
+                        new MoveClock(nowMs, countMovesLeft(nowMs, state)));
         if (former != null) {
             shardBytes.apply(state).onSuccess(bytes -> learn(former, bytes));
         }
@@ -70,7 +74,12 @@ final class MoveTimes {
         RingChange change = state.history().running();
         return change != null
                 && change.id().equals(stretch.change())
-                && conditions(state).equals(stretch.conditions());
+                && conditions(state).equals(stretch.conditions())
+                && yields(state) == stretch.yields();
+    }
+
+    private static boolean yields(AuthorityState state) {
+        return !state.history().yielding().isEmpty();
     }
 
     private synchronized void learn(Stretch ended, long bytes) {

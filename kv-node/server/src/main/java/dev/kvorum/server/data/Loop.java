@@ -14,6 +14,7 @@ import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.data.LoopInput;
 import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.node.data.Rows;
+import dev.kvorum.core.overload.ClientMeter;
 import dev.kvorum.core.pubsub.BrokerInput;
 import dev.kvorum.core.pubsub.BrokerMessage;
 import dev.kvorum.core.request.ClientReply;
@@ -25,6 +26,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.turn.Deferrals;
+import dev.kvorum.server.background.BackgroundShell;
 import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.DoorBugs;
@@ -109,6 +111,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
 
         Streams streams();
 
+        BackgroundShell background();
+
         BrokerShell broker();
     }
 
@@ -126,12 +130,12 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private final EnumMap<Event, long[]> events = new EnumMap<>(Event.class);
     private final OwnThread thread;
     private final Stalls stalls;
+    private final ClientMeter meter = new ClientMeter(Clock.nowMs(), TICK_MS);
     private volatile @Nullable LaneLoop data;
     private @Nullable ReplicationInput adopted;
     private @Nullable StoreAccess store;
     private long lastRequestId;
     private long tickTimer = -1;
-    private long tickedMs = Clock.nowMs();
     private Room room = Room.AMPLE;
 
     /**
@@ -169,6 +173,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         data = new LaneLoop(number, lanes, machines, this);
         machines().forEach(machine -> machine.speakTo(node.broker()));
         machines().forEach(machine -> machine.scheduleBy(new LaneTurns(turn, this::step)));
+        machines().forEach(machine -> machine.paceBy(node.background()));
         machines().forEach(machine -> machine.chargeTo(new LaneMemory(budget, outbox::waitingBytes)));
         store = new StoreAccess(vertx, storage, cache, this);
         onTick();
@@ -220,8 +225,10 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         }
         long id = ++lastRequestId;
         sinks.put(id, sink);
+        long nowMs = Clock.nowMs();
+        meter.onAsked(nowMs);
         try {
-            begun.ask(Clock.nowMs(), id, request);
+            begun.ask(nowMs, id, request);
         } catch (Throwable bug) {
             onBug(request, bug);
         }
@@ -376,6 +383,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         if (sink == null) {
             return;
         }
+        meter.onAnswered(Clock.nowMs());
         try {
             sink.reply(reply);
         } catch (Throwable bug) {
@@ -420,20 +428,18 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         store().cache().forgetSlots(slots.first(), slots.end());
     }
 
-    /** Tells the streams how late this tick is, if clients had to wait too. */
-    private void reportLag() {
-        long beforeMs = tickedMs;
-        tickedMs = Clock.nowMs();
-        long lagMs = tickedMs - beforeMs - TICK_MS;
-        if (lagMs > 0 && machines().stream().anyMatch(machine -> machine.hasClients(beforeMs))) {
-            node.streams().onLag(lagMs);
+    private void reportClients() {
+        long beforeMs = meter.tickedMs();
+        ClientMeter.Sample sample = meter.onTick(Clock.nowMs());
+        if (data != null && data.hasClients(beforeMs)) {
+            node.background().onClients(sample);
         }
     }
 
     private void onTick() {
         // A periodic timer would make up for every tick that it has missed, just when the loop has no time.
         tickTimer = vertx.setTimer(TICK_MS, timer -> onTick());
-        reportLag();
+        reportClients();
         step(new ReplicationInput.Tick(Clock.wallMs()));
         tellBroker(new BrokerInput.Tick());
         stalls.onTick(count(Event.STOOD_STILL));

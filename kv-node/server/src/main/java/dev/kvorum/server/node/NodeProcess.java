@@ -16,6 +16,8 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.access.Doorkeeper;
+import dev.kvorum.server.background.BackgroundShell;
+import dev.kvorum.server.background.JobPace;
 import dev.kvorum.server.backup.JobShell;
 import dev.kvorum.server.backup.StoreWork;
 import dev.kvorum.server.config.ServerConfig;
@@ -92,6 +94,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private final NodeMachine machine;
     private final PeerLinks links;
     private final Streams streams;
+    private final BackgroundShell background;
     private final Contexts contexts;
     private final SelfWatch selfWatch;
     private final ProcessEnd processEnd;
@@ -118,6 +121,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.vertx = vertx;
         this.config = config;
         this.halt = halt;
+        this.background = new BackgroundShell(config.repair().minBackgroundPercent());
         this.access = new Doorkeeper(config.doors()::policy, this::users, this::clusterMs, Clock::nowMs);
         Budget budget = config.doors().budget();
         contexts.data().forEach(context -> loops.add(new Loop(vertx, context, loops.size(), this, budget)));
@@ -130,7 +134,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.links = new PeerLinks(new Addresses(vertx), tls, PeerLinks.SILENCE, loops);
         var news = new StreamNews(loops, lanes);
         this.streams = new Streams(
-                links.streams(), contexts.sockets(), StreamLimits.of(config), () -> store().transfers(), news);
+                links.streams(),
+                contexts.sockets(),
+                StreamLimits.of(config, background),
+                () -> store().transfers(),
+                news);
         this.control = new ControlLoop(vertx, new Addresses(vertx), tls, this::tellLoops, this::onBug);
         this.contexts = contexts;
         this.processEnd = new ProcessEnd(vertx, this::store, halt);
@@ -140,7 +148,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     private JobShell newJobs() {
-        var work = new StoreWork(this, this::store, new Cuts(loops, lanes), streams.jobPace());
+        var work = new StoreWork(this, this::store, new Cuts(loops, lanes), new JobPace(background));
         return new JobShell(contexts.control(), config.doors().keyring(), ownCluster, work);
     }
 
@@ -270,6 +278,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     /** Admits requests and peers once every event loop has started replication, as loops pass requests around. */
     private void onAllBegun(SharedGreetings greetings) {
         tell(new NodeInput.Joined());
+        background.begin(
+                contexts.control(),
+                loops.size(),
+                () -> Objects.requireNonNull(founded).state().history().running() != null,
+                share -> ownCluster.tellAuthority(new AuthorityGroupInput.BackgroundShare(share)));
         if (store().tree().wasUnknown()) {
             tellLoops(new ReplicationInput.CheckAsked());
         }
@@ -358,6 +371,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     @Override
     public Streams streams() {
         return streams;
+    }
+
+    @Override
+    public BackgroundShell background() {
+        return background;
     }
 
     @Override
@@ -508,6 +526,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         List<Reading> readings = NodeReadings.of(loops, links, storage, founded, ownCluster);
         readings.addAll(selfWatch.readings());
         readings.addAll(streams.readings());
+        readings.addAll(background.readings());
         readings.addAll(broker.readings());
         readings.addAll(jobs.readings());
         config.doors()

@@ -21,14 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells Linux that the JIT's compilers are batch work: they then never interrupt an event loop when they wake up. That
- * matters only while all processors are busy. Elsewhere this class does nothing.
+ * Tells Linux that the JIT's compilers, streams and compactions are batch work: they then never interrupt an event loop
+ * when they wake up, and an event loop that wakes up interrupts them. That matters only while all processors are busy.
+ * Elsewhere this class does nothing.
  *
  * <p>The optimising compiler also gets a lower priority. A copy runs much code for the first time, and would otherwise
  * lose a quarter of the processors to compilations that end too late for it. A process cannot raise a priority again,
  * so this begins with the node's first stream, not with its start.
- *
- * <p>The threads of backups get the lowest priority. Unlike a copy, a backup leaves no shard short of replicas.
  */
 final class Scheduling {
 
@@ -37,8 +36,11 @@ final class Scheduling {
     /** The threads whose names begin like this get a priority so much lower. */
     private record Kind(String name, int nicer) {}
 
-    private static final List<Kind> KINDS =
-            List.of(new Kind("C1 Compiler", 0), new Kind("C2 Compiler", 8), new Kind("backup-", 15));
+    private static final List<Kind> KINDS = List.of(
+            new Kind("C1 Compiler", 0),
+            new Kind("C2 Compiler", 8),
+            new Kind("stream-", 0),
+            new Kind("rocksdb:low", 0));
 
     private static final Path THREADS = Path.of("/proc/self/task");
 
@@ -53,6 +55,10 @@ final class Scheduling {
 
     private static final int POLICY_AT = 4;
     private static final int NICE_AT = 16;
+    private static final int SLICE_AT = 24;
+
+    /** Longer than the default. From Linux 6.12, a thread with a shorter time slice interrupts these when it wakes. */
+    private static final long SLICE_NS = 4_000_000;
 
     /** The places in a thread's {@code stat}, counted from the field behind its name. */
     private static final int NICE_FIELD = 16;
@@ -108,6 +114,7 @@ final class Scheduling {
             attributes.set(JAVA_INT, 0, ATTRIBUTES_BYTES);
             attributes.set(JAVA_INT, POLICY_AT, SCHED_BATCH);
             attributes.set(JAVA_INT, NICE_AT, nice);
+            attributes.set(JAVA_LONG, SLICE_AT, SLICE_NS);
             if ((long) linked.invokeExact(call, threadId, attributes, 0L) != 0) {
                 LOG.debug("the kernel has refused to change the scheduling of thread {}", threadId);
             }

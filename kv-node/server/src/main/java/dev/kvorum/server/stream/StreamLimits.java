@@ -1,5 +1,6 @@
 package dev.kvorum.server.stream;
 
+import dev.kvorum.server.background.BackgroundShell;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.memory.Allowance;
 import java.time.Duration;
@@ -10,16 +11,18 @@ import java.time.Duration;
  * @param rebuildBytesPerSecond the rate for shards that are not moving
  * @param silence a stream fails if the other node neither works on it nor says that it waits for this long
  * @param memory counts the chunks in flight
+ * @param background shares out the CPU time
  */
-public record StreamLimits(long rebuildBytesPerSecond, Duration silence, Allowance memory) {
+public record StreamLimits(long rebuildBytesPerSecond, Duration silence, Allowance memory, BackgroundShell background) {
 
     /** Long enough for a slow disk to sync a table file, during which the target says nothing. */
     private static final Duration SILENCE = Duration.ofSeconds(20);
 
-    public static StreamLimits of(ServerConfig config) {
+    public static StreamLimits of(ServerConfig config, BackgroundShell background) {
         return new StreamLimits(
                 config.repair().repairBytesPerSecond(),
                 SILENCE,
-                config.doors().budget().peers());
+                config.doors().budget().peers(),
+                background);
     }
 }

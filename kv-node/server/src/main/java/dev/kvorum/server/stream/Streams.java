@@ -63,7 +63,6 @@ public final class Streams {
     private final Supplier<Transfers> transfers;
     private final Listener lanes;
     private final Traffic traffic;
-    private final JobPace jobPace;
     private final Threads pulls;
     private final Threads exports;
     private final Threads ingestions;
@@ -84,11 +83,10 @@ public final class Streams {
             Supplier<Transfers> transfers,
             Listener lanes) {
         this.connections = new Connections(sockets, limits);
-        this.traffic = new Traffic(limits.rebuildBytesPerSecond());
+        this.traffic = new Traffic(limits);
         this.transfers = transfers;
         this.lanes = lanes;
         Scheduling scheduling = new Scheduling();
-        jobPace = new JobPace(scheduling);
         IoHandlerFactory loops = transport.ioHandlerFactory();
         pulls = Threads.inOrder(Threads.named("stream-in", loops, scheduling));
         exports = Threads.atOnce(MOST_ACCEPTED, Threads.named("stream-out", loops, scheduling));
@@ -108,16 +106,6 @@ public final class Streams {
         traffic.in.turns.resize(moving);
         traffic.out.turns.resize(moving);
         pulls.resize(moving + AHEAD);
-    }
-
-    /** An event loop that works for clients ran late by this much. */
-    public void onLag(long lagMs) {
-        traffic.onLag(lagMs);
-        jobPace.onLag(lagMs);
-    }
-
-    public JobPace jobPace() {
-        return jobPace;
     }
 
     public List<Reading> readings() {
@@ -182,6 +170,7 @@ public final class Streams {
         if (!closed) {
             lanes.onChanged(flow.pull.id(), flow.pull.slots());
         }
+        traffic.spendOwnTime(flow.pull.bytesPerSecond());
         tell(answer);
     }
 

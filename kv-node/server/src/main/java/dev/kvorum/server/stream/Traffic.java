@@ -1,8 +1,9 @@
 package dev.kvorum.server.stream;
 
+import dev.kvorum.core.lane.Background.Kind;
 import dev.kvorum.core.lane.StreamEffect.Pull;
 import dev.kvorum.core.lane.StreamInput.Cause;
-import dev.kvorum.core.overload.StreamPace;
+import dev.kvorum.core.overload.RateLimit;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.thread.Clock;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts what the streams of a node do, gives them their turns, and shares one {@link StreamPace} among them. */
+/** Counts what the streams of a node do, gives them their turns, and holds them to their rate and share of the CPU. */
 final class Traffic {
 
     /** The streams into this node, or those out of it. */
@@ -32,28 +33,30 @@ final class Traffic {
          */
         long spend(int chunkBytes, long bytesPerSecond) {
             bytes.addAndGet(chunkBytes);
-            return charge(chunkBytes, bytesPerSecond == Pull.REBUILD ? rebuildBytesPerSecond : bytesPerSecond);
+            long limit = bytesPerSecond == Pull.REBUILD ? limits.rebuildBytesPerSecond() : bytesPerSecond;
+            return Math.max(charge(chunkBytes, limit), spendOwnTime(bytesPerSecond));
         }
     }
 
     final Direction in = new Direction("in");
     final Direction out = new Direction("out");
 
-    private final long rebuildBytesPerSecond;
-    private final StreamPace pace;
-    private final AtomicLong longestLagMs = new AtomicLong();
+    private final StreamLimits limits;
+    private final RateLimit rate = new RateLimit();
     private final Map<Cause, Long> failures = new ConcurrentHashMap<>();
     private volatile long limitBytesPerSecond;
 
-    Traffic(long rebuildBytesPerSecond) {
-        this.rebuildBytesPerSecond = rebuildBytesPerSecond;
-        this.pace = new StreamPace(rebuildBytesPerSecond);
+    Traffic(StreamLimits limits) {
+        this.limits = limits;
     }
 
-    void onLag(long lagMs) {
-        if (isRunning()) {
-            longestLagMs.accumulateAndGet(lagMs, Math::max);
-        }
+    /**
+     * Charges the CPU time of the calling thread, and returns for how many milliseconds streams must rest.
+     *
+     * @param bytesPerSecond as in {@link Pull}
+     */
+    long spendOwnTime(long bytesPerSecond) {
+        return limits.background().spendOwnTime(bytesPerSecond == Pull.REBUILD ? Kind.REBUILD : Kind.MOVE);
     }
 
     void onFailed(Cause cause) {
@@ -65,11 +68,8 @@ final class Traffic {
     }
 
     private synchronized long charge(int chunkBytes, long bytesPerSecond) {
-        long nowMs = Clock.nowMs();
-        pace.onLag(nowMs, longestLagMs.getAndSet(0));
-        long restMs = pace.spend(nowMs, chunkBytes, bytesPerSecond);
-        limitBytesPerSecond = pace.bytesPerSecond(nowMs);
-        return restMs;
+        limitBytesPerSecond = bytesPerSecond;
+        return rate.spend(Clock.nowMs(), chunkBytes, bytesPerSecond);
     }
 
     List<Reading> readings() {
@@ -89,7 +89,7 @@ final class Traffic {
         }
         readings.add(Reading.of(
                 "stream_limit_bytes_per_second",
-                "The present limit of all streams together; 0 while none runs.",
+                "The configured limit of all streams together; 0 while none runs.",
                 isRunning() ? limitBytesPerSecond : 0));
         return readings;
     }

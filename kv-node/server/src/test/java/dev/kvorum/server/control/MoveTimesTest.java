@@ -7,6 +7,7 @@ import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.command.Submission;
@@ -112,6 +113,18 @@ class MoveTimesTest {
         limit(MB);
 
         assertThat(msPerMove()).isEqualTo(60_050);
+    }
+
+    @Test
+    void theEstimateFollowsWhenMovesBeginToYieldToClients() {
+        apply(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
+        begin();
+        move(30, 1_000);
+        String change = state.history().changes().getLast().id();
+        apply(new Command.PaceMoves(change, MovePace.SIXTH, NODES.getFirst().id()));
+        move(2, 30_000);
+
+        assertThat(msPerMove()).isCloseTo(30_000, withinPercentage(1));
     }
 
     @Test

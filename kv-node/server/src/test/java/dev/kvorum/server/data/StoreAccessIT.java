@@ -13,6 +13,7 @@ import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import dev.kvorum.server.background.BackgroundShell;
 import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.stream.Streams;
@@ -108,6 +109,11 @@ class StoreAccessIT {
         @Override
         public BrokerShell broker() {
             throw new AssertionError("a loop without lanes has no broker");
+        }
+
+        @Override
+        public BackgroundShell background() {
+            return new BackgroundShell(100);
         }
 
         @Override

@@ -13,6 +13,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.server.background.BackgroundShell;
 import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.net.PeerTls;
@@ -67,7 +68,7 @@ final class StreamNode implements Streams.Listener, PeerLinks.Self, PeerLinks.Li
         this.place = place;
         imports = new StoreFiles(store.dataDir()).imports();
         storage = ((Recovery.Fresh) NodeStorage.open(store)).storage();
-        var limits = new StreamLimits(1L << 30, silence, memory);
+        var limits = new StreamLimits(1L << 30, silence, memory, new BackgroundShell(100));
         streams = new Streams(links.streams(), sockets, limits, storage::transfers, this);
         links.listen(place.host(), place.ports().peer()).await(SOON_S, TimeUnit.SECONDS);
         Contexts.on(context, this::begin).await(SOON_S, TimeUnit.SECONDS);

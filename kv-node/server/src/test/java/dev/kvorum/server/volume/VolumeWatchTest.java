@@ -6,7 +6,7 @@ import dev.kvorum.server.config.RepairConfig;
 import org.junit.jupiter.api.Test;
 
 class VolumeWatchTest {
-    private final RepairConfig config = new RepairConfig(1_000_000, 0, 1_000, 1_000, 60_000);
+    private final RepairConfig config = new RepairConfig(1_000_000, 5, 0, 1_000, 1_000, 60_000);
 
     @Test
     void roundIsSpreadOverTheInterval() {

@@ -18,6 +18,8 @@ import dev.kvorum.core.node.data.LoopInput;
 import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.node.link.FrameReader;
 import dev.kvorum.core.node.link.FrameWriter;
+import dev.kvorum.core.overload.BackgroundScheduler;
+import dev.kvorum.core.overload.ClientMeter;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Key;
@@ -41,6 +43,8 @@ import java.util.function.IntFunction;
  */
 public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
+    private static final int LONGEST_TICK_MS = 40;
+
     final Pins pins;
 
     private final Node node;
@@ -48,6 +52,8 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     private final int number;
     private final Lanes lanes;
     private final LaneLoop data;
+    private final BackgroundScheduler background;
+    private final ClientMeter meter;
     private final FrameWriter[] frames;
     private final long begunMs;
     private final TreeMap<Long, Consumer<WatchMessage.Answer>> askers = new TreeMap<>();
@@ -56,14 +62,17 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     private Decided known;
     private long lastHandedUs;
 
-    Loop(Node node, World world, int number, Lanes lanes, IntFunction<Replication> machines) {
+    Loop(Node node, int number, Lanes lanes, IntFunction<Replication> machines, BackgroundScheduler background) {
         this.node = node;
-        this.world = world;
+        this.world = node.world();
+        this.background = background;
+        this.meter = new ClientMeter(node.nowMs(), LONGEST_TICK_MS);
         this.number = number;
         this.lanes = lanes;
         this.pins = new Pins(node, this);
         this.begunMs = node.nowMs();
         this.data = new LaneLoop(number, lanes, machines, this);
+        data.machines().forEach(machine -> machine.paceBy(background));
         if (world.settings().flaws().equals(WorldSettings.Flaws.NONE)) { // no planted bug needs spent turns
             var turns = new SpentTurns(node, new SplittableRandom(begunMs + number), this::step);
             data.machines().forEach(machine -> machine.scheduleBy(turns));
@@ -96,6 +105,11 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     private void tick() {
+        long beforeMs = meter.tickedMs();
+        ClientMeter.Sample sample = meter.onTick(node.nowMs());
+        if (data.hasClients(beforeMs)) {
+            background.onClients(node.nowMs(), sample);
+        }
         step(new ReplicationInput.Tick(node.wallMs()));
         node.later(node.tickUs(), this::tick);
     }
@@ -103,6 +117,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     /** Called when a request of a client arrives on this event loop. */
     void ask(long requestId, ClientRequest request) {
         showDoubts();
+        meter.onAsked(node.nowMs());
         data.ask(node.nowMs(), requestId, request);
         flush();
     }
@@ -180,6 +195,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
      */
     @Override
     public void answer(long requestId, ClientReply reply) {
+        meter.onAnswered(node.nowMs());
         node.reply(requestId, reply);
     }
 

@@ -302,8 +302,9 @@ public final class Node implements Victim {
         place = Objects.requireNonNull(first.ring().node(authority().volume().node()));
         serving = true;
 
+        var background = new BackgroundShell(this);
         for (int number = 0; number < lanes.loops(); number++) {
-            loops.add(new Loop(this, world, number, lanes, this::machine));
+            loops.add(new Loop(this, number, lanes, this::machine, background.scheduler));
         }
         gossiper = new Gossiper(this, world, dice.splitSource());
         loops.forEach(Loop::begin);

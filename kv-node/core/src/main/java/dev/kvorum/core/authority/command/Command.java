@@ -33,6 +33,7 @@ public sealed interface Command {
             case NewVolume ignored -> false;
             case BarrierPassed ignored -> false;
             case Rebuilt ignored -> false;
+            case PaceMoves ignored -> false;
             case ChooseVoters ignored -> false;
             case Recover ignored -> false;
             case DeclareLost ignored -> true;
@@ -126,6 +127,9 @@ public sealed interface Command {
      * @param askedAtMs wall clock of the node that took the request
      */
     record ChangeRing(String id, String supersedes, long askedAtMs, RingTarget target) implements Command {}
+
+    /** A node says how fast the ring change with this id may go beside its clients. Needs feature level 12. */
+    record PaceMoves(String change, MovePace pace, NodeId node) implements Command {}
 
     /** Splits every shard in two; {@code shards} is the resulting number. Needs feature level 5. */
     record SplitShards(int shards) implements Command {}

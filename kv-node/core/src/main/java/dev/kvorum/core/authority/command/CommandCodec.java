@@ -58,6 +58,7 @@ final class CommandCodec {
     private static final int MOVE_HOME = 20;
     private static final int CHANGE_JOBS = 21;
     private static final int DELETE_BUCKET = 22;
+    private static final int PACE_MOVES = 23;
 
     private static final int NO_PROOF = 0;
     private static final int COUNTER = 1;
@@ -88,6 +89,8 @@ final class CommandCodec {
             case ChangeRing change -> write(change, out);
             case SplitShards(int shards) -> out.putByte(SPLIT_SHARDS).putVar(shards);
             case MoveHome move -> write(move, out);
+            case Command.PaceMoves(String change, MovePace pace, NodeId node) ->
+                node.write(out.putByte(PACE_MOVES).putText(change).putEnum(pace));
             case Command.ChangeJobs(JobChange change) -> change.write(out.putByte(CHANGE_JOBS));
             case PutUser put -> write(put, out);
             case DeleteUser(String name) -> out.putByte(DELETE_USER).putText(name);
@@ -161,6 +164,7 @@ final class CommandCodec {
             case CHANGE_RING -> new ChangeRing(in.getText(), in.getText(), in.getLong(), RingTarget.read(in));
             case SPLIT_SHARDS -> new SplitShards(Texts.smallNumber(in));
             case MOVE_HOME -> new MoveHome(Texts.smallNumber(in), in.getVar(), NodeId.read(in));
+            case PACE_MOVES -> new Command.PaceMoves(in.getText(), in.getEnum(MovePace.values()), NodeId.read(in));
             case PUT_USER -> new PutUser(User.read(in), in.getLong(), overlap(in.getLong()));
             case DELETE_USER -> new DeleteUser(in.getText());
             case RECOVER -> new Recover(in.getVar(), readNodes(in));

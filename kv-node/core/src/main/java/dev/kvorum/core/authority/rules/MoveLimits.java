@@ -1,6 +1,7 @@
 package dev.kvorum.core.authority.rules;
 
 import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.ring.Feature;
 import java.util.function.ToLongFunction;
 
@@ -21,11 +22,25 @@ public record MoveLimits(long mostCopying, long bytesPerSecond) {
     /** The highest value of the setting, so that every stream that it allows has a move. */
     private static final int MOST_COPYING = 64;
 
+    /** Clients notice what part of the shards changes, not their number. So one in so many may always be copying. */
+    private static final int HARMLESS_SHARE = 32;
+
     public static MoveLimits of(int featureLevel, ToLongFunction<ClusterSetting> settings) {
         long atOnce = settings.applyAsLong(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE);
         long rate = settings.applyAsLong(ClusterSetting.BYTES_PER_SECOND_PER_NODE);
         return featureLevel >= Feature.STREAMS.level()
                 ? new MoveLimits(Math.min(MOST_COPYING, MOVES_PER_STREAM * atOnce), rate)
                 : new MoveLimits(atOnce, rate / atOnce);
+    }
+
+    /**
+     * The limit that holds at this pace. Beside clients a change begins with one move a node, and doubles that with each
+     * round: the first moves run code that the JIT has not compiled yet, and cost several times as much as later ones.
+     *
+     * @param done how many moves of the change an average node has finished
+     */
+    long mostCopying(MovePace pace, int shards, int done) {
+        long paced = Math.clamp(shards / HARMLESS_SHARE, pace.of(mostCopying), mostCopying);
+        return pace == MovePace.FULL ? mostCopying : Math.min(paced, 1L + done);
     }
 }

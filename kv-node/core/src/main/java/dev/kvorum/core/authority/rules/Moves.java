@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority.rules;
 
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.authority.state.NodeEntry;
@@ -12,6 +13,7 @@ import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.core.ring.change.RingTarget;
 import dev.kvorum.core.ring.change.Row;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -29,6 +31,8 @@ final class Moves {
     private final Draft draft;
     private final RingTarget target;
     private final MoveLimits limits;
+    private final long mostCopying;
+    private final long mostIfUnknown;
     /** For each node, how many of its moves are in the stage {@code copying}. */
     private final TreeMap<NodeId, Integer> busy = new TreeMap<>();
 
@@ -36,6 +40,16 @@ final class Moves {
         this.draft = draft;
         this.target = draft.history.target();
         this.limits = MoveLimits.of(draft.featureLevel, draft::setting);
+        MovePace slowest = draft.history.paces().values().stream()
+                .min(Comparator.naturalOrder())
+                .orElse(MovePace.FULL);
+        int left = target.movesFrom(draft.shards.stream().map(ShardState::row).toList());
+        // Each move has two nodes.
+        int doneByEach = 2
+                * Math.max(0, draft.history.changes().getLast().moves() - left)
+                / target.nodes().byNode().size();
+        this.mostCopying = limits.mostCopying(slowest, draft.shards.size(), doneByEach);
+        this.mostIfUnknown = limits.mostCopying(MovePace.SIXTH, draft.shards.size(), doneByEach);
     }
 
     static void advance(Draft draft) {
@@ -158,7 +172,10 @@ final class Moves {
     }
 
     private boolean isFree(NodeId node) {
-        return busy.getOrDefault(node, 0) < limits.mostCopying();
+        // Until a node has reported, it may be saturated.
+        boolean isUnknown = draft.featureLevel >= Feature.MOVE_PACE.level()
+                && !draft.history.paces().containsKey(node);
+        return busy.getOrDefault(node, 0) < (isUnknown ? mostIfUnknown : mostCopying);
     }
 
     private void occupy(Move move) {

@@ -137,4 +137,13 @@ final class RingChanges {
                 RefusalCode.CHANGE_RUNNING,
                 "ring change " + running.id() + " is running; wait for its end, or " + remedy);
     }
+
+    /** A report about an earlier change is ignored. One that comes out of order is corrected by its node. */
+    static Answer pace(Draft draft, Command.PaceMoves report) {
+        RingChange running = draft.history.running();
+        if (running != null && running.id().equals(report.change()) && draft.nodes.containsKey(report.node())) {
+            draft.history = draft.history.paced(report.node(), report.pace());
+        }
+        return draft.done();
+    }
 }

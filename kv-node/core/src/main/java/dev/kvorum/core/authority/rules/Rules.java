@@ -166,6 +166,7 @@ public final class Rules {
             case ChangeRing change -> RingChanges.change(draft, change);
             case SplitShards(int number) -> Backups.split(draft, number);
             case Command.ChangeJobs(var change) -> Backups.change(draft, change);
+            case Command.PaceMoves report -> RingChanges.pace(draft, report);
             case MoveHome move -> RingChanges.moveHome(draft, move);
             case OpenSession(String operator) -> open(draft, operator);
             case DeclareBucket(BucketSettings settings) -> buckets.declare(draft, settings);

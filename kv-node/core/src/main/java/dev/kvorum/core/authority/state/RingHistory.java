@@ -1,12 +1,17 @@
 package dev.kvorum.core.authority.state;
 
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.Texts;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.core.ring.change.RingTarget;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,14 +20,16 @@ import org.jspecify.annotations.Nullable;
  * @param changes the latest {@value #MOST_KEPT} ring changes, oldest first; only the last one can be running
  * @param target the placement of shards that the running ring change shall reach
  * @param splits how often the number of shards has doubled
+ * @param paces what the nodes have reported about the running ring change
  */
-public record RingHistory(List<RingChange> changes, RingTarget target, int splits) {
+public record RingHistory(List<RingChange> changes, RingTarget target, int splits, SortedMap<NodeId, MovePace> paces) {
 
-    static final RingHistory NONE = new RingHistory(List.of(), RingTarget.NONE, 0);
+    static final RingHistory NONE = new RingHistory(List.of(), RingTarget.NONE, 0, new TreeMap<>());
     static final int MOST_KEPT = 20;
 
     public RingHistory {
         changes = List.copyOf(changes);
+        paces = Collections.unmodifiableSortedMap(new TreeMap<>(paces));
     }
 
     public @Nullable RingChange running() {
@@ -32,27 +39,55 @@ public record RingHistory(List<RingChange> changes, RingTarget target, int split
     public RingHistory begun(RingChange change, RingTarget next) {
         List<RingChange> more = new ArrayList<>(changes.subList(changes.size() < MOST_KEPT ? 0 : 1, changes.size()));
         more.add(change);
-        return new RingHistory(more, next, splits);
+        return new RingHistory(more, next, splits, new TreeMap<>());
     }
 
     public RingHistory ended(RingChange.State how) {
         List<RingChange> all = new ArrayList<>(changes);
         all.add(all.removeLast().with(how));
-        return new RingHistory(all, RingTarget.NONE, splits);
+        return new RingHistory(all, RingTarget.NONE, splits, new TreeMap<>());
     }
 
     public RingHistory split() {
-        return new RingHistory(changes, target, splits + 1);
+        return new RingHistory(changes, target, splits + 1, paces);
+    }
+
+    public RingHistory paced(NodeId node, MovePace pace) {
+        TreeMap<NodeId, MovePace> next = new TreeMap<>(paces);
+        next.put(node, pace);
+        return new RingHistory(changes, target, splits, next);
+    }
+
+    /** The nodes whose clients slow the running ring change down. */
+    public List<NodeId> yielding() {
+        return paces.keySet().stream()
+                .filter(node -> paces.get(node) != MovePace.FULL)
+                .toList();
     }
 
     static RingHistory read(WireReader in) {
-        return new RingHistory(Texts.list(in, Long.BYTES, RingChange::read), RingTarget.read(in), in.getByte());
+        return new RingHistory(
+                Texts.list(in, Long.BYTES, RingChange::read), RingTarget.read(in), in.getByte(), readPaces(in));
+    }
+
+    /** The paces fill the rest of the section, which is empty below feature level 12. */
+    private static SortedMap<NodeId, MovePace> readPaces(WireReader in) {
+        TreeMap<NodeId, MovePace> paces = new TreeMap<>();
+        while (in.remaining() > 0) {
+            paces.put(NodeId.read(in), in.getEnum(MovePace.values()));
+        }
+        return paces;
     }
 
     byte[] encode() {
         WireWriter out = new WireWriter().putVar(changes.size());
         changes.forEach(change -> change.write(out));
         target.write(out);
-        return out.putByte(splits).toBytes();
+        out.putByte(splits);
+        paces.forEach((node, pace) -> {
+            node.write(out);
+            out.putEnum(pace);
+        });
+        return out.toBytes();
     }
 }

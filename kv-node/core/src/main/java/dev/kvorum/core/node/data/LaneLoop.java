@@ -132,6 +132,16 @@ public final class LaneLoop {
         take(nowMs, new Submit(requestId * MOST_LOOPS + number, request));
     }
 
+    /** Whether a lane has worked for a client shortly before this time, or since, as coordinator or as replica. */
+    public boolean hasClients(long atMs) {
+        for (Replication machine : own) {
+            if (machine.here.throttle.hasClients(atMs)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** How many reads have shared the work of another. Can be called from any thread. */
     public long sharedReads() {
         return reads.saved();

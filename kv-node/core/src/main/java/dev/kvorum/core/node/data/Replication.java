@@ -4,6 +4,7 @@ import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.explain.Explanations;
 import dev.kvorum.core.feed.Watching;
 import dev.kvorum.core.handoff.Hints;
+import dev.kvorum.core.lane.Background;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationConfig;
@@ -161,6 +162,11 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         here.deferrals.scheduleBy(scheduler);
     }
 
+    /** Sets who paces the lane's background work. Must be called before the first {@link #step}. */
+    public void paceBy(Background background) {
+        here.throttle.paceBy(background);
+    }
+
     /** Sets the memory to which requests are charged. Must be called before the first {@link #step}. */
     public void chargeTo(NodeMemory memory) {
         here.charges.limitTo(memory, links::isBehind);
@@ -174,11 +180,6 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
     /** The number of objects that were handed to the store and are not durable yet. */
     public int pendingStores() {
         return objects.pendingStores();
-    }
-
-    /** Whether the lane has worked for a client shortly before this time, or since, as coordinator or as replica. */
-    public boolean hasClients(long atMs) {
-        return here.throttle.hasClients(atMs);
     }
 
     /** The cluster's clock as this lane sees it. */

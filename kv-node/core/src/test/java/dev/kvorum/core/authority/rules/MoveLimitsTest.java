@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.Start;
+import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Move;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.ring.change.Weights;
@@ -59,6 +62,63 @@ class MoveLimitsTest {
     }
 
     @Test
+    void fewMovesBeginUntilSourceAndTargetHaveReportedSpareCapacity() {
+        must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
+        grow();
+        report(3, MovePace.FULL);
+        assertThat(moves()).hasSize(1);
+
+        report(0, MovePace.FULL);
+        assertThat(moves()).hasSize(48);
+    }
+
+    @Test
+    void theBusiestNodeSetsThePaceEvenIfItMovesNothing() {
+        must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
+        grow();
+        report(1, MovePace.THIRD);
+        report(0, MovePace.FULL);
+        report(3, MovePace.HALF);
+
+        assertThat(moves()).hasSize(1);
+        assertThat(cluster.state.history().yielding()).containsExactlyInAnyOrder(id(1), id(3));
+        assertThat(StateForm.decode(StateForm.encode(new StateForm.Snapshot(1, 1, cluster.state)))
+                        .state())
+                .isEqualTo(cluster.state);
+    }
+
+    @Test
+    void aReportAboutAnotherChangeIsIgnored() {
+        must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
+        grow();
+        must(new Command.PaceMoves("earlier", MovePace.HALF, id(0)));
+
+        assertThat(cluster.state.history().paces()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SIXTH, 0, 1",
+        "SIXTH, 3, 4",
+        "SIXTH, 99, 8",
+        "THIRD, 99, 16",
+        "HALF, 0, 1",
+        "HALF, 99, 24",
+        "FULL, 0, 48"
+    })
+    void besideClientsAChangeBeginsSlowly(MovePace pace, int done, int moves) {
+        assertThat(new MoveLimits(48, MI).mostCopying(pace, 256, done)).isEqualTo(moves);
+    }
+
+    @Test
+    void aRingOfManyShardsMovesMoreOfThemAtTheSlowestPace() {
+        assertThat(new MoveLimits(48, MI).mostCopying(MovePace.SIXTH, 1_024, 99))
+                .isEqualTo(32);
+        assertThat(new MoveLimits(48, MI).mostCopying(MovePace.SIXTH, 16_384, 99))
+                .isEqualTo(48);
+    }
+
+    @Test
     void aRunningChangeSpeedsUpWhenTheLevelRises() {
         grow();
         must(new Command.RaiseFeatureLevel(Feature.STREAMS.level()));
@@ -91,6 +151,14 @@ class MoveLimitsTest {
         growTo(6);
 
         assertThat(cluster.state.rows()).extracting(this::movesOf).containsOnly(1, 2);
+    }
+
+    private static NodeId id(int node) {
+        return Cluster.place(node).id();
+    }
+
+    private void report(int node, MovePace pace) {
+        must(new Command.PaceMoves(cluster.state.history().changes().getLast().id(), pace, id(node)));
     }
 
     private int movesOf(Row row) {

@@ -1,0 +1,90 @@
+package dev.kvorum.server.background;
+
+import dev.kvorum.core.lane.Background;
+import dev.kvorum.core.overload.BackgroundScheduler;
+import dev.kvorum.core.overload.BackgroundScheduler.Cpu;
+import dev.kvorum.core.overload.ClientMeter;
+import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.thread.Clock;
+import io.vertx.core.Context;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+
+/** Runs the node's {@link BackgroundScheduler}. For any thread. */
+public final class BackgroundShell implements Background {
+
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    /** The CPU time up to which a thread has paid. */
+    private static final ThreadLocal<long[]> PAID_NS = ThreadLocal.withInitial(() -> new long[1]);
+
+    private final BackgroundScheduler scheduler;
+    private final EnumMap<Kind, Long> cpuSpentUs = new EnumMap<>(Kind.class);
+
+    public BackgroundShell(int minPercent) {
+        scheduler = new BackgroundScheduler(10 * minPercent);
+    }
+
+    /**
+     * Begins to adjust the share.
+     *
+     * @param shares is told the share after each window, on this context
+     */
+    public void begin(Context context, int loops, BooleanSupplier isRingChanging, IntConsumer shares) {
+        var limit = new CpuLimit(Path.of("/"), loops);
+        context.runOnContext(here -> context.owner()
+                .setPeriodic(
+                        BackgroundScheduler.WINDOW_MS,
+                        timer -> shares.accept(endWindow(limit.read(), isRingChanging.getAsBoolean()))));
+    }
+
+    private synchronized int endWindow(Cpu cpu, boolean isRingChanging) {
+        scheduler.endWindow(Clock.nowMs(), cpu, isRingChanging);
+        return scheduler.sharePerMille();
+    }
+
+    public synchronized void onClients(ClientMeter.Sample sample) {
+        scheduler.onClients(Clock.nowMs(), sample);
+    }
+
+    @Override
+    public synchronized long spend(long nowMs, Kind kind, long cpuUs) {
+        cpuSpentUs.merge(kind, cpuUs, Long::sum);
+        return scheduler.spend(nowMs, kind, cpuUs);
+    }
+
+    /**
+     * Charges all CPU time that the calling thread has used since its last call, and returns for how many milliseconds
+     * it must rest. Only for threads that do nothing but background work.
+     */
+    public long spendOwnTime(Kind kind) {
+        long[] paidNs = PAID_NS.get();
+        long beforeNs = paidNs[0];
+        paidNs[0] = THREADS.getCurrentThreadCpuTime();
+        return spend(Clock.nowMs(), kind, Math.max(0, paidNs[0] - beforeNs) / 1_000);
+    }
+
+    public synchronized List<Reading> readings() {
+        List<Reading> readings = new ArrayList<>();
+        readings.add(Reading.of(
+                "background_share_percent",
+                "The share of the node's CPU that clients leave to background work; 100 means no limit.",
+                scheduler.sharePerMille() / 10));
+        for (Kind kind : Kind.values()) {
+            readings.add(Reading.of(
+                    "background_work_ms_total",
+                    "The time that the scheduler has charged to background work.",
+                    "kind",
+                    kind.name().toLowerCase(Locale.ROOT),
+                    cpuSpentUs.getOrDefault(kind, 0L) / 1_000));
+        }
+        return readings;
+    }
+}

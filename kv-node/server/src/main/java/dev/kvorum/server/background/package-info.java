@@ -1,0 +1,5 @@
+/** Runs the node's scheduler of background work, and tells it about CPU time and the container's CPU limit. */
+@NullMarked
+package dev.kvorum.server.background;
+
+import org.jspecify.annotations.NullMarked;
