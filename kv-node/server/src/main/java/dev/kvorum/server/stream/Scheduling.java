@@ -37,10 +37,7 @@ final class Scheduling {
     private record Kind(String name, int nicer) {}
 
     private static final List<Kind> KINDS = List.of(
-            new Kind("C1 Compiler", 0),
-            new Kind("C2 Compiler", 8),
-            new Kind("stream-", 0),
-            new Kind("rocksdb:low", 0));
+            new Kind("C1 Compiler", 0), new Kind("C2 Compiler", 8), new Kind("stream-", 0), new Kind("rocksdb:low", 0));
 
     private static final Path THREADS = Path.of("/proc/self/task");
 

@@ -40,6 +40,9 @@ final class SmallNode implements AutoCloseable {
                 "-Xmx128m",
                 "-XX:+UseSerialGC",
                 "-XX:+UseCompactObjectHeaders",
+                "-XX:MetaspaceSize=96m",
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UseTransparentHugePages",
                 "-XX:+ExitOnOutOfMemoryError",
                 // The optimising compiler's CPU time would count against a PING that does not wait for it.
                 "-XX:TieredStopAtLevel=1",
