@@ -21,6 +21,8 @@ spec:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 1Gi}
   autoscaling: {mode: "Off"}
+  config:
+    respUnknownOutcome: close # queue workers survive a closed connection, but some exit at an error reply
   buckets:
   - name: default
   - {name: redis, mode: leader, oneSlot: true, database: 0, scripts: true, maxPairBytes: 131072}

@@ -60,6 +60,10 @@ import org.jspecify.annotations.Nullable;
  *     503, because the first user may have been added while it was down. With {@code anonymous} it ignores the header
  *     if anonymous requests are allowed, which suits a gateway that passes its own tokens on. Set it back before you
  *     add a user, or that user's writes below {@code /api/v1} can go to the bucket {@code default}.
+ * @param respUnknownOutcome what a RESP client gets if a write has timed out or lost its home, and the node cannot find
+ *     out whether it took effect. With {@code error} it gets {@code -TIMEOUT} or {@code -NOQUORUM}, at which Celery and
+ *     RQ workers exit. With {@code close} the connection is closed, as when Redis fails. Libraries then reconnect, and
+ *     many send the command again, so it can count twice. Commands behind a {@code KV.*} prefix always get the error.
  */
 public record DoorConfig(
         @Setting(byDefault = "2000", unit = "ms", least = 1, most = 600_000, live = true)
@@ -109,7 +113,9 @@ public record DoorConfig(
 
         @Setting(otherwise = "none") @Nullable String allowedOrigins,
 
-        @Setting(byDefault = "refuse") String whileUsersUnknown) {
+        @Setting(byDefault = "refuse") String whileUsersUnknown,
+
+        @Setting(byDefault = "error") String respUnknownOutcome) {
 
     private static final int HTTP_IDLE_MS = 600_000;
     private static final Pattern ORIGIN =
@@ -125,6 +131,9 @@ public record DoorConfig(
         if (!whileUsersUnknown.equals("refuse") && !whileUsersUnknown.equals("anonymous")) {
             throw new InvalidConfiguration(
                     "whileUsersUnknown is \"" + whileUsersUnknown + "\"; use refuse or anonymous");
+        }
+        if (!respUnknownOutcome.equals("error") && !respUnknownOutcome.equals("close")) {
+            throw new InvalidConfiguration("respUnknownOutcome is \"" + respUnknownOutcome + "\"; use error or close");
         }
         if (allowedOrigins != null) {
             allowedOrigins = Stream.of(allowedOrigins.split(",", -1))
@@ -149,6 +158,10 @@ public record DoorConfig(
 
     public boolean ignoresUncheckedPasswords() {
         return whileUsersUnknown.equals("anonymous");
+    }
+
+    public boolean closesAtUnknownOutcome() {
+        return respUnknownOutcome.equals("close");
     }
 
     public boolean scansOnlyNode() {

@@ -192,6 +192,26 @@ class RespDoorIT {
     }
 
     @Test
+    void aSettingClosesTheConnectionInPlaceOfAnUnknownOutcomeUnlessTheCommandHasAPrefix() {
+        var doors = DoorFixture.config(Map.of("KVORUM_RESP_UNKNOWN_OUTCOME", "close"))
+                .doors();
+        var door = new RespDoor(
+                fixture.vertx, doors, fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
+        int closing = fixture.on(() -> door.listen("127.0.0.1", 0));
+        var failed = ClientReply.Failed.unknown(ErrorCode.QUORUM_UNAVAILABLE, "because");
+        fixture.run(() ->
+                fixture.requests.failWhen(request -> request.key().toString().equals("0/b") ? failed : null));
+
+        for (String command : List.of("INCR b", "MSET a 1 b 2", "MULTI\r\nINCR b\r\nEXEC")) {
+            try (RawSocket client = new RawSocket(closing)) {
+                client.send("KV.ONCE id INCR b\r\nSET a 1\r\n" + command + "\r\nPING\r\n");
+                assertThat(client.readAll().replace("+OK\r\n+QUEUED\r\n", ""))
+                        .isEqualTo("-NOQUORUM quorum_unavailable because [unknown]\r\n+OK\r\n");
+            }
+        }
+    }
+
+    @Test
     void keysAndValuesBeyondTheLimitsAreRefusedAndTheConnectionGoesOn() {
         says("SET " + "k".repeat(1_025) + " v", "-ERR key_too_large key of 1025 bytes; a key has at most 1024\r\n");
         says(

@@ -52,11 +52,11 @@ final class KeyReply implements ReplySink {
 
     void show(ClientReply answer) {
         try {
-            Reply reply = manner.reply(shape, answer);
+            Reply reply = manner.reply(connection, shape, answer);
             pending.set(
                     connection.output().mayKeep(reply.sizeBytes(), operation)
                             ? reply
-                            : manner.reply(shape, RespOutput.noRoomFor(operation)));
+                            : manner.reply(connection, shape, RespOutput.noRoomFor(operation)));
             if (asksValue) {
                 connection.output().arrived(reply.sizeBytes());
             }

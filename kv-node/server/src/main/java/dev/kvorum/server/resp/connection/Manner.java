@@ -1,7 +1,9 @@
 package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Explanation;
+import dev.kvorum.core.request.Outcome;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
 import java.util.List;
@@ -15,8 +17,8 @@ enum Manner {
     /** The reply, or the error, comes in an array with its explanation. */
     EXPLAINED;
 
-    Reply reply(Shape shape, ClientReply answer) {
-        Reply reply = answer instanceof ClientReply.Failed failed ? Reply.error(line(failed)) : shape.of(answer);
+    Reply reply(RespConnection connection, Shape shape, ClientReply answer) {
+        Reply reply = answer instanceof ClientReply.Failed failed ? failure(connection, failed) : shape.of(answer);
         if (this != EXPLAINED) {
             return reply;
         }
@@ -34,6 +36,15 @@ enum Manner {
             return Reply.array(elements.stream().map(Manner::field).toList());
         }
         return value instanceof Long number ? Reply.number(number) : Reply.bulk(value.toString());
+    }
+
+    /** Other errors with an unknown outcome would recur if a library reconnected and sent the command again. */
+    Reply failure(RespConnection connection, ClientReply.Failed failed) {
+        boolean closes = this == REDIS
+                && failed.outcome() == Outcome.UNKNOWN
+                && (failed.code() == ErrorCode.QUORUM_UNAVAILABLE || failed.code() == ErrorCode.TIMEOUT)
+                && connection.loop().config().closesAtUnknownOutcome();
+        return closes ? _ -> connection.breakOff() : Reply.error(line(failed));
     }
 
     String line(ClientReply.Failed failed) {

@@ -358,7 +358,7 @@ public final class ManyKeysReply extends PendingReply {
         if (total == Total.VALUES) {
             writeValues(out);
         } else if (failure != null) {
-            out.error(manner.line(told(failure)));
+            manner.failure(connection, told(failure)).writeTo(out);
         } else if (total == Total.OK) {
             out.ok();
         } else {

@@ -53,6 +53,7 @@ public final class RespConnection {
     private boolean halfClosed;
     private boolean leaving;
     private boolean ending;
+    private boolean brokenOff;
     private boolean closed;
 
     RespConnection(RespLoop loop, NetSocketInternal socket) {
@@ -184,8 +185,9 @@ public final class RespConnection {
         flush();
     }
 
-    /** Closes the connection in the middle of a reply that cannot be completed. */
+    /** Closes the connection in place of a reply or its rest. A later reply would be taken for it, so none follows. */
     public void breakOff() {
+        brokenOff = true;
         ending = true;
         output.flush();
         socket.close();
@@ -396,7 +398,7 @@ public final class RespConnection {
     private void writeComplete() {
         boolean wrote = false;
         for (PendingReply first = owed.first(); first != null && first.isDone(); first = owed.first()) {
-            if (!closed) {
+            if (!closed && !brokenOff) {
                 if (output.isFull()) {
                     break;
                 }

@@ -5,6 +5,7 @@ import dev.kvorum.core.access.User;
 import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
@@ -70,6 +71,11 @@ public final class Session {
     public void use(UnaryOperator<Options> change) {
         options = change.apply(options);
         manner = Manner.WITH_OUTCOME;
+    }
+
+    /** The reply to a plain Redis command that has failed. */
+    public Reply failure(ClientReply.Failed failed) {
+        return Manner.REDIS.failure(connection, failed);
     }
 
     Manner manner() {

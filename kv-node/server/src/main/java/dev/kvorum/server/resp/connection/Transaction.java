@@ -178,10 +178,10 @@ public final class Transaction {
         steps.forEach(step -> output.ask());
         submitParts(all, answer -> {
             holding.release();
-            Reply reply = manner.reply(this::shaped, answer);
+            Reply reply = manner.reply(connection, this::shaped, answer);
             steps.forEach(step -> output.arrived(reply.sizeBytes() / steps.size()));
             boolean fits = output.mayKeep(reply.sizeBytes(), program);
-            pending.set(fits ? reply : manner.reply(this::shaped, RespOutput.noRoomFor(program)));
+            pending.set(fits ? reply : manner.reply(connection, this::shaped, RespOutput.noRoomFor(program)));
             connection.session().noteIfSlow(user, "exec", null, startNs, System.nanoTime());
         });
     }

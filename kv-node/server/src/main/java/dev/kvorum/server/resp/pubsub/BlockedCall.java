@@ -19,7 +19,6 @@ import dev.kvorum.server.memory.TopicMemory;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.Session;
-import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.thread.Clock;
@@ -190,7 +189,7 @@ public final class BlockedCall {
             case BlockedCommand.Join() -> join();
             case BlockedCommand.Rest(long untilMs) -> restUntil(untilMs);
             case BlockedCommand.End(Answer answer) -> end(Reply.of(answer));
-            case BlockedCommand.Fail(var failed) -> end(Reply.error(ErrorLines.of(failed)));
+            case BlockedCommand.Fail(var failed) -> end(connection.session().failure(failed));
         }
     }
 
