@@ -1,23 +1,18 @@
 package dev.kvorum.e2e.leader;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ListDirection;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Numbered jobs in one list. Producers repeat a failed push under its id. Consumers are plain blocking pops, which do
- * nothing about failures.
+ * Numbered jobs in one list. Producers and consumers send plain commands, and repeat none. None may fail.
  */
 public final class Jobs implements AutoCloseable {
 
@@ -28,7 +23,6 @@ public final class Jobs implements AutoCloseable {
     private final AtomicInteger pushed = new AtomicInteger();
     private final AtomicInteger popped = new AtomicInteger();
     private final AtomicIntegerArray deliveries = new AtomicIntegerArray(4_000_000);
-    private final Queue<String> errors = new ConcurrentLinkedQueue<>();
     private final List<Jedis> connections = new ArrayList<>();
     private final Workers producers = new Workers();
     private final Workers consumers = new Workers();
@@ -86,9 +80,8 @@ public final class Jobs implements AutoCloseable {
                         .filter(job -> deliveries.get(job) != 1)
                         .limit(20)
                         .mapToObj(job -> job + " came " + deliveries.get(job) + " times"))
-                .as("after the errors %s", errors)
                 .isEmpty();
-        System.out.println(pushed + " jobs: 0 lost, 0 twice; " + errors.size() + " commands failed");
+        System.out.println(pushed + " jobs: 0 lost, 0 twice, no error");
     }
 
     private Jedis open(String address) {
@@ -98,31 +91,15 @@ public final class Jobs implements AutoCloseable {
 
     private void push(Jedis redis, int count) {
         int first = pushed.getAndAdd(count);
-        List<String> words = new ArrayList<>(List.of("push-" + first, "RPUSH", KEY));
-        IntStream.range(first, first + count).forEach(number -> words.add(job(number)));
-        Runnable command = () -> redis.sendCommand(() -> "KV.ONCE".getBytes(US_ASCII), words.toArray(String[]::new));
-        if (!succeeds(command)) {
-            Awaitility.await().atMost(LeaderLoad.PATIENCE).until(() -> succeeds(command));
-        }
+        redis.rpush(
+                KEY, IntStream.range(first, first + count).mapToObj(Jobs::job).toArray(String[]::new));
     }
 
     private void pop(Jedis redis, int count) {
-        succeeds(() -> {
-            var taken = redis.blmpop(1, ListDirection.LEFT, count, KEY);
-            if (taken != null) {
-                taken.getValue().forEach(job -> deliveries.incrementAndGet(Integer.parseInt(job)));
-                popped.addAndGet(taken.getValue().size());
-            }
-        });
-    }
-
-    private boolean succeeds(Runnable command) {
-        try {
-            command.run();
-            return true;
-        } catch (JedisDataException error) {
-            errors.add(error.toString());
-            return false;
+        var taken = redis.blmpop(1, ListDirection.LEFT, count, KEY);
+        if (taken != null) {
+            taken.getValue().forEach(job -> deliveries.incrementAndGet(Integer.parseInt(job)));
+            popped.addAndGet(taken.getValue().size());
         }
     }
 

@@ -116,6 +116,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             return Healing.LeaderBucket.PAGED;
         }
         boolean isWanted = scenario == Scenario.LEADER
+                || scenario == Scenario.FAILOVER
                 || flaws.area() == Area.LEADER
                 || (flaws.area() == Area.NONE && dice.chance(333));
         boolean mayBeLate = flaws.area() == Area.NONE
@@ -156,7 +157,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             case CONSENSUS -> GroupRun.consensus(seed, group, trail);
             case ADVERSARY -> GroupRun.adversary(seed, group, trail);
             case AUTHORITY -> new AuthorityRun(seed, trail);
-            case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM, BACKUP ->
+            case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM, BACKUP, FAILOVER ->
                 new SeedRun(seed, scenario, flaws, trail);
             case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL, SCAN, DISCARD, LEADER, QUEUE ->
                 new SeedRun(seed, scenario, flaws, trail);

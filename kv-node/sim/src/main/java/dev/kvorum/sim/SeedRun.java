@@ -88,6 +88,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         if (seed % 3 == 1) {
             healing = healing.withSlowStart();
         }
+        if (drawn != Scenario.FAILOVER && seed % 5 == 0) {
+            healing = healing.withoutFailover();
+        }
         world = new World(settings.world(), takesBackups ? healing.withBackups() : healing, luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
@@ -97,6 +100,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         led = leaderRun(drawn, luck.settings());
         chaos = new Chaos(world, settings, luck.chaos());
         awaitsFounding = settings.load().again() != LoadSettings.Again.AT_ONCE
+                || drawn == Scenario.FAILOVER
                 || luck.settings().chance(900);
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
         control = control(drawn, luck.chaos());

@@ -3,16 +3,23 @@ package dev.kvorum.core.lane;
 import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
 import dev.kvorum.core.lane.LeaderMessage.Confirmed;
+import dev.kvorum.core.lane.LeaderMessage.Inquiry;
 import dev.kvorum.core.lane.LeaderMessage.Outbid;
 import dev.kvorum.core.lane.LeaderMessage.Prepare;
 import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.Release;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.LeaderMessage.Started;
+import dev.kvorum.core.lane.LeaderMessage.Ticket;
 import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
+import dev.kvorum.core.lane.LeaderMessage.Verdict;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.RequestCodec;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.List;
@@ -28,15 +35,32 @@ final class LeaderCodec {
     private static final int CONFIRMED = 56;
     private static final int STARTED = 57;
     private static final int UNCONFIRMED = 58;
+    private static final int PROMISED_WITH_SENDERS = 59;
+    private static final int PROPOSE_WITH_SENDERS = 60;
+    private static final int INQUIRY = 61;
+    private static final int VERDICT = 62;
+    private static final int RELEASE = 63;
 
     private LeaderCodec() {}
 
     static void write(LeaderMessage message, WireWriter out) {
         switch (message) {
             case Prepare(long id, int shard, Term term) -> term.write(begin(PREPARE, id, shard, out));
-            case Promised(long id, int shard, Term term, Journal journal, long leastTime) ->
-                journal.write(term.write(begin(PROMISED, id, shard, out))).putLong(leastTime);
-            case Propose(long id, int shard, Journal journal) -> journal.write(begin(PROPOSE, id, shard, out));
+            case Promised(long id, int shard, Term term, Journal journal, long leastTime) -> {
+                term.write(begin(journal.senders().isEmpty() ? PROMISED : PROMISED_WITH_SENDERS, id, shard, out));
+                journal.writeSenders(journal.write(out)).putLong(leastTime);
+            }
+            case Propose(long id, int shard, Journal journal) -> {
+                begin(journal.senders().isEmpty() ? PROPOSE : PROPOSE_WITH_SENDERS, id, shard, out);
+                journal.writeSenders(journal.write(out));
+            }
+            case Inquiry(long id, NodeId asker, long session, int slot, Term term) -> {
+                asker.write(out.putByte(INQUIRY).putLong(id));
+                term.write(out.putLong(session).putShort(slot));
+            }
+            case Verdict verdict -> writeVerdict(verdict, out.putByte(VERDICT).putLong(verdict.id()));
+            case Release(long id, long session, SlotRange slots) ->
+                slots.write(out.putByte(RELEASE).putLong(id).putLong(session));
             case Accepted(long id, int shard, Term term, long round) ->
                 term.write(begin(ACCEPTED, id, shard, out)).putVar(round);
             case Outbid(long id, int shard, Term promised) -> promised.write(begin(OUTBID, id, shard, out));
@@ -59,6 +83,14 @@ final class LeaderCodec {
             case PREPARE -> new Prepare(id, in.getShort(), Term.read(in));
             case PROMISED -> new Promised(id, in.getShort(), Term.read(in), Journal.read(in), in.getLong());
             case PROPOSE -> new Propose(id, in.getShort(), Journal.read(in));
+            case PROMISED_WITH_SENDERS ->
+                new Promised(id, in.getShort(), Term.read(in), Journal.read(in).readSenders(in), in.getLong());
+            case PROPOSE_WITH_SENDERS ->
+                new Propose(id, in.getShort(), Journal.read(in).readSenders(in));
+            case INQUIRY -> new Inquiry(id, NodeId.read(in), in.getLong(), readSlot(in), Term.read(in));
+            case VERDICT ->
+                new Verdict(id, NodeId.read(in), Term.read(in), in.getByte() == 0 ? null : RequestCodec.readReply(in));
+            case RELEASE -> new Release(id, in.getLong(), SlotRange.read(in));
             case ACCEPTED -> new Accepted(id, in.getShort(), Term.read(in), in.getVar());
             case OUTBID -> new Outbid(id, in.getShort(), Term.read(in));
             case CONFIRM -> new Confirm(id, readTerms(in));
@@ -69,6 +101,40 @@ final class LeaderCodec {
                         id, SlotRange.read(in), Term.read(in), Term.read(in), in.getVar(), in.getByte(), in.getByte());
             default -> UpkeepCodec.read(kind, id, in);
         };
+    }
+
+    private static void writeVerdict(Verdict verdict, WireWriter out) {
+        ClientReply reply = verdict.reply();
+        verdict.asker().write(out);
+        verdict.term().write(out).putByte(reply == null ? 0 : 1);
+        if (reply != null) {
+            RequestCodec.write(reply, out);
+        }
+    }
+
+    private static int readSlot(WireReader in) {
+        int slot = in.getShort();
+        if (slot >= Slots.COUNT) {
+            throw new MalformedException("slot " + slot);
+        }
+        return slot;
+    }
+
+    /** Leaves out the number and the session, which the forwarded request has too. */
+    static void writeTicket(Ticket ticket, WireWriter out) {
+        ticket.term()
+                .write(out)
+                .putVar(ticket.waitMs())
+                .putVar(ticket.number() - ticket.release().id());
+        ticket.release().slots().write(out);
+    }
+
+    static Ticket readTicket(long number, long session, WireReader in) {
+        return new Ticket(
+                number,
+                Term.read(in),
+                (int) in.getVar(),
+                new Release(number - in.getVar(), session, SlotRange.read(in)));
     }
 
     private static WireWriter begin(int kind, long id, int shard, WireWriter out) {

@@ -1,8 +1,10 @@
 package dev.kvorum.core.lane;
 
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The messages of leader mode. They are sent only in a cluster that has a leader bucket. */
 public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
@@ -23,6 +25,11 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
             long bytes = 0;
             for (StoredObject stored : journal.objects()) {
                 bytes += stored.object().valueBytes();
+            }
+            for (Journal.Sender sender : journal.senders()) {
+                for (Journal.Completion completion : sender.completions()) {
+                    bytes += completion.reply().length;
+                }
             }
             return bytes;
         }
@@ -60,6 +67,46 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
      */
     record Started(long id, SlotRange slots, Term term, Term adopted, long round, int replicas, int zones)
             implements LeaderMessage {}
+
+    /**
+     * Asks what has become of a forwarded write. A replica that does not lead the slot's shard passes the question on
+     * to its home, which the asker may be unable to reach.
+     *
+     * @param id the number of the write's {@link Ticket}
+     * @param term the term of that ticket
+     */
+    record Inquiry(long id, NodeId asker, long session, int slot, Term term) implements LeaderMessage {}
+
+    /**
+     * Answers an {@link Inquiry}, or turns away a write whose ticket is not valid.
+     *
+     * @param term the leader's term
+     * @param reply null if the write has had no effect, and will have none
+     */
+    record Verdict(
+            long id, NodeId asker, Term term, @Nullable ClientReply reply) implements LeaderMessage {
+        @Override
+        public long valueBytes() {
+            return reply == null ? 0 : reply.heapBytes();
+        }
+    }
+
+    /** The sender will not ask about its writes to these slots that have ticket numbers below {@code id}. */
+    record Release(long id, long session, SlotRange slots) implements LeaderMessage {}
+
+    /**
+     * Goes with a write that is forwarded to a leader, so that its sender can learn the outcome from a later one.
+     *
+     * @param number the id of the {@link ReplicationMessage.Forward}, which rises within the sender's session
+     * @param term the only term in which the write may run
+     * @param waitMs for how long the sender may ask about it
+     * @param release spares the sender a message of its own
+     */
+    record Ticket(long number, Term term, int waitMs, Release release) {
+        public long session() {
+            return release.session();
+        }
+    }
 
     /** A term of one shard. */
     record ShardTerm(int shard, Term term) {}

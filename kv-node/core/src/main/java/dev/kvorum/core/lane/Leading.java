@@ -55,6 +55,11 @@ public interface Leading {
 
         /** Sends that node the reply as {@link LeaderMessage.Unconfirmed}. */
         void answerUnconfirmed(Term term, ClientReply reply);
+
+        LeaderMessage.@Nullable Ticket ticket();
+
+        /** Tells the sender that the ticket is not valid in this term, and that the write has had no effect. */
+        void turnAway(Term term);
     }
 
     /** Hears what this node decides as a leader. It may call {@link #flush}. */
@@ -98,6 +103,14 @@ public interface Leading {
     void flush(int shard, Consumer<OptionalLong> done);
 
     void listen(Listener listener);
+
+    /** The highest term that this node has promised as a replica of the shard. */
+    Term promised(int shard);
+
+    /** What has become of a forwarded write; null unless this node leads its shard, and can tell already. */
+    LeaderMessage.@Nullable Verdict verdict(LeaderMessage.Inquiry inquiry);
+
+    void release(LeaderMessage.Release release);
 
     /** Whether this replica must still get a journal of the shard's present epoch before it may become complete. */
     boolean lacksJournal(int shard);

@@ -1,5 +1,6 @@
 package dev.kvorum.core.lane;
 
+import dev.kvorum.core.lane.LeaderMessage.Ticket;
 import dev.kvorum.core.lane.ReplicationMessage.Agreeing;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
@@ -18,6 +19,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
+import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.RequestCodec;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
@@ -42,12 +44,13 @@ public final class ReplicationCodec {
     private static final int READ_ANSWER = 6;
     private static final int REFUSED = 7;
     // Message kinds 8, 9, 15 to 19, 40 and 41 are defined in RepairCodec, 20 to 25 in UpkeepCodec, 26 to 28 in
-    // AgreementCodec, 50 to 58 in LeaderCodec, and 100 in WatchCodec.
+    // AgreementCodec, 50 to 63 in LeaderCodec, and 100 in WatchCodec.
     private static final int PROBE = 10;
     private static final int PROBE_ANSWER = 11;
     private static final int NOT_HOME = 12;
     private static final int YIELD = 13;
     private static final int YIELDED = 14;
+    private static final int FORWARD_WITH_TICKET = 64;
 
     /**
      * The length of an unused list of nodes at the end of a {@code Yielded} message. The empty list is written only
@@ -59,13 +62,7 @@ public final class ReplicationCodec {
 
     public static void write(ReplicationMessage message, WireWriter out) {
         switch (message) {
-            case Forward forward -> {
-                begin(FORWARD, message, out)
-                        .putLong(forward.session())
-                        .putVar(forward.number())
-                        .putEnum(forward.detour());
-                RequestCodec.write(forward.request(), out);
-            }
+            case Forward forward -> writeForward(forward, out);
             case Forwarded forwarded -> RequestCodec.write(forwarded.reply(), begin(FORWARDED, message, out));
             case WriteReplica write -> writeReplica(write, begin(WRITE_REPLICA, message, out));
             case WriteAck ack -> begin(WRITE_ACK, message, out).putVar(ack.epoch());
@@ -88,6 +85,18 @@ public final class ReplicationCodec {
             case PageRequest request -> RepairCodec.write(request, out);
             case PageAnswer page -> RepairCodec.write(page, out);
             case Upkeep upkeep -> UpkeepCodec.write(upkeep, out);
+        }
+    }
+
+    private static void writeForward(Forward forward, WireWriter out) {
+        Ticket ticket = forward.ticket();
+        begin(ticket == null ? FORWARD : FORWARD_WITH_TICKET, forward, out)
+                .putLong(forward.session())
+                .putVar(forward.number())
+                .putEnum(forward.detour());
+        RequestCodec.write(forward.request(), out);
+        if (ticket != null) {
+            LeaderCodec.writeTicket(ticket, out);
         }
     }
 
@@ -117,7 +126,7 @@ public final class ReplicationCodec {
         int kind = in.getByte();
         long id = in.getLong();
         return switch (kind) {
-            case FORWARD -> readForward(id, in);
+            case FORWARD, FORWARD_WITH_TICKET -> readForward(kind, id, in);
             case FORWARDED -> new Forwarded(id, RequestCodec.readReply(in));
             case WRITE_REPLICA -> readWriteReplica(id, in);
             case WRITE_ACK -> new WriteAck(id, in.getVar());
@@ -147,11 +156,13 @@ public final class ReplicationCodec {
         return new Yielded(id, shard);
     }
 
-    private static Forward readForward(long id, WireReader in) {
+    private static Forward readForward(int kind, long id, WireReader in) {
         long session = in.getLong();
         long number = in.getVar();
         Detour detour = in.getEnum(Detour.values());
-        return new Forward(id, session, number, detour, RequestCodec.readRequest(in));
+        ClientRequest request = RequestCodec.readRequest(in);
+        Ticket ticket = kind == FORWARD ? null : LeaderCodec.readTicket(id, session, in);
+        return new Forward(id, session, number, detour, request, ticket);
     }
 
     static ReadReplica readReadReplica(long id, WireReader in) {

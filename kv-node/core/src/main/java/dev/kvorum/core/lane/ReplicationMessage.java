@@ -28,8 +28,9 @@ public sealed interface ReplicationMessage {
      */
     default ReplicationMessage aged(long ageMs) {
         return switch (this) {
-            case Forward(long id, long session, long number, Detour detour, ClientRequest request) ->
-                new Forward(id, session, number, detour, request.withTimeoutMs(left(request.timeoutMs(), ageMs)));
+            case Forward(long id, long session, long number, Detour detour, ClientRequest request, var ticket) ->
+                new Forward(
+                        id, session, number, detour, request.withTimeoutMs(left(request.timeoutMs(), ageMs)), ticket);
             case WriteReplica(long id, long epoch, Key key, KvObject object, Durability durability, int remainingMs) ->
                 new WriteReplica(id, epoch, key, object, durability, left(remainingMs, ageMs));
             case ReadReplica(long id, long epoch, Key key, Detail detail, int remainingMs) ->
@@ -75,9 +76,20 @@ public sealed interface ReplicationMessage {
      *     it
      * @param detour whether the receiver may relay a write to the shard's home, because the sender cannot reach that
      *     node itself
+     * @param ticket only for a write to a leader bucket that may not be relayed
      */
-    record Forward(long id, long session, long number, Detour detour, ClientRequest request)
-            implements ReplicationMessage {}
+    record Forward(
+            long id,
+            long session,
+            long number,
+            Detour detour,
+            ClientRequest request,
+            LeaderMessage.@Nullable Ticket ticket)
+            implements ReplicationMessage {
+        public Forward(long id, long session, long number, Detour detour, ClientRequest request) {
+            this(id, session, number, detour, request, null);
+        }
+    }
 
     /** What the receiver of a forwarded write does if another node is the home. */
     enum Detour {

@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.explain.Recorder;
+import dev.kvorum.core.lane.LeaderMessage.Ticket;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
@@ -25,6 +26,7 @@ final class Job {
             "the request waited too long behind other requests for its shard: send fewer at once");
 
     final Leading.Call call;
+    final @Nullable Ticket ticket;
     final Recorder recorder;
     final Effort effort = new Effort(this::holdForRun);
     final List<Held> keys = new ArrayList<>(2);
@@ -60,6 +62,7 @@ final class Job {
 
     Job(Leading.Call call, Recorder recorder) {
         this.call = call;
+        this.ticket = call instanceof Leading.Forwardable forwarded ? forwarded.ticket() : null;
         this.recorder = recorder;
     }
 

@@ -49,6 +49,7 @@ final class Leader {
     final Publishing publishing;
     final Confirms confirms;
     final Precedence precedence;
+    final Completions completions;
 
     /** The requests that wait for the term to start, or for room in the journal. */
     private final ArrayDeque<Job> queued = new ArrayDeque<>();
@@ -79,6 +80,7 @@ final class Leader {
         publishing = new Publishing(this);
         confirms = new Confirms(this);
         precedence = new Precedence(this);
+        completions = new Completions(this);
     }
 
     /** Rule 3. */
@@ -93,19 +95,31 @@ final class Leader {
     void onElected(Journal adopted) {
         rounds.reach(adopted.time());
         adopted.objects().forEach(keys::change);
+        completions.adopt(adopted);
         rounds.propose();
     }
 
     void take(Job job) {
+        if (job.ticket != null) {
+            completions.release(job.ticket.release());
+        }
         if (serves()) {
             run(job);
         } else {
+            checkTicket(job);
             queued.add(job);
+        }
+    }
+
+    private void checkTicket(Job job) {
+        if (job.ticket != null && !completions.admits(job.ticket)) {
+            ((Leading.Forwardable) job.call).turnAway(term);
         }
     }
 
     /** Runs the request, or begins to load the keys that it lacks. */
     void run(Job job) {
+        checkTicket(job);
         if (job.isAnswered()) {
             keys.release(job);
             return;
@@ -151,7 +165,8 @@ final class Leader {
             return;
         }
         job.reply = done.reply();
-        if (done.changed().isEmpty()) {
+        // A script that only publishes needs a completion record too, or its repetition would publish again.
+        if (done.changed().isEmpty() && (job.ticket == null || !job.hasNotices())) {
             confirms.await(job);
         } else if (majority.lacksRoom() && !mayUseReserve(job, done)) {
             job.call.answer(Failed.notApplied(
@@ -161,6 +176,9 @@ final class Leader {
                 job.expired = expired(job, done, Hlc.millis(revision));
             }
             done.changed().forEach((key, object) -> job.round = keys.change(new StoredObject(key, object)));
+            if (job.ticket != null) {
+                job.round = completions.add(job.ticket, done.reply());
+            }
             job.writes = true;
             job.call.onJournaled();
             job.recorder.awaitMajority(term, job.round);
@@ -175,6 +193,7 @@ final class Leader {
     private boolean mayUseReserve(Job job, Programs.Done done) {
         ClientRequest request = job.call.request();
         return request.operation().isRead()
+                || done.changed().isEmpty()
                 || (!here.disks.isExhausted() && Shrinking.holds(request, done.changed(), key -> keys.show(job, key)));
     }
 
@@ -271,6 +290,7 @@ final class Leader {
 
     void onTick() {
         election.onTick();
+        completions.onTick();
         rounds.onTick();
         keys.onTick();
         publishing.onTick();
@@ -300,6 +320,7 @@ final class Leader {
         deferred.clear();
         keys.end();
         rounds.end();
+        completions.end();
         publishing.end();
         shared.listeners.forEach(listener -> listener.onTermEnded(shard));
     }

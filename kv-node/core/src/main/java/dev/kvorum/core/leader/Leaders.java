@@ -4,13 +4,16 @@ import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
 import dev.kvorum.core.lane.LeaderMessage.Confirmed;
+import dev.kvorum.core.lane.LeaderMessage.Inquiry;
 import dev.kvorum.core.lane.LeaderMessage.Outbid;
 import dev.kvorum.core.lane.LeaderMessage.Prepare;
 import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.Release;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.LeaderMessage.Started;
 import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
+import dev.kvorum.core.lane.LeaderMessage.Verdict;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
@@ -118,6 +121,25 @@ public final class Leaders implements Leading {
         shared.listeners.add(listener);
     }
 
+    @Override
+    public Term promised(int shard) {
+        return promises.promised(shard);
+    }
+
+    @Override
+    public @Nullable Verdict verdict(Inquiry inquiry) {
+        Leader leader = byShard.get(here.ring().shardOf(inquiry.slot()));
+        return leader == null ? null : leader.completions.verdict(inquiry);
+    }
+
+    @Override
+    public void release(Release release) {
+        Leader leader = byShard.get(here.ring().shardOf(release.slots().first()));
+        if (leader != null) {
+            leader.completions.release(release);
+        }
+    }
+
     /** Rule 12. A shard without voters can elect no leader, and has no journal left. */
     @Override
     public boolean lacksJournal(int shard) {
@@ -220,7 +242,9 @@ public final class Leaders implements Leading {
                 tell(accepted.shard(), accepted.term(), leader -> leader.rounds.onAccepted(from, accepted.round()));
             case Confirmed(long id, List<ShardTerm> terms) ->
                 terms.forEach(one -> tell(one.shard(), one.term(), leader -> leader.confirms.onConfirmed(from, id)));
-            case Unconfirmed _ -> throw new IllegalArgumentException("a reply is for the coordinator");
+            case Release release -> release(release);
+            case Unconfirmed _, Inquiry _, Verdict _ ->
+                throw new IllegalArgumentException("that is for the coordinator");
             case Outbid outbid -> endIfBelow(outbid.shard(), outbid.promised());
             case Started news -> {
                 endIfBelow(here.ring().shardOf(news.slots().first()), news.term());

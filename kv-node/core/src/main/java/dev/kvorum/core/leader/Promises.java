@@ -67,11 +67,10 @@ public final class Promises {
         }
 
         Note note() {
+            WireWriter out = promised.write(journal.write(new WireWriter(512))).putVar(shards);
             return new Note(
                     new byte[] {Note.JOURNAL, (byte) (shard >> Byte.SIZE), (byte) shard},
-                    promised.write(journal.write(new WireWriter(512)))
-                            .putVar(shards)
-                            .toBytes());
+                    journal.writeSenders(out).toBytes());
         }
     }
 
@@ -95,7 +94,7 @@ public final class Promises {
         return new WireReader(note.name(), 1, Short.BYTES).getShort();
     }
 
-    /** The journal in such a note. */
+    /** The journal in such a note, without its senders. */
     public static Journal journalOf(Note note) {
         return Journal.read(new WireReader(note.content()));
     }
@@ -107,6 +106,9 @@ public final class Promises {
             kept.journal = Journal.read(in);
             kept.promised = Term.read(in);
             kept.shards = (int) in.getVar();
+            if (in.remaining() > 0) {
+                kept.journal = kept.journal.readSenders(in);
+            }
             kept.syncedJournalEpoch = kept.journal.term().epoch();
         }
     }

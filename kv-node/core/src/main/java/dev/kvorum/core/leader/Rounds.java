@@ -131,7 +131,8 @@ final class Rounds {
     void propose() {
         isWanted = false;
         List<Journal.Ancestor> ancestors = sent.round() == 0 ? leader.election.ancestors() : List.of();
-        sent = new Journal(leader.term, sent.round() + 1, time, new ArrayList<>(unpublished.values()), ancestors);
+        List<StoredObject> objects = new ArrayList<>(unpublished.values());
+        sent = new Journal(leader.term, sent.round() + 1, time, objects, ancestors, leader.completions.forRound());
         sentMs = here.nowMs();
         sentBytes = bytes;
         inFlight.add(sent);
@@ -148,6 +149,7 @@ final class Rounds {
             changed.removeIf(stored -> stored.object().highestHlc() <= decidedTime);
             decided = journal.round();
             decidedTime = journal.time();
+            leader.completions.onDecided(journal, leader.majority.achieved(holders));
             leader.onDecided(changed, leader.majority.achieved(holders));
             if (isWanted) {
                 leader.becomeDue();
@@ -156,7 +158,8 @@ final class Rounds {
     }
 
     void onTick() {
-        if (sentBytes > 0 && bytes == 0 && (sentBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= TRIM_AFTER_MS)) {
+        boolean hasShrunk = sentBytes > 0 || (!sent.senders().isEmpty() && leader.completions.isEmpty());
+        if (hasShrunk && bytes == 0 && (sentBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= TRIM_AFTER_MS)) {
             want();
         }
         // A decided round is repeated too, because a rebuilding replica waits for it (rule 12).

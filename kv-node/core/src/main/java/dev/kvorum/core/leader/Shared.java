@@ -28,6 +28,7 @@ final class Shared {
     final ArrayDeque<Leader> due = new ArrayDeque<>();
 
     long journalBytes;
+    long completionBytes;
 
     Shared(LaneState here, LocalObjects objects, Replica replica, Leaders.Unacknowledged unacknowledged) {
         this.here = here;

@@ -1,5 +1,7 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.LeaderMessage.Inquiry;
+import dev.kvorum.core.lane.LeaderMessage.Verdict;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
@@ -65,7 +67,7 @@ public final class Coordinator implements Settling.Requests {
         gathers = new Gathers(here, objects, new GatherRouting());
         writes = new Writes(here, objects, gathers, admission, unacknowledged);
         reads = new Reads(here, objects, gathers, admission);
-        forwards = new Forwards(here, gathers, operations, admission);
+        forwards = new Forwards(here, gathers, operations, admission, leading);
         requests = new Requests(here, writes, reads, forwards, leading);
     }
 
@@ -96,6 +98,11 @@ public final class Coordinator implements Settling.Requests {
         requests.retryWaiting();
     }
 
+    public void onTick() {
+        forwards.tickets.onTick();
+        requests.retryWaiting();
+    }
+
     // ---- messages
 
     public void onForward(NodeId from, Forward forward) {
@@ -107,7 +114,7 @@ public final class Coordinator implements Settling.Requests {
         } else if (request.timeoutMs() <= 0) {
             replica.refuse(from, forward.id(), Reason.EXPIRED);
         } else {
-            takeForwarded(new Origin.Peer(from, forward.id(), forward.detour()), request);
+            takeForwarded(new Origin.Peer(from, forward.id(), forward.detour(), forward.ticket()), request);
         }
     }
 
@@ -138,6 +145,14 @@ public final class Coordinator implements Settling.Requests {
 
     public void onForwarded(NodeId from, Forwarded answer) {
         forwards.onForwarded(from, answer);
+    }
+
+    public void onInquiry(NodeId from, Inquiry inquiry) {
+        forwards.tickets.onInquiry(from, inquiry);
+    }
+
+    public void onVerdict(NodeId from, Verdict verdict) {
+        forwards.onVerdict(from, verdict);
     }
 
     public void onNotHome(NodeId from, NotHome answer) {
@@ -219,12 +234,14 @@ public final class Coordinator implements Settling.Requests {
         }
     }
 
-    /** Handles a retry timer, which ends a read's wait for read repair, or repeats a refused write. */
+    /** Handles a retry timer, which ends a read's wait for read repair, or repeats a refused write or an inquiry. */
     public void onRetry(long operationId) {
         if (operations.get(operationId) instanceof ReadOperation read) {
             reads.onRepairLate(read);
         } else if (operations.get(operationId) instanceof WriteOperation write) {
             writes.onRetry(write);
+        } else if (operations.get(operationId) instanceof ForwardOperation forward) {
+            forwards.onRetry(forward);
         }
     }
 

@@ -1,10 +1,12 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.LeaderMessage.Ticket;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A request that another node coordinates on behalf of this one. */
 final class ForwardOperation extends ClientOperation {
@@ -33,6 +35,14 @@ final class ForwardOperation extends ClientOperation {
      */
     long givenUpAtMs = NEVER;
 
+    @Nullable
+    Ticket ticket;
+
+    /** How long the last inquiry about this write is given to be answered; 0 before the first. */
+    int inquiryMs;
+
+    long inquiresAtMs = NEVER;
+
     final int redirections;
     final Detour detour;
 
@@ -49,6 +59,11 @@ final class ForwardOperation extends ClientOperation {
      */
     ForwardOperation redirected(long newId, Way newWay) {
         return new ForwardOperation(newId, origin, request, shard, deadlineMs, newWay);
+    }
+
+    /** Whether the write has a ticket, and its target has failed. */
+    boolean isInDoubt() {
+        return inquiryMs > 0;
     }
 
     boolean isRead() {

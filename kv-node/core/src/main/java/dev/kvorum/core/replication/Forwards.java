@@ -1,6 +1,9 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.command.OlderNodes;
+import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.lane.LeaderMessage.Verdict;
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
@@ -13,19 +16,22 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.shard.Timers;
+import dev.kvorum.core.wire.ReplayWindow;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Requests that another node coordinates on behalf of this one. If that node refuses, another one is asked, up to three
- * times. The same happens to a read whose coordinator disappears. A write whose coordinator disappears ends as
- * {@code unknown}: it may have been applied, so it must not be sent again.
+ * times. The same happens to a read whose coordinator disappears. A write whose coordinator disappears may have been
+ * applied. If it has one of the {@link Tickets}, the next leader tells. Otherwise it ends as {@code unknown}, unless an
+ * idempotency key makes it safe to repeat.
  */
 final class Forwards {
 
@@ -47,14 +53,21 @@ final class Forwards {
     private final Gathers gathers;
     private final LongMap<ClientOperation> operations;
     final Admission admission;
+    final Tickets tickets;
     private final TreeMap<NodeId, Long> numbers = new TreeMap<>();
     private final TreeMap<NodeId, ReplayWindow> taken = new TreeMap<>();
 
-    Forwards(LaneState here, Gathers gathers, LongMap<ClientOperation> operations, Admission admission) {
+    Forwards(
+            LaneState here,
+            Gathers gathers,
+            LongMap<ClientOperation> operations,
+            Admission admission,
+            Leading leading) {
         this.here = here;
         this.gathers = gathers;
         this.operations = operations;
         this.admission = admission;
+        this.tickets = new Tickets(here, operations, leading);
     }
 
     /**
@@ -110,13 +123,79 @@ final class Forwards {
 
         operations.put(forward.id, forward);
         here.timers.at(forward.deadlineMs + GRACE_MS, forward.id, Timers.Cause.GRACE);
+        if (needsTicket(forward)) {
+            forward.ticket = tickets.issue(forward);
+        }
         send(forward);
     }
 
+    /** A node that relays a write issues its own ticket, so the leader would know nothing of this node's. */
+    private boolean needsTicket(ForwardOperation forward) {
+        return forward.detour == Detour.NONE
+                && !forward.isRead()
+                && here.table().isLed(forward.request.key())
+                && here.table().has(Feature.FAILOVER);
+    }
+
     void onForwarded(NodeId from, Forwarded message) {
-        if (operations.get(message.id()) instanceof ForwardOperation forward && from.equals(forward.target)) {
-            end(forward, OlderNodes.completed(forward.request, message.reply()));
+        if (!(operations.get(message.id()) instanceof ForwardOperation forward) || !from.equals(forward.target)) {
+            return;
         }
+        // A leader that returns from a pause or a partition may fail requests that its successor can still serve.
+        Failed failed = forward.isInDoubt() ? message.reply().failure() : null;
+        if (failed == null) {
+            end(forward, OlderNodes.completed(forward.request, message.reply()));
+        } else if (failed.outcome() == Outcome.NOT_APPLIED) {
+            routeAnew(forward);
+        }
+    }
+
+    void onVerdict(NodeId from, Verdict verdict) {
+        if (!verdict.asker().equals(here.self)) {
+            here.send(verdict.asker(), verdict);
+        } else if (operations.get(verdict.id()) instanceof ForwardOperation write) {
+            ClientReply reply = verdict.reply();
+            if (reply != null) {
+                end(write, reply);
+            } else {
+                onNotRun(write, from, verdict);
+            }
+        }
+    }
+
+    private void onNotRun(ForwardOperation write, NodeId from, Verdict verdict) {
+        boolean isLate = here.remainingMs(write.deadlineMs) == 0;
+        if (isLate && write.isInDoubt()) {
+            // The leader may have found no completion record only because that had expired.
+            return;
+        }
+        tickets.onTerm(write, verdict.term());
+        if (!isLate && from.equals(write.target) && here.view().isLive(from)) {
+            operations.remove(write.id);
+            begin(write.redirected(here.nextId(), new Way(from, write.redirections, Detour.NONE)));
+        } else {
+            routeAnew(write);
+        }
+    }
+
+    /** Asks again what has become of a write, unless a later timer will. */
+    void onRetry(ForwardOperation write) {
+        if (here.nowMs() >= write.inquiresAtMs) {
+            inquire(write);
+        }
+    }
+
+    private void inquire(ForwardOperation write) {
+        Verdict own = tickets.inquire(write);
+        if (own != null) {
+            onVerdict(here.self, own);
+        }
+    }
+
+    /** The request has had no effect, and begins again at the next tick. */
+    private void routeAnew(ForwardOperation forward) {
+        operations.remove(forward.id);
+        admission.hold(forward.origin, forward.request, forward.deadlineMs);
     }
 
     void onRefused(ForwardOperation forward, NodeId from, Reason reason) {
@@ -168,42 +247,88 @@ final class Forwards {
             forward.refusers.add(forward.target);
             again(forward, "node " + forward.target.shortName() + " is gone");
         } else if (isHopeless(forward) && forward.givenUpAtMs == ForwardOperation.NEVER) {
-            forward.givenUpAtMs = here.nowMs() + here.config.holdMs();
-            here.timers.at(forward.givenUpAtMs, forward.id, Timers.Cause.HOLD);
+            hold(forward);
+        }
+        if (forward.ticket != null && !forward.isInDoubt() && !here.view().isLive(forward.target)) {
+            inquire(forward);
         }
     }
 
-    /** A write with an id need not wait for a silent home: a late attempt finds the receipt of its retry. */
-    private boolean isHopeless(ForwardOperation forward) {
-        return !here.view().isOpen(forward.target)
-                || (forward.request.id() != null && !here.view().isLive(forward.target));
+    private void hold(ForwardOperation forward) {
+        forward.givenUpAtMs = here.nowMs() + here.config.holdMs();
+        here.timers.at(forward.givenUpAtMs, forward.id, Timers.Cause.HOLD);
     }
 
+    private boolean isHopeless(ForwardOperation forward) {
+        return !mayWaitFor(forward, forward.target);
+    }
+
+    /**
+     * A write with an id need not wait for a silent node, because a late attempt finds the receipt of its retry. Nor
+     * need a transaction that only reads.
+     */
+    private boolean mayWaitFor(ForwardOperation forward, NodeId node) {
+        return (forward.request.id() != null || forward.request.operation().onlyReads())
+                ? here.view().isLive(node)
+                : here.view().isOpen(node);
+    }
+
+    /** If this node is the one that is cut off, its client had better hear soon, and try another. */
     void onHeldLongEnough(ForwardOperation forward) {
         if (here.nowMs() < forward.givenUpAtMs) {
             return;
         }
-        end(
-                forward,
-                Failed.unknown(
-                        ErrorCode.QUORUM_UNAVAILABLE,
-                        "node " + forward.target.shortName() + ", home of shard " + forward.shard + ", is gone"));
+        boolean mayFindHome = here.table()
+                .row(forward.shard)
+                .isEnoughToTakeOver(node -> node.equals(here.self) || mayWaitFor(forward, node));
+        if (mayFindHome && forward.ticket != null) {
+            hold(forward);
+        } else if (mayFindHome && forward.request.operation().onlyReads()) {
+            routeAnew(forward);
+        } else if (mayFindHome && mayRepeat(forward)) {
+            repeat(forward);
+        } else {
+            end(forward, gone(forward));
+        }
+    }
+
+    /** The reply to a program does not show whether it has left a receipt. */
+    private static boolean mayRepeat(ForwardOperation write) {
+        return write.request.id() != null
+                && write.origin instanceof Origin.Door
+                && !write.request.explain()
+                && !Programs.isProgram(write.request.operation());
+    }
+
+    /** Only a write leaves a receipt. After any other answer, the first attempt may still take effect. */
+    private void repeat(ForwardOperation write) {
+        operations.remove(write.id);
+        var origin = new Origin.Own(
+                here.nextId(), reply -> write.answer(here, reply instanceof ClientReply.Written ? reply : gone(write)));
+        admission.hold(origin, write.request, write.deadlineMs);
+    }
+
+    private static Failed gone(ForwardOperation forward) {
+        return Failed.unknown(
+                ErrorCode.QUORUM_UNAVAILABLE,
+                "node " + forward.target.shortName() + ", home of shard " + forward.shard + ", is gone");
     }
 
     void onDeadline(ForwardOperation forward) {
         String detail = "node " + forward.target.shortName() + " did not answer in time for shard " + forward.shard;
-        end(
-                forward,
-                forward.isRead()
-                        ? Failed.notApplied(ErrorCode.TIMEOUT, detail)
-                        : Failed.unknown(ErrorCode.TIMEOUT, detail));
+        if (forward.isRead()) {
+            end(forward, Failed.notApplied(ErrorCode.TIMEOUT, detail));
+        } else if (forward.isInDoubt() && forward.givenUpAtMs != ForwardOperation.NEVER) {
+            end(forward, gone(forward));
+        } else {
+            end(forward, Failed.unknown(ErrorCode.TIMEOUT, detail));
+        }
     }
 
     private void again(ForwardOperation forward, String why) {
         if (here.table().isLed(forward.request.key()) && needsHome(forward.request)) {
             // The leader is changing, and this node may be the next.
-            operations.remove(forward.id);
-            admission.hold(forward.origin, forward.request, forward.deadlineMs);
+            routeAnew(forward);
         } else {
             askNext(forward, why);
         }
@@ -215,8 +340,7 @@ final class Forwards {
                 : null;
         if (next == null && here.table().row(forward.shard).move() != null) {
             // A replica is moving to another node, and other nodes may have a different ring than this one. Retry soon.
-            operations.remove(forward.id);
-            admission.hold(forward.origin, forward.request, forward.deadlineMs);
+            routeAnew(forward);
         } else if (next == null) {
             end(
                     forward,
@@ -258,7 +382,8 @@ final class Forwards {
             left = left.from(0);
         }
         long number = numbers.merge(forward.target, 1L, Long::sum);
-        here.send(forward.target, new Forward(forward.id, here.session(), number, forward.detour, left));
+        here.send(
+                forward.target, new Forward(forward.id, here.session(), number, forward.detour, left, forward.ticket));
     }
 
     private void end(ForwardOperation forward, ClientReply reply) {

@@ -1,6 +1,8 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.LeaderMessage.Ticket;
 import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
+import dev.kvorum.core.lane.LeaderMessage.Verdict;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.request.ClientReply;
@@ -87,11 +89,29 @@ final class LedOperation extends ClientOperation implements Leading.Forwardable 
 
     @Override
     public void answerUnconfirmed(Term term, ClientReply reply) {
-        var peer = (Origin.Peer) origin;
+        Origin.Peer peer = leave();
+        here.send(peer.node(), new Unconfirmed(peer.id(), shard, term, reply));
+    }
+
+    @Override
+    public @Nullable Ticket ticket() {
+        return origin instanceof Origin.Peer peer ? peer.ticket() : null;
+    }
+
+    @Override
+    public void turnAway(Term term) {
+        if (!isAnswered()) {
+            Origin.Peer peer = leave();
+            here.explanations.forget(origin);
+            here.send(peer.node(), new Verdict(peer.id(), peer.node(), term, null));
+        }
+    }
+
+    private Origin.Peer leave() {
         hasLeft = true;
         admission.operations.remove(id);
         here.charges.onAnswered(origin);
-        here.send(peer.node(), new Unconfirmed(peer.id(), shard, term, reply));
+        return (Origin.Peer) origin;
     }
 
     void onDeadline() {

@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.LeaderMessage.Ticket;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
@@ -17,7 +18,8 @@ sealed interface Origin extends Charges.Payer {
     record Door(long requestId) implements Origin {}
 
     /** The answer goes to another node, which forwarded the request. */
-    record Peer(NodeId node, long id, Detour detour) implements Origin {}
+    record Peer(
+            NodeId node, long id, Detour detour, @Nullable Ticket ticket) implements Origin {}
 
     /** The answer goes to another part of this lane. */
     record Own(long id, Consumer<ClientReply> sink) implements Origin {}
@@ -32,7 +34,7 @@ sealed interface Origin extends Charges.Payer {
         ClientReply reply = here.explanations.isIdle() ? plain : here.explanations.end(this, plain, here.ring());
         switch (this) {
             case Door(long requestId) -> here.emit(new ReplicationEffect.Reply(requestId, reply));
-            case Peer(NodeId node, long id, Detour ignored) -> here.send(node, new Forwarded(id, reply));
+            case Peer peer -> here.send(peer.node(), new Forwarded(peer.id(), reply));
             case Own own -> own.sink().accept(reply);
         }
     }

@@ -151,7 +151,11 @@ final class Requests {
     private void waitForHome(ClientOperation write) {
         Claim claim = here.homes.claim(write.shard);
         Claim.Guide guide = claim == null ? null : claim.guide;
-        if (guide != null && !here.view().isLive(guide.home()) && write.origin instanceof Origin.Door) {
+        // The guide may be from an earlier claim, and be the very node whose failure has made this one the home.
+        if (guide != null
+                && !here.view().isLive(guide.home())
+                && here.view().isLive(guide.node())
+                && write.origin instanceof Origin.Door) {
             forwards.startOver(write, guide.node());
         } else {
             admission.hold(write.origin, write.request, write.deadlineMs);
@@ -163,7 +167,7 @@ final class Requests {
      * node is only told where to send it.
      */
     private void goToHome(Origin origin, ClientRequest request, int shard, long deadlineMs, NodeId home) {
-        if (origin instanceof Origin.Peer(NodeId node, long id, Detour detour) && detour == Detour.NONE) {
+        if (origin instanceof Origin.Peer(NodeId node, long id, Detour detour, var _) && detour == Detour.NONE) {
             here.explanations.forget(origin);
             here.charges.onAnswered(origin);
             here.send(node, new NotHome(id, home));

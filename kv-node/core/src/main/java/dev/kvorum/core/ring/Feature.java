@@ -35,6 +35,8 @@ public enum Feature {
     FAIR_TURNS(12),
     /** Nodes tell the authority how many moves their clients can bear at once. */
     MOVE_PACE(12),
+    /** A write that is forwarded to a leader has a ticket, and journals keep its reply until its sender has it. */
+    FAILOVER(12),
     /** A restore counts the keys that it has kept, and the authority notes why it wrote none. */
     RESTORE_NOTES(12),
     /** A node tells its peers whether it is warm, and how many of its shards it takes after a restart. */

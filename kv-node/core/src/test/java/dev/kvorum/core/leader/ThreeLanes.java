@@ -108,7 +108,7 @@ final class ThreeLanes {
                 List.of(bucket),
                 entries.stream().map(Row::whole).toList(),
                 new TreeSet<>(),
-                EnumSet.of(Feature.SLOT_AGREEMENT, Feature.LEADERS, Feature.REDIS));
+                EnumSet.of(Feature.SLOT_AGREEMENT, Feature.LEADERS, Feature.REDIS, Feature.FAILOVER));
     }
 
     void renewEpochs(int splits) {

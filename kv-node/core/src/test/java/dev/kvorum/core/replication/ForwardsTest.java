@@ -81,7 +81,7 @@ class ForwardsTest {
     }
 
     @Test
-    void writeWithAnIdDoesNotWaitForASilentHome() {
+    void writeWithAnIdLeavesASilentHomeAndStaysUnknownIfTheNextRefusesIt() {
         forwardedWrite();
         home.features.add(Feature.LEADERS);
         home.become(1, Loss.NONE);
@@ -89,7 +89,11 @@ class ForwardsTest {
                 home.ask(OneOfThree.request(new Operation.Add(1), null).withId(RequestId.parse("", new byte[] {1})));
 
         home.deaf.add(id(1));
-        home.run(1_000);
+        home.run(850);
+        OneOfThree.Sent<Forward> again = home.sent(Forward.class).getLast();
+        assertThat(again.to()).isEqualTo(id(2));
+        assertThat(again.message().request().id()).isNotNull();
+        home.step(new Received(id(2), new Forwarded(again.message().id(), ANSWER)));
 
         assertThat(home.replyTo(write))
                 .isInstanceOfSatisfying(

@@ -127,10 +127,27 @@ final class Samples {
         };
     }
 
-    private LeaderMessage ofLeader(long id, Term term) {
+    private ReplicationMessage ofLeader(long id, Term term) {
         int shard = random.nextInt(4_096);
-        var journal = new Journal(new Term(1, 2, random.nextLong()), random.nextInt(999), random.nextLong(), page());
-        return switch (random.nextInt(9)) {
+        var completion = new Journal.Completion(id, new byte[random.nextInt(9)]);
+        var sender = new Journal.Sender(random.nextLong(), random.nextInt(9_999), id, List.of(completion));
+        var journal = new Journal(
+                new Term(1, 2, random.nextLong()),
+                random.nextInt(999),
+                random.nextLong(),
+                page(),
+                List.of(),
+                random.nextBoolean() ? List.of() : List.of(sender));
+        var release = new LeaderMessage.Release(id - random.nextInt(2), random.nextLong(), SlotRange.ofSlot(shard));
+        var asker = new NodeId(random.nextLong(), id, shard);
+        var ticket = new LeaderMessage.Ticket(id, term, random.nextInt(9_999), release);
+        return switch (random.nextInt(13)) {
+            case 8 -> new LeaderMessage.Inquiry(id, asker, random.nextLong(), shard, term);
+            case 9 -> new LeaderMessage.Verdict(id, asker, term, random.nextBoolean() ? null : reply());
+            case 10 -> release;
+            case 11 ->
+                new ReplicationMessage.Forward(
+                        id, release.session(), 1, ReplicationMessage.Detour.NONE, request(), ticket);
             case 0 -> new Prepare(id, shard, term);
             case 1 -> new Promised(id, shard, term, journal, random.nextLong());
             case 2 -> new Propose(id, shard, journal);

@@ -31,6 +31,7 @@ final class LeaderClients {
     /** Requests that begin after this virtual time must succeed. */
     private long strictFromUs = Long.MAX_VALUE;
 
+    private @Nullable Failovers failovers;
     private boolean isStopped;
     private int inFlight;
     private int succeeded;
@@ -52,6 +53,14 @@ final class LeaderClients {
         for (int i = 0; i < clients; i++) {
             think(2_000_000L * clients / perSecond);
         }
+    }
+
+    /** Each request must then succeed at its first attempt, unless the node that takes it fails. */
+    void beginAmid(Failovers faults, int perSecond) {
+        failovers = faults;
+        strictFromUs = world.schedule().nowUs() + WARM_UP_US;
+        faults.begin(WARM_UP_US / 1_000);
+        begin(perSecond);
     }
 
     /** Clients often wake at the same moment, or their requests would seldom meet in one round. */
@@ -79,7 +88,7 @@ final class LeaderClients {
     /** @param then runs when the request is answered or given up */
     void send(Ledger slot, Errand errand, Node node, Runnable then) {
         slot.onAsked(errand);
-        new Exchange(slot, errand, then).attempt(node);
+        new Exchange(slot, errand, node, then).attempt(node);
     }
 
     void stop() {
@@ -98,13 +107,15 @@ final class LeaderClients {
     private final class Exchange {
         private final Ledger slot;
         private final Errand errand;
+        private final Node firstDoor;
         private final Runnable then;
         private final TreeSet<Integer> awaited = new TreeSet<>();
         private int attempts;
         private boolean isOver;
 
-        Exchange(Ledger slot, Errand errand, Runnable then) {
+        Exchange(Ledger slot, Errand errand, Node firstDoor, Runnable then) {
             this.slot = slot;
+            this.firstDoor = firstDoor;
             this.errand = errand;
             this.then = then;
         }
@@ -153,7 +164,8 @@ final class LeaderClients {
             if (isStrict()) {
                 Violation.unless(
                         attempts == 1 && load.again() == LoadSettings.Again.PATIENTLY,
-                        "L4: %s fails with %s",
+                        "%s: %s fails with %s",
+                        failovers == null ? "L4" : "L7",
                         errand,
                         failed);
                 againAfter(PATIENCE_US, node);
@@ -165,7 +177,8 @@ final class LeaderClients {
         }
 
         private boolean isStrict() {
-            return errand.begunUs >= strictFromUs;
+            return errand.begunUs >= strictFromUs
+                    && (failovers == null || !failovers.hasFailedSince(firstDoor, errand.begunUs));
         }
 
         private void againAfter(long delayUs, Node former) {

@@ -28,6 +28,7 @@ public final class LeaderRun {
     private final JournalChecker journals;
     private final LeaderClients clients;
     private final @Nullable Ambushes ambushes;
+    private final @Nullable Failovers failovers;
     private final @Nullable QueueClients queue;
     private final Histories histories;
     private final List<Watcher> watchers = new ArrayList<>();
@@ -47,12 +48,15 @@ public final class LeaderRun {
         clients = new LeaderClients(world, load, ledgers, journals, dice.split());
         queue = scenario == Scenario.QUEUE ? new QueueClients(world, excusedUntilUs, dice.split()) : null;
         ambushes = scenario == Scenario.LEADER || queue != null ? new Ambushes(world, dice.split()) : null;
+        failovers = scenario == Scenario.FAILOVER ? new Failovers(world, dice.split()) : null;
     }
 
     public void begin() {
         hasBegun = world.leaderBucket() >= 0;
         if (queue != null) {
             queue.begin();
+        } else if (failovers != null) {
+            clients.beginAmid(failovers, REQUESTS_PER_SECOND * dice.of(1, 3));
         } else if (hasBegun) {
             clients.begin(REQUESTS_PER_SECOND * (ambushes == null ? 1 : dice.of(1, 3, 6)));
             beginWatchers();
@@ -77,6 +81,9 @@ public final class LeaderRun {
     public void stop() {
         if (ambushes != null) {
             ambushes.end();
+        }
+        if (failovers != null) {
+            failovers.end();
         }
         if (queue != null) {
             queue.stop();
@@ -112,6 +119,9 @@ public final class LeaderRun {
         }
         if (hasBegun && ambushes != null) {
             ambushes.onSent(node, to, message);
+        }
+        if (failovers != null) {
+            failovers.onSent(node, to, message);
         }
     }
 

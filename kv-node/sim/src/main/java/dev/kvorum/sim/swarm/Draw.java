@@ -23,6 +23,7 @@ public final class Draw {
             case SCAN, DISCARD -> control(scenario, flaws, dice);
             case LEADER -> leader(flaws, dice);
             case QUEUE -> queue(flaws, dice);
+            case FAILOVER -> failover(flaws, dice);
             case QUIET -> quiet(flaws, dice);
             default -> usual(scenario, flaws, dice);
         };
@@ -127,6 +128,19 @@ public final class Draw {
                 nodes, 1, factor, majority, majority, shards, 1, 1, 16, network, disk(dice), clocks, flaws);
         var load = new LoadSettings(1, 1, 0, 1_000, dice.of(300, 2_000), 0, 0, LoadSettings.Again.AT_ONCE, 2, 300);
         return new RunSettings(world, load, faults, dice.of(500, 2_000), dice.between(4_000, 10_000));
+    }
+
+    /** Draws a small cluster on a sound network, with nodes outside the replica sets in half of the runs. */
+    private static RunSettings failover(WorldSettings.Flaws flaws, Dice dice) {
+        int factor = dice.of(3, 3, 3, 5);
+        int nodes = factor + dice.of(0, 0, 1, 2);
+        int majority = factor / 2 + 1;
+        var network = new NetworkSettings(50, dice.of(500, 5_000), 0, 0, 0, dice.of(0, 50));
+        var clocks = new WorldSettings.Clocks(dice.of(0, 100, 3_000), 0);
+        var world = new WorldSettings(
+                nodes, 1, factor, majority, majority, dice.of(1, 2, 4), 1, 1, 16, network, disk(dice), clocks, flaws);
+        var load = new LoadSettings(1, 1, 0, 1_000, 2_000, 0, 0, LoadSettings.Again.AT_ONCE, 1, 300);
+        return new RunSettings(world, load, Scenario.FAILOVER.faults(), 1_000, dice.between(10_000, 16_000));
     }
 
     /** A clock that jumps would end receipts early, and a retried job would then count twice. */

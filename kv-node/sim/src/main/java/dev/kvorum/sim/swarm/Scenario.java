@@ -33,6 +33,8 @@ import java.util.Locale;
  *
  * <p>{@link #BACKUP} takes backups all the time, while its seeds run other scenarios in turn.
  *
+ * <p>In {@link #FAILOVER} one leader at a time fails amid forwarded writes, and no request to another node may fail.
+ *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the authority.
  */
@@ -61,13 +63,14 @@ public enum Scenario {
     LEADER,
     QUEUE,
     BACKUP,
+    FAILOVER,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
 
     EnumSet<Fault> faults() {
         return switch (this) {
-            case CALM, CONSENSUS, ADVERSARY, AUTHORITY -> EnumSet.noneOf(Fault.class);
+            case CALM, FAILOVER, CONSENSUS, ADVERSARY, AUTHORITY -> EnumSet.noneOf(Fault.class);
             case CRASH -> EnumSet.of(Fault.KILL, Fault.POWER, Fault.TORN);
             case RESTART ->
                 EnumSet.of(Fault.KILL, Fault.DRAIN, Fault.KILL_ALL, Fault.POWER_ALL, Fault.TORN, Fault.SLOW_DISK);

@@ -3,6 +3,7 @@ package dev.kvorum.sim.world;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.change.Loss;
@@ -28,7 +29,9 @@ public record Decided(long number, Ring ring, List<Row> rows, AuthorityState sta
 
     ReplicationInput told(World world) {
         var features = world.healing().featuresAt(number, world.schedule().nowMs());
-        features.retainAll(state.features());
+        // Failover changes no rule of the authority, so a run has it without raising its level that far.
+        features.removeIf(
+                feature -> feature != Feature.FAILOVER && !state.features().contains(feature));
         return new ReplicationInput.RingChanged(ring, buckets(), rows, state.unsettled(), features);
     }
 

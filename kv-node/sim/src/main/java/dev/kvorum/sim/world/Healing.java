@@ -120,8 +120,16 @@ public record Healing(
         EnumSet<Feature> more = features.clone();
         if (bucket != LeaderBucket.NONE) {
             more.add(Feature.LEADERS);
+            more.add(Feature.FAILOVER);
         }
         return new Healing(more, limits, sloppy, streamsFrom, agreementFromMs, bucket, leastLevel);
+    }
+
+    /** As in a cluster that still has a node of 0.2.0. */
+    public Healing withoutFailover() {
+        EnumSet<Feature> fewer = features.clone();
+        fewer.remove(Feature.FAILOVER);
+        return new Healing(fewer, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, leastLevel);
     }
 
     public Healing withBackups() {

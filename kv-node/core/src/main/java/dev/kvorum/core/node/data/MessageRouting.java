@@ -206,9 +206,16 @@ final class MessageRouting {
     }
 
     private void onLeader(NodeId from, LeaderMessage message) {
-        if (!(message instanceof Unconfirmed answer)) {
-            leaders.onMessage(from, message);
-        } else if (leaders.confirms(from, answer)) {
+        switch (message) {
+            case LeaderMessage.Inquiry inquiry -> coordinator.onInquiry(from, inquiry);
+            case LeaderMessage.Verdict verdict -> coordinator.onVerdict(from, verdict);
+            case Unconfirmed answer -> onUnconfirmed(from, answer);
+            default -> leaders.onMessage(from, message);
+        }
+    }
+
+    private void onUnconfirmed(NodeId from, Unconfirmed answer) {
+        if (leaders.confirms(from, answer)) {
             coordinator.onForwarded(from, new Forwarded(answer.id(), answer.reply()));
         } else {
             coordinator.onRefused(from, new Refused(answer.id(), Reason.EPOCH_BEHIND, null));

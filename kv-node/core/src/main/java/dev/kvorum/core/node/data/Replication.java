@@ -341,7 +341,7 @@ public final class Replication implements Machine<ReplicationInput, ReplicationE
         claims.onTick();
         here.deferrals.onTick(here.nowMs());
         leaders.onTick();
-        coordinator.retryWaiting();
+        coordinator.onTick();
         replica.onTick();
         objects.onTick();
         settling.look();

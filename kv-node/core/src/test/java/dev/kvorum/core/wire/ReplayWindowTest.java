@@ -1,4 +1,4 @@
-package dev.kvorum.core.replication;
+package dev.kvorum.core.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

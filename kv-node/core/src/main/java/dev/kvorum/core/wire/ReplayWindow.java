@@ -1,4 +1,4 @@
-package dev.kvorum.core.replication;
+package dev.kvorum.core.wire;
 
 import java.util.Arrays;
 
@@ -6,7 +6,7 @@ import java.util.Arrays;
  * Remembers which forwarded requests of one sender have arrived, like IPsec's anti-replay window (RFC 4303 §3.4.3): the
  * highest number, and one bit for each of the {@value #WIDTH} before it. Older numbers count as repeated.
  */
-final class ReplayWindow {
+public final class ReplayWindow {
 
     private static final int WIDTH = 8_192;
 
@@ -16,7 +16,7 @@ final class ReplayWindow {
     private long newest;
 
     /** Whether the request with this number arrives for the first time. From now on the number counts as repeated. */
-    boolean take(long senderSession, long id) {
+    public boolean take(long senderSession, long id) {
         if (senderSession == formerSession) {
             return false;
         }

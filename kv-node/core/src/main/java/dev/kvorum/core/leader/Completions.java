@@ -1,0 +1,221 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.Journal.Completion;
+import dev.kvorum.core.lane.LeaderMessage.Inquiry;
+import dev.kvorum.core.lane.LeaderMessage.Release;
+import dev.kvorum.core.lane.LeaderMessage.Ticket;
+import dev.kvorum.core.lane.LeaderMessage.Verdict;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.RequestCodec;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The completion records in one leader's journal, as in RIFL (Lee et al., 2015). A record holds the reply to a
+ * forwarded write, from the round of that write until its sender releases it. So every later leader can tell the sender
+ * whether the write has taken effect (rules 15 to 17).
+ */
+final class Completions {
+
+    /** Beyond these sizes a write leaves no record. It never waits for room, which only a dead sender might free. */
+    private static final int MAX_REPLY_BYTES = 64 << 10;
+
+    private static final int MAX_SHARD_BYTES = 1 << 20;
+    private static final int MAX_LANE_BYTES = 2 << 20;
+
+    /** About the heap for a record without its reply. */
+    private static final int RECORD_BYTES = 48;
+
+    /** Records outlast their sender's wait by this and an eighth, because clocks run at different rates. */
+    private static final int MARGIN_MS = 1_000;
+
+    private static final class Sender {
+        final ArrayDeque<Completion> completions = new ArrayDeque<>();
+        long unknownUpTo;
+        long keptUntilMs;
+
+        boolean isEmpty() {
+            return completions.isEmpty() && unknownUpTo == 0;
+        }
+    }
+
+    private final Leader leader;
+    private final Map<Long, Sender> bySession = new LinkedHashMap<>();
+
+    /** For each session, the ticket number up to which no write may run any more in this term. */
+    private final Map<Long, Long> revoked = new HashMap<>();
+
+    private List<Journal.Sender> decided = List.of();
+    private Achieved achieved = Achieved.NOTHING;
+    private long bytes;
+
+    Completions(Leader leader) {
+        this.leader = leader;
+    }
+
+    boolean isEmpty() {
+        return bySession.isEmpty();
+    }
+
+    void adopt(Journal journal) {
+        for (Journal.Sender adopted : journal.senders()) {
+            Sender sender = sender(adopted.session(), adopted.keepMs());
+            sender.unknownUpTo = adopted.unknownUpTo();
+            adopted.completions().forEach(completion -> keep(sender, completion));
+        }
+    }
+
+    /** Rule 15. */
+    boolean admits(Ticket ticket) {
+        return ticket.term().equals(leader.term)
+                && (revoked.isEmpty() || ticket.number() > revoked.getOrDefault(ticket.session(), 0L));
+    }
+
+    /** Rule 16: puts the reply into the next round, and returns its number. */
+    long add(Ticket ticket, ClientReply reply) {
+        Sender sender = sender(ticket.session(), ticket.waitMs() + ticket.waitMs() / 8L + MARGIN_MS);
+        byte[] encoded = encodeIfFits(reply);
+        if (encoded == null) {
+            sender.unknownUpTo = Math.max(sender.unknownUpTo, ticket.number());
+        } else {
+            keep(sender, new Completion(ticket.number(), encoded));
+        }
+        return leader.rounds.want();
+    }
+
+    private byte @Nullable [] encodeIfFits(ClientReply reply) {
+        // A reply of many short elements takes far more heap than bytes.
+        if (bytes > MAX_SHARD_BYTES
+                || leader.shared.completionBytes > MAX_LANE_BYTES
+                || reply.heapBytes() > 16L * MAX_REPLY_BYTES) {
+            return null;
+        }
+        WireWriter out = new WireWriter(96);
+        RequestCodec.write(reply, out);
+        return out.size() > MAX_REPLY_BYTES ? null : out.toBytes();
+    }
+
+    private Sender sender(long session, long keepMs) {
+        Sender sender = bySession.computeIfAbsent(session, _ -> new Sender());
+        sender.keptUntilMs = Math.max(sender.keptUntilMs, leader.here.nowMs() + keepMs);
+        return sender;
+    }
+
+    private void keep(Sender sender, Completion completion) {
+        sender.completions.add(completion);
+        count(RECORD_BYTES + completion.reply().length);
+    }
+
+    /** A sender that knows of a split before this leader does speaks for only half of the slots, and is ignored. */
+    void release(Release release) {
+        Sender sender = bySession.get(release.session());
+        SlotRange slots = release.slots();
+        if (sender != null && slots.first() <= leader.slots.first() && slots.end() >= leader.slots.end()) {
+            dropBelow(sender, release.id());
+        }
+    }
+
+    /** Writes run nearly in the order of their numbers. One that was overtaken is dropped with a later release. */
+    private void dropBelow(Sender sender, long number) {
+        while (!sender.completions.isEmpty() && sender.completions.element().number() < number) {
+            count(-RECORD_BYTES - sender.completions.remove().reply().length);
+        }
+        if (sender.unknownUpTo < number) {
+            sender.unknownUpTo = 0;
+        }
+    }
+
+    private void count(long more) {
+        bytes += more;
+        leader.shared.completionBytes += more;
+    }
+
+    List<Journal.Sender> forRound() {
+        List<Journal.Sender> senders = new ArrayList<>(bySession.size());
+        bySession.forEach((session, sender) -> {
+            if (!sender.isEmpty()) {
+                int keepMs = leader.here.remainingMs(sender.keptUntilMs);
+                senders.add(
+                        new Journal.Sender(session, keepMs, sender.unknownUpTo, new ArrayList<>(sender.completions)));
+            }
+        });
+        return senders;
+    }
+
+    void onDecided(Journal journal, Achieved by) {
+        decided = journal.senders();
+        achieved = by;
+    }
+
+    /** Rule 17. Null if this leader cannot tell yet. It may have been replaced, because a verdict never changes. */
+    @Nullable
+    Verdict verdict(Inquiry inquiry) {
+        if (!leader.serves() || inquiry.term().isAfter(leader.term)) {
+            return null;
+        }
+        for (Journal.Sender sender : decided) {
+            Completion found = sender.session() == inquiry.session() ? find(sender.completions(), inquiry) : null;
+            if (found != null) {
+                return answer(
+                        inquiry,
+                        RequestCodec.readReply(new WireReader(found.reply())).with(achieved));
+            }
+        }
+        boolean isOfThisTerm = inquiry.term().equals(leader.term);
+        Sender sender = bySession.get(inquiry.session());
+        if (sender != null && (inquiry.id() <= sender.unknownUpTo || find(sender.completions, inquiry) != null)) {
+            // In this term, the ordinary answer may still reach the sender.
+            return isOfThisTerm ? null : answer(inquiry, unknown());
+        }
+        if (isOfThisTerm) {
+            revoked.merge(inquiry.session(), inquiry.id(), Math::max);
+        }
+        return answer(inquiry, null);
+    }
+
+    private static @Nullable Completion find(Collection<Completion> completions, Inquiry inquiry) {
+        for (Completion completion : completions) {
+            if (completion.number() == inquiry.id()) {
+                return completion;
+            }
+        }
+        return null;
+    }
+
+    private Verdict answer(Inquiry inquiry, @Nullable ClientReply reply) {
+        return new Verdict(inquiry.id(), inquiry.asker(), leader.term, reply);
+    }
+
+    private Failed unknown() {
+        return Failed.unknown(
+                ErrorCode.QUORUM_UNAVAILABLE,
+                "the leader of shard " + leader.shard + " is gone, and had no room to keep the reply");
+    }
+
+    void onTick() {
+        for (var each = bySession.values().iterator(); each.hasNext(); ) {
+            Sender sender = each.next();
+            if (sender.isEmpty() || sender.keptUntilMs < leader.here.nowMs()) {
+                dropBelow(sender, Long.MAX_VALUE);
+                each.remove();
+            }
+        }
+    }
+
+    void end() {
+        count(-bytes);
+    }
+}

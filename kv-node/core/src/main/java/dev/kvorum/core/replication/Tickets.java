@@ -1,0 +1,152 @@
+package dev.kvorum.core.replication;
+
+import dev.kvorum.core.lane.LeaderMessage.Inquiry;
+import dev.kvorum.core.lane.LeaderMessage.Release;
+import dev.kvorum.core.lane.LeaderMessage.Ticket;
+import dev.kvorum.core.lane.LeaderMessage.Verdict;
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.shard.Claim;
+import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.shard.LongMap;
+import dev.kvorum.core.shard.Timers;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Issues the tickets of the writes that this lane forwards to leaders, and releases their completion records once the
+ * writes have ended. If a leader fails, it asks the next one what has become of them. The rules are 15 to 17 in {@code
+ * docs/internals/leader.md}.
+ */
+final class Tickets {
+
+    /** A release gets a message of its own if no further write has carried it within this time. */
+    private static final int RELEASE_AFTER_MS = 100;
+
+    private static final int FIRST_INQUIRY_MS = 20;
+    private static final int LONGEST_INQUIRY_MS = 160;
+
+    /** The tickets of one shard, so that a slow write delays no releases elsewhere. */
+    private static final class Issued {
+        /** The numbers from the lowest that may still be open. */
+        final ArrayDeque<Long> numbers = new ArrayDeque<>(0);
+
+        Term term = Term.NONE;
+        Term promised = Term.NONE;
+        long releasedBelow;
+        long releasedMs;
+    }
+
+    private final LaneState here;
+    private final LongMap<ClientOperation> operations;
+    private final Leading leading;
+    private final List<Issued> byShard = new ArrayList<>();
+
+    Tickets(LaneState here, LongMap<ClientOperation> operations, Leading leading) {
+        this.here = here;
+        this.operations = operations;
+        this.leading = leading;
+    }
+
+    /** The ticket names the last term that this node has heard of, as a replica or from a verdict. */
+    Ticket issue(ForwardOperation write) {
+        int shard = here.shardOf(write.request.key());
+        Issued issued = issued(shard);
+        Term promised = leading.promised(shard);
+        if (!promised.equals(issued.promised)) {
+            issued.promised = promised;
+            issued.term = promised;
+        }
+        issued.numbers.add(write.id);
+        return new Ticket(write.id, issued.term, here.remainingMs(write.deadlineMs), release(shard, issued));
+    }
+
+    void onTerm(ForwardOperation write, Term term) {
+        int shard = here.shardOf(write.request.key());
+        Issued issued = issued(shard);
+        issued.promised = leading.promised(shard);
+        issued.term = term;
+    }
+
+    /** After a split both halves begin with all open tickets, because either may have their records. */
+    private Issued issued(int shard) {
+        int former = byShard.size();
+        for (int added = former; added < here.ring().shards(); added++) {
+            Issued half = new Issued();
+            if (former > 0) {
+                half.numbers.addAll(byShard.get(added % former).numbers);
+            }
+            byShard.add(half);
+        }
+        return byShard.get(shard);
+    }
+
+    private Release release(int shard, Issued issued) {
+        while (!issued.numbers.isEmpty() && operations.get(issued.numbers.element()) == null) {
+            issued.numbers.remove();
+        }
+        issued.releasedBelow = issued.numbers.isEmpty() ? here.nextId() : issued.numbers.element();
+        issued.releasedMs = here.nowMs();
+        return new Release(issued.releasedBelow, here.session(), SlotRange.of(here.ring(), shard));
+    }
+
+    /** If a release is lost, the records expire. */
+    void onTick() {
+        if (byShard.isEmpty()) {
+            return;
+        }
+        for (int shard = here.lane.number(); shard < here.ring().shards(); shard += here.lane.lanes()) {
+            Issued issued = issued(shard);
+            if (!issued.numbers.isEmpty() && here.nowMs() - issued.releasedMs >= RELEASE_AFTER_MS) {
+                long former = issued.releasedBelow;
+                Release release = release(shard, issued);
+                NodeId home = here.home(shard);
+                if (here.self.equals(home)) {
+                    leading.release(release);
+                } else if (home != null && release.id() > former) {
+                    here.send(home, release);
+                }
+            }
+        }
+    }
+
+    /** Asks the shard's present home, and sets a timer to ask again. Returns the verdict if this node can give it. */
+    @Nullable
+    Verdict inquire(ForwardOperation write) {
+        write.inquiryMs = Math.clamp(2L * write.inquiryMs, FIRST_INQUIRY_MS, LONGEST_INQUIRY_MS);
+        write.inquiresAtMs = here.nowMs() + write.inquiryMs;
+        here.timers.at(write.inquiresAtMs, write.id, Timers.Cause.RETRY);
+        Term term = Objects.requireNonNull(write.ticket).term();
+        return verdictOrPassOn(new Inquiry(
+                write.id, here.self, here.session(), write.request.key().slot(), term));
+    }
+
+    void onInquiry(NodeId from, Inquiry inquiry) {
+        Verdict verdict = from.equals(inquiry.asker()) ? verdictOrPassOn(inquiry) : leading.verdict(inquiry);
+        if (verdict != null) {
+            here.send(from, verdict);
+        }
+    }
+
+    private @Nullable Verdict verdictOrPassOn(Inquiry inquiry) {
+        int shard = here.ring().shardOf(inquiry.slot());
+        if (leading.leads(shard)) {
+            return leading.verdict(inquiry);
+        }
+        NodeId next = here.home(shard);
+        Claim claim = here.homes.claim(shard);
+        if (here.self.equals(next)) {
+            // The other replicas may back a home that this node cannot reach.
+            next = claim == null || claim.guide == null ? null : claim.guide.node();
+        }
+        if (next != null && !next.equals(inquiry.asker())) {
+            here.send(next, inquiry);
+        }
+        return null;
+    }
+}
