@@ -50,14 +50,21 @@ public final class Autoscaler {
      */
     public Decision decide(long nowMs, Sample sample, Policy policy) {
         follow(sample);
+        boolean usedSample = false;
         if (sample.atMs() > sampledAtMs) {
             sampledAtMs = sample.atMs();
-            window.add(sample, policy, resizes.leadMs());
+            usedSample = window.add(sample, policy, resizes.leadMs());
             learn(nowMs, policy);
         }
-        last = choose(nowMs, sample.activity(), policy);
+        last = choose(nowMs, sample, policy);
         List<String> silent = sample.activity() == Activity.REPAIRING ? List.of() : window.silent();
-        return new Decision(last.replicas(), last.cause(), window.inputs(policy, resizes.leadMs()), silent);
+        return new Decision(
+                last.replicas(),
+                last.cause(),
+                window.inputs(policy, resizes.leadMs()),
+                silent,
+                window.silent().size(),
+                usedSample);
     }
 
     private void follow(Sample sample) {
@@ -85,11 +92,13 @@ public final class Autoscaler {
         }
     }
 
-    private Choice choose(long nowMs, Activity activity, Policy policy) {
+    private Choice choose(long nowMs, Sample sample, Policy policy) {
+        Activity activity = sample.activity();
         boolean fresh = window.isFresh(nowMs, policy);
         if (activity != Activity.STEADY) {
             // A resize that waits for a silent node may not end for hours, so it can be raised more than once.
-            boolean mayRaise = fresh && (hasSilentNodes() || !resizes.isRedirected());
+            // An order that is held up shows as the former size, and must be repeated or it would be withdrawn.
+            boolean mayRaise = fresh && (hasSilentNodes() || !resizes.isRedirected() || last.replicas() > replicas);
             return forDemand(policy)
                     .filter(choice -> mayRaise && choice.replicas() > replicas)
                     .orElse(hold(activity == Activity.REPAIRING ? Cause.REPAIRING : Cause.RESIZING));
@@ -100,7 +109,7 @@ public final class Autoscaler {
         Choice choice = chooseAtRest(nowMs, policy);
         return choice.replicas() >= replicas || window.isComplete(nowMs, policy)
                 ? choice
-                : holdForSilenceOr(Cause.SAMPLES_MISSING);
+                : holdForSilenceOr(sample.hasNodeDown() ? Cause.NODE_DOWN : Cause.SAMPLES_MISSING);
     }
 
     private Choice chooseAtRest(long nowMs, Policy policy) {

@@ -13,6 +13,7 @@ public enum Cause {
     REPAIRING("Repairing", "nodes restart or rebuild their data"),
     SAMPLES_MISSING("SamplesMissing", "waiting for three fresh samples of every node"),
     NODE_SILENT("NodeSilent", "no node is removed while one does not answer"),
+    NODE_DOWN("NodeDown", "no node is removed while one does not serve"),
     NO_TARGET("NoTarget", "set one of spec.autoscaling.targets"),
     HOT_SHARD("HotShard", "more nodes do not help one hot shard; spread its keys"),
     AT_MAXIMUM("AtMaximum", "the load needs more nodes; raise maxReplicas"),

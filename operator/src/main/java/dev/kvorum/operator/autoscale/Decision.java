@@ -7,8 +7,12 @@ import java.util.List;
  * already being resized to.
  *
  * @param silent the nodes that hold shards and give no samples; empty during a repair, which explains their silence
+ * @param silentCount how many nodes are silent, during a repair too
+ * @param usedSample whether {@code inputs} are those of the latest sample. If too few nodes have answered, they repeat
+ *     an earlier one
  */
-public record Decision(int replicas, Cause reason, Inputs inputs, List<String> silent) {
+public record Decision(
+        int replicas, Cause reason, Inputs inputs, List<String> silent, int silentCount, boolean usedSample) {
 
     /** The API server refuses a status whose reason is longer. */
     private static final int MAX_STATUS_CHARS = 256;

@@ -25,13 +25,14 @@ final class LoadWindow {
     private final ClientCpu clientCpu = new ClientCpu();
     private final Silence silence = new Silence();
     private Skew skew = Skew.NONE;
-    private Sample usable = new Sample(0, 1, Activity.STEADY, Map.of(), List.of(), 0);
+    private Sample usable = new Sample(0, 1, Activity.STEADY, Map.of(), List.of(), 0, false);
     private int usableInARow;
     private int completeInARow;
     private long completeAtMs = Long.MIN_VALUE;
     private long p99CountsFromMs = Long.MIN_VALUE;
 
-    void add(Sample answered, Policy policy, long leadMs) {
+    /** Returns whether the sample was good enough to be used. */
+    boolean add(Sample answered, Policy policy, long leadMs) {
         Sample sample = silence.fill(answered, policy);
         if (sample.activity() != Activity.STEADY || !sample.silent().equals(usable.silent())) {
             p99CountsFromMs = sample.atMs() + P99_LAG_MS;
@@ -40,7 +41,7 @@ final class LoadWindow {
             usableInARow = 0;
             completeInARow = 0;
             ops.addToPeak(sample.atMs(), sample.sum(NodeLoad::ops), policy);
-            return;
+            return false;
         }
         skip(usable.nodes().isEmpty() ? Long.MAX_VALUE : sample.atMs() - usable.atMs(), policy);
         usable = sample;
@@ -51,6 +52,7 @@ final class LoadWindow {
         if (sample.atMs() < p99CountsFromMs) {
             p99.clear();
         }
+        return true;
     }
 
     /** A minority says too little about the others, and could not change the ring either. */
@@ -107,7 +109,7 @@ final class LoadWindow {
         return usableInARow == FRESH_SAMPLES && nowMs - usable.atMs() <= policy.freshMs();
     }
 
-    /** Whether every node has answered the last samples, and none was silent lately. Removing nodes needs that. */
+    /** Whether every node has answered the last samples, and none was silent or down lately, as shrinking needs. */
     boolean isComplete(long nowMs, Policy policy) {
         return completeInARow == FRESH_SAMPLES && silence.isOver(nowMs, policy);
     }

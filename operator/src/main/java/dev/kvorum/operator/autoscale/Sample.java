@@ -14,9 +14,17 @@ import java.util.function.ToDoubleFunction;
  * @param nodes the answers, by the name of the node
  * @param silent the names of the nodes that hold shards and did not answer
  * @param postponed how many of {@code replicas} get no shards until a node of their zone is back
+ * @param hasNodeDown whether a node that holds shards does not serve, or is not heard by the authority's leader. It may
+ *     still report its load
  */
 public record Sample(
-        long atMs, int replicas, Activity activity, Map<String, NodeLoad> nodes, List<String> silent, int postponed) {
+        long atMs,
+        int replicas,
+        Activity activity,
+        Map<String, NodeLoad> nodes,
+        List<String> silent,
+        int postponed,
+        boolean hasNodeDown) {
 
     public Sample {
         if (replicas < 1 || postponed < 0) {

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /**
  * Tells nodes that have missed a sample from those that are silent. A saturated node often answers too late, and may
- * have most of the clients. So its last answer counts for as long as it is fresh.
+ * have most of the clients. So its last answer counts for as long as it is fresh, except during a repair.
  */
 final class Silence {
 
@@ -14,7 +14,7 @@ final class Silence {
 
     private final Map<String, Answer> answers = new TreeMap<>();
     private List<String> nodes = List.of();
-    private long silentAtMs = Long.MIN_VALUE;
+    private long failedAtMs = Long.MIN_VALUE;
 
     /** Takes the next sample, and returns it with the last answers of the nodes that have only just missed it. */
     Sample fill(Sample sample, Policy policy) {
@@ -26,10 +26,21 @@ final class Silence {
         nodes = sample.silent().stream()
                 .filter(name -> !loads.containsKey(name))
                 .toList();
-        if (!nodes.isEmpty()) {
-            silentAtMs = sample.atMs();
+        if (!nodes.isEmpty() || sample.hasNodeDown()) {
+            failedAtMs = sample.atMs();
         }
-        return new Sample(sample.atMs(), sample.replicas(), sample.activity(), loads, nodes, sample.postponed());
+        if (sample.activity() == Activity.REPAIRING) {
+            // The clients of a node that restarts already count on the other nodes.
+            return sample;
+        }
+        return new Sample(
+                sample.atMs(),
+                sample.replicas(),
+                sample.activity(),
+                loads,
+                nodes,
+                sample.postponed(),
+                sample.hasNodeDown());
     }
 
     /** The nodes that hold shards and have no fresh answer. */
@@ -37,8 +48,8 @@ final class Silence {
         return nodes;
     }
 
-    /** Whether no node has been silent for some time. One that keeps failing answers for a while after each start. */
+    /** Whether no node was silent or down lately. One that keeps failing answers for a while after each start. */
     boolean isOver(long nowMs, Policy policy) {
-        return silentAtMs < nowMs - policy.longestGapMs();
+        return failedAtMs < nowMs - policy.longestGapMs();
     }
 }

@@ -5,7 +5,6 @@ import dev.kvorum.operator.autoscale.Activity;
 import dev.kvorum.operator.autoscale.Cause;
 import dev.kvorum.operator.autoscale.Decision;
 import dev.kvorum.operator.autoscale.Inputs;
-import dev.kvorum.operator.autoscale.NodeLoad;
 import dev.kvorum.operator.autoscale.Sample;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +16,7 @@ record Point(long fromMs, long untilMs, State state, Load load) {
      * What a point never averages away.
      *
      * @param nodes how many nodes hold shards or are receiving their first
-     * @param silent how many of those did not answer
+     * @param silent how many of those have given no sample for several intervals
      * @param replicas the size that the cluster has, or is being resized to
      * @param reason the reason for {@code wanted}; null while autoscaling is off
      */
@@ -59,21 +58,16 @@ record Point(long fromMs, long untilMs, State state, Load load) {
 
     static Point of(Sample sample, List<String> needed, Decision decision, Autoscaling spec) {
         boolean isOff = spec.mode() == Autoscaling.Mode.OFF;
-        int silent = (int)
-                needed.stream().filter(pod -> !sample.nodes().containsKey(pod)).count();
         var state = new State(
                 needed.size(),
-                silent,
+                decision.silentCount(),
                 sample.replicas(),
                 sample.activity(),
                 isOff ? sample.replicas() : decision.replicas(),
                 isOff ? null : decision.reason(),
                 spec.targets());
-        // If too few nodes have answered, the decision repeats the figures of an earlier sample.
-        double ops = sample.nodes().values().stream().mapToDouble(NodeLoad::ops).sum();
-        boolean isUnused =
-                sample.nodes().isEmpty() || Math.abs(decision.inputs().ops() - ops) > 0.001;
-        return new Point(sample.atMs(), sample.atMs(), state, isUnused ? Load.UNKNOWN : Load.of(decision.inputs()));
+        Load load = decision.usedSample() ? Load.of(decision.inputs()) : Load.UNKNOWN;
+        return new Point(sample.atMs(), sample.atMs(), state, load);
     }
 
     /** Keeps the peaks, because they are what makes the autoscaler act. */

@@ -28,7 +28,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Samples the load of each cluster in the background and hands it to the cluster's autoscaler. The load differs with
- * every sample, so a pass is triggered only when the decided size or its reason changes.
+ * every sample, so a pass is triggered only when the decided size, its reason or the silent nodes change.
  */
 @Singleton
 public class LoadPoller {
@@ -167,7 +167,7 @@ public class LoadPoller {
         Situation now = task.situation();
         List<String> silent =
                 now.needed().stream().filter(pod -> !loads.containsKey(pod)).toList();
-        return new Sample(nowMs, now.replicas(), now.activity(), loads, silent, now.postponed());
+        return new Sample(nowMs, now.replicas(), now.activity(), loads, silent, now.postponed(), now.hasNodeDown());
     }
 
     private Optional<NodeLoad> ask(Door door, long claimBytes, ToDoubleFunction<DiskUse> share) {

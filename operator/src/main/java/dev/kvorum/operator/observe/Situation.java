@@ -11,8 +11,11 @@ import java.util.List;
  * @param replicas the cluster's number of nodes; during a resize, its target number
  * @param needed the pods that hold shards or are to get some; one that does not report its load counts as silent
  * @param postponed how many of {@code replicas} get no shards until a node of their zone is back
+ * @param hasNodeDown whether a node that holds shards does not serve, or is not heard by the authority's leader. It may
+ *     still report its load
  */
-public record Situation(Policy policy, int replicas, Activity activity, List<String> needed, int postponed) {
+public record Situation(
+        Policy policy, int replicas, Activity activity, List<String> needed, int postponed, boolean hasNodeDown) {
 
     /** Whether autoscaling is off, so that the load is sampled only for its history. */
     boolean isOff() {
@@ -20,6 +23,6 @@ public record Situation(Policy policy, int replicas, Activity activity, List<Str
     }
 
     public Situation whileVolumesGrow() {
-        return new Situation(policy.whileVolumesGrow(), replicas, activity, needed, postponed);
+        return new Situation(policy.whileVolumesGrow(), replicas, activity, needed, postponed, hasNodeDown);
     }
 }

@@ -68,13 +68,13 @@ final class Findings {
         remarks.rebuilds.finding().ifPresent(remarks.findings::add);
         remarks.sayFailing();
         remarks.sayRefusedPods();
-        remarks.growth.finding().ifPresent(remarks.findings::add);
         remarks.sayNoHost(now);
         remarks.findings.addAll(new Holdups(followed.seen(), desired.roster()).findings());
         remarks.findings.addAll(desired.roster().leavers().findings());
         remarks.sayClaimsDeleted();
         remarks.sayRefused(followed.broken());
         remarks.sayRingChange();
+        remarks.sayGrowthWaits();
         remarks.sayZonesTogether();
         remarks.findings.addAll(Sizing.findings(followed.seen()));
         remarks.findings.addAll(Reach.findings(followed.seen()));
@@ -248,7 +248,13 @@ final class Findings {
                 .map(pod -> Homeless.why(seen, desired.roster(), zone(pod), pod))
                 .ifPresent(why -> {
                     findings.add(why);
-                    if (unscheduled(seen).stream().anyMatch(this::isNew)) {
+                    List<PodSeen> added =
+                            unscheduled(seen).stream().filter(this::isNew).toList();
+                    if (!added.isEmpty()) {
+                        // A lost host explains both the absent node and the pods of its zone that find no host.
+                        if (added.stream().map(PodSeen::place).allMatch(growth::hasAbsentNodeInZone)) {
+                            sayGrowthWaits();
+                        }
                         say(
                                 ConditionType.SCALING_LIMITED,
                                 Reason.UNSCHEDULABLE,
@@ -321,6 +327,10 @@ final class Findings {
                         Reason.RING_CHANGE_UNAVAILABLE,
                         "replication.factor (" + ring.factor() + " → " + asked
                                 + ") cannot change; set it back, or make a new cluster"));
+    }
+
+    private void sayGrowthWaits() {
+        growth.finding().filter(finding -> !findings.contains(finding)).ifPresent(findings::add);
     }
 
     private void saySpecWaits() {

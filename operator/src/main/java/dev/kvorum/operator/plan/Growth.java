@@ -98,6 +98,10 @@ final class Growth {
         return goesOn && absent.stream().anyMatch(node -> node.name().equals(pod));
     }
 
+    boolean hasAbsentNodeInZone(Place place) {
+        return zones(absent.stream()).contains(zone(place));
+    }
+
     boolean isPostponed(Place place) {
         return postponed.contains(place);
     }

@@ -4,6 +4,7 @@ import dev.kvorum.crds.spec.Zone;
 import dev.kvorum.operator.desired.Topology;
 import dev.kvorum.operator.desired.Topology.ZoneSize;
 import dev.kvorum.operator.node.BootstrapDocument.Node;
+import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.TransitionReport;
@@ -121,6 +122,14 @@ final class Roster {
                         .filter(node -> holders.contains(node.id()) || owners().contains(node))
                         .filter(node -> !leavers.isGivenUp(pod))
                         .isPresent();
+    }
+
+    /** Whether a needed node does not serve, or is not heard by the authority's leader. */
+    boolean hasNodeDown() {
+        return members().stream()
+                .filter(node -> isNeeded(node.name()))
+                .anyMatch(node -> seen.pod(node.name()).filter(Roster::serves).isEmpty()
+                        || seen.member(node.id()).filter(MemberReport::isHeard).isEmpty());
     }
 
     /**

@@ -102,7 +102,8 @@ final class Sizing {
                         .map(Node::name)
                         .filter(roster::isNeeded)
                         .toList(),
-                growth.shortfall(spread(seen, size))));
+                growth.shortfall(spread(seen, size)),
+                roster.hasNodeDown()));
     }
 
     /** The number of owners, with the rest of a round that only some zones have got so far. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.crds.spec.Autoscaling.Targets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the autoscaler's decisions while nodes are silent or refuse requests. */
@@ -44,6 +45,53 @@ class FailuresTest {
         cluster.missing = 0;
         cluster.run(20, 0);
         assertThat(cluster.sizes).containsExactly(30);
+    }
+
+    @Test
+    void neverShrinksWhileANodeAnswersButDoesNotServeNorRightAfterwards() {
+        Scaled cluster = new Scaled(6, Scaled.OPS, 60, 600);
+        cluster.hasNodeDown = true;
+        assertThat(cluster.run(3600, 100).reason()).isEqualTo(Cause.NODE_DOWN);
+        cluster.hasNodeDown = false;
+        cluster.run(30, 100);
+        assertThat(cluster.sizes).isEmpty();
+
+        cluster.run(20, 100);
+        assertThat(cluster.sizes).containsExactly(3);
+    }
+
+    @Test
+    void orderThatIsHeldUpDuringARepairStandsUntilTheLoadFalls() {
+        Scaled cluster = new Scaled(3, Scaled.OPS, 10, 20);
+        cluster.repairing = true;
+        cluster.run(60, 4000);
+        assertThat(cluster.sizes).containsExactly(6);
+
+        for (int sample = 0; sample < 10; sample++) {
+            cluster.ignoreDecision(3);
+            assertThat(cluster.step(4000).replicas()).isEqualTo(6);
+        }
+        cluster.ignoreDecision(3);
+        assertThat(cluster.step(100).replicas()).isEqualTo(3);
+    }
+
+    @Test
+    void clientsOfARestartingNodeCountOnce() {
+        Scaled cluster = new Scaled(3, Scaled.OPS, 10, 3600);
+        cluster.repairing = true;
+        cluster.run(600, 2400);
+
+        for (int sample = 0; sample < 10; sample++) {
+            cluster.nowMs += cluster.policy.sampleEveryMs();
+            var half = new NodeLoad(cluster.nowMs, 0, 1200, 0, 1200, 1, 0, 0, Map.of());
+            var moved = Map.of("n1", half, "n2", half);
+            Decision decision = cluster.autoscaler.decide(
+                    cluster.nowMs,
+                    new Sample(cluster.nowMs, 3, Activity.REPAIRING, moved, List.of("n0"), 0, true),
+                    cluster.policy);
+            assertThat(decision.inputs().ops()).isEqualTo(2400);
+            assertThat(decision.replicas()).isEqualTo(3);
+        }
     }
 
     @Test
@@ -114,7 +162,7 @@ class FailuresTest {
     @Test
     void longestDecisionFitsIntoTheStatus() {
         var inputs = new Inputs(5e6, 200, 100, 2500, 1L << 30, 16_383, 512, 512, 7200);
-        assertThat(new Decision(512, Cause.NO_RELIEF, inputs, List.of("n0")).messageAt("2026-01-01T00:00:00Z"))
+        assertThat(new Decision(512, Cause.NO_RELIEF, inputs, List.of("n0"), 1, true).messageAt("2026-01-01T00:00:00Z"))
                 .startsWith("NoRelief")
                 .hasSize(256);
     }

@@ -29,6 +29,7 @@ final class Scaled {
     boolean isFirstLate;
     double unserved;
     boolean repairing;
+    boolean hasNodeDown;
     double hotOps;
     double p99Ms = 1;
     double volumes;
@@ -95,6 +96,7 @@ final class Scaled {
                     new NodeLoad(nowMs, cpuSeconds, own, node == 0 ? unserved : 0, own, p99Ms, 0, share, shards));
         }
         Activity activity = nowMs <= resizedAtMs ? Activity.RESIZING : Activity.STEADY;
-        return new Sample(nowMs, replicas, repairing ? Activity.REPAIRING : activity, nodes, silent, postponed);
+        return new Sample(
+                nowMs, replicas, repairing ? Activity.REPAIRING : activity, nodes, silent, postponed, hasNodeDown);
     }
 }

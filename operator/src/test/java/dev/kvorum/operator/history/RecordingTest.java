@@ -61,6 +61,16 @@ class RecordingTest {
         assertThat(rows("nodes", "silent", "ops")).contains("3 0 90.0").last().isEqualTo("3 2 null");
     }
 
+    @Test
+    void aNodeThatHasJustMissedASampleIsNotSilentAndLeavesNoGap() {
+        mode("Auto");
+        serve(90, 30);
+        ground.nodes.links.hide(ground.address("demo-zone-c-0"));
+        ground.runUntilIdle().sample(60);
+
+        assertThat(rows("silent", "ops")).containsOnly("0 90.0", "1 60.0");
+    }
+
     private void mode(String mode) {
         ground.change("""
                 autoscaling: {mode: "%s", minReplicas: 3, maxReplicas: 6, targets: {opsPerNode: 100},

@@ -121,6 +121,26 @@ class GrowingDuringFailuresTest {
     }
 
     @Test
+    void podOfAHealthyZoneThatFindsNoHostIsReportedBeforeTheNodeThatIsDown() {
+        ground.keepPending(B1);
+        ground.end(C0);
+        change("replicas: 6");
+        ground.runAfter(Duration.ofSeconds(31));
+
+        assertThat(limit()).startsWith("Unschedulable").contains(B1);
+    }
+
+    @Test
+    void nothingShrinksWhileANodeReportsItsLoadButDoesNotServe() {
+        auto(6);
+        serve(400);
+        ground.nodes.fence(ground.claimUid(C1), "its volume belongs to another cluster");
+        serve(10);
+
+        assertThat(decision()).startsWith("6 NodeDown");
+    }
+
+    @Test
     void belowLevel12TheStatusSaysWhyNothingMoves() {
         ground = Ground.ofThree().runUntilIdle();
         auto(6);
