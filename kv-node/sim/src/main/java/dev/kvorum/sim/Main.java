@@ -1,5 +1,6 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.move.MoveSearch;
 import dev.kvorum.sim.search.Bounds;
@@ -72,7 +73,7 @@ public final class Main {
 
     private static int searchMove(PrintStream out) {
         Stopwatch watch = new Stopwatch();
-        MoveSearch search = MoveSearch.run(1, 1);
+        MoveSearch search = MoveSearch.run(Feature.KNOWN_LEVEL, 1, 1);
         out.println(Objects.requireNonNullElse(search.violation(), "COMPLETE") + " states=" + search.states()
                 + " steps=" + search.steps() + " seconds=" + watch.elapsedMs() / 1_000);
         return search.violation() == null ? 0 : 1;

@@ -61,6 +61,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final UpkeepChecker upkeep = new UpkeepChecker();
     private final AgreementChecker agreement = new AgreementChecker();
     private final boolean nothingFails;
+    private final boolean hasOutage;
     private final boolean awaitsFounding;
     private final Clients clients;
     private final WildClocks clocks;
@@ -79,9 +80,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     SeedRun(long seed, Scenario scenario, WorldSettings.Flaws flaws, Trail trail, UnaryOperator<RunSettings> adjust) {
         Luck luck = Luck.of(seed);
         this.trail = trail;
-        nothingFails = scenario == Scenario.MOVES || scenario == Scenario.SCALE;
         Scenario drawn = scenario.ofSeed(seed, flaws);
-        settings = adjust.apply(Draw.of(drawn, flaws, luck.settings()));
+        RunSettings usual = adjust.apply(Draw.of(drawn, flaws, luck.settings()));
+        hasOutage = scenario.hasOutage(seed, usual.world());
+        settings = hasOutage ? usual.withRetries() : usual;
+        nothingFails = !hasOutage && (scenario == Scenario.MOVES || scenario == Scenario.SCALE);
 
         boolean takesBackups = scenario.takesBackups(seed, flaws);
         Healing healing = healing(drawn, luck.settings());
@@ -91,7 +94,10 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         if (drawn != Scenario.FAILOVER && seed % 5 == 0) {
             healing = healing.withoutFailover();
         }
-        world = new World(settings.world(), takesBackups ? healing.withBackups() : healing, luck, trail, this);
+        // A quarter of the runs with moves keep the barriers of older builds.
+        boolean isNewest =
+                takesBackups || (settings.faults().contains(Fault.NEW_RING) && seed / 4 % 4 != 3) || hasOutage;
+        world = new World(settings.world(), isNewest ? healing.atNewestLevel() : healing, luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
         clients =
@@ -99,8 +105,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         once = new OnceClients(world, this, luck.settings().split());
         led = leaderRun(drawn, luck.settings());
         chaos = new Chaos(world, settings, luck.chaos());
-        awaitsFounding = settings.load().again() != LoadSettings.Again.AT_ONCE
+        awaitsFounding = hasOutage
                 || drawn == Scenario.FAILOVER
+                || settings.load().again() != LoadSettings.Again.AT_ONCE
                 || luck.settings().chance(900);
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
         control = control(drawn, luck.chaos());
@@ -161,6 +168,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         clients.begin();
         once.begin();
         led.begin();
+        if (hasOutage) {
+            chaos.changeRingWithoutANode();
+        }
         world.schedule().after(awaitsFounding ? 0 : START_US, chaos::begin);
         if (control != null) {
             control.begin();

@@ -43,9 +43,10 @@ record Holdups(Observed seen, Roster roster) {
         if (!seen.moves().isEmpty()) {
             return waitFor("moves", seen.moves().stream().flatMap(Move::needs));
         }
-        // No move can begin: its shard is not settled, or its target is lost.
-        Stream<String> barriers = rows().flatMap(row -> row.awaited().stream());
-        return waitFor("moves", Stream.concat(barriers, roster.owners().stream().map(Node::id)))
+        // No move can begin: its shard is not settled, its source is silent, or its target is silent or lost.
+        Stream<String> replicas = rows().flatMap(row -> row.replicas().stream()
+                .filter(id -> row.awaited().contains(id) || !row.incomplete().contains(id)));
+        return waitFor("moves", Stream.concat(replicas, roster.owners().stream().map(Node::id)))
                 .or(this::ofLoss)
                 .or(this::ofRebuildsFirst);
     }

@@ -209,15 +209,25 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         if (!isLeader()) {
             return;
         }
-        TreeSet<NodeId> answering = new TreeSet<>(alive);
-        answering.add(self);
-        LeaderDuties.Due due = duties.due(nowMs, keeper.newest(), configuration, answering);
-        if (due != null && !submissions.has(due.purpose())) {
-            trace(new AuthorityTrace.Asked(due.command()));
-            ask(due.command(), due.purpose());
+        LeaderDuties.Due due = duties.due(nowMs, keeper.newest(), configuration, answering());
+        if (due != null) {
+            askAsLeader(due.command(), due.purpose());
         }
         if (wantedMembers() != null) {
             out.accept(new ChangeMembers());
+        }
+    }
+
+    private SortedSet<NodeId> answering() {
+        TreeSet<NodeId> answering = new TreeSet<>(alive);
+        answering.add(self);
+        return answering;
+    }
+
+    private void askAsLeader(@Nullable Command command, Purpose purpose) {
+        if (command != null && !submissions.has(purpose)) {
+            trace(new AuthorityTrace.Asked(command));
+            ask(command, purpose);
         }
     }
 
@@ -267,6 +277,9 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         }
         if (LeaderDuties.awaitsLearner(submission.command(), state(), configuration)) {
             return; // the submission is dispatched again after retryMs
+        }
+        if (submission.command() instanceof Command.ChangeRing) {
+            askAsLeader(SilentNodes.beforeChange(state(), answering()), Purpose.SILENT_NODES);
         }
         proposals.put(++lastOpId, submission.id());
         out.accept(new Propose(lastOpId, submission));

@@ -27,12 +27,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the authority's leader does on its own initiative. It founds a new cluster, chooses the voters, brings Raft's
- * configuration in line with that choice, and raises the feature level after an update.
+ * configuration in line with that choice, records silent nodes, and raises the feature level after an update.
  */
 public final class LeaderDuties {
 
     private final @Nullable Bootstrap document;
     private final FeatureLevels levels = new FeatureLevels();
+    private final SilentNodes silent = new SilentNodes();
 
     /** A command that the leader should propose now. */
     record Due(Purpose purpose, Command command) {}
@@ -50,6 +51,7 @@ public final class LeaderDuties {
     /** Called when this node becomes the leader. */
     void begin() {
         levels.begin();
+        silent.begin();
     }
 
     /**
@@ -65,6 +67,10 @@ public final class LeaderDuties {
         }
         if (log == null) {
             return null;
+        }
+        Command.NoteSilent note = silent.due(nowMs, state, answering);
+        if (note != null) {
+            return new Due(Purpose.SILENT_NODES, note);
         }
         TreeSet<NodeId> inLog = new TreeSet<>();
         log.voters().forEach(seat -> inLog.add(seat.node()));

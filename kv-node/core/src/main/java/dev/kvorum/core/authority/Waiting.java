@@ -27,6 +27,7 @@ final class Waiting {
         MOVE_PACE,
         FOUNDING,
         VOTERS,
+        SILENT_NODES,
         FEATURE_LEVEL
     }
 

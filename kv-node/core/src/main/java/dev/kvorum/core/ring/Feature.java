@@ -41,6 +41,8 @@ public enum Feature {
     RESTORE_NOTES(12),
     /** A node tells its peers whether it is warm, and how many of its shards it takes after a restart. */
     SLOW_START(12),
+    /** The barriers of a move await only its source and its target, and no move begins with a silent node. */
+    MOVES_BESIDE_SILENT_NODES(12),
     /** A node tells its peers when its disk cannot even store a deletion. */
     EXHAUSTED_DISKS(12);
 

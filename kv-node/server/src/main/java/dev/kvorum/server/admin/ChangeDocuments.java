@@ -10,6 +10,7 @@ import dev.kvorum.core.ring.change.RingTarget;
 import dev.kvorum.core.ring.change.Weights;
 import dev.kvorum.server.door.MoveCost;
 import dev.kvorum.server.json.JsonText;
+import java.util.List;
 
 /** Writes the JSON that describes ring changes: the running change and the past ones. */
 record ChangeDocuments(AuthorityState state) {
@@ -30,6 +31,10 @@ record ChangeDocuments(AuthorityState state) {
             json.field(setting.word(), state.setting(setting));
         }
         running(cost, json.endObject().name("change"));
+        RingDocument.ids(
+                "silent",
+                state.history().running() == null ? List.of() : state.history().silent(),
+                json);
         json.name("moves").beginArray();
         for (ShardState shard : state.shards()) {
             Move move = shard.row().move();

@@ -14,6 +14,7 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Loss;
 import java.util.HashMap;
@@ -59,7 +60,8 @@ final class VolumeLaws {
 
     /** The records of barriers and losses here do not follow moves and splits, which have checkers of their own. */
     private static boolean hasFirstReplicas(Agreed agreed) {
-        return agreed.after().history().equals(AuthorityState.EMPTY.history());
+        return agreed.after().history().changes().isEmpty()
+                && agreed.after().history().splits() == 0;
     }
 
     boolean isGivenUp(VolumeId volume) {
@@ -146,9 +148,19 @@ final class VolumeLaws {
             } else {
                 TreeSet<NodeId> members = new TreeSet<>(is.entry().replicas());
                 members.removeIf(node -> !at(after, node).isCurrent());
+                if (awaitsNoMore(agreed, is)) {
+                    members.retainAll(was.awaited());
+                }
                 law(is.awaited().equals(members), "the barrier %s should await %s", is, members);
             }
         }
+    }
+
+    /** From feature level 12 on, a new epoch of a shard with all its data begins no barrier, except in a recovery. */
+    private static boolean awaitsNoMore(Agreed agreed, ShardState shard) {
+        return agreed.before().features().contains(Feature.MOVES_BESIDE_SILENT_NODES)
+                && shard.row().isWhole()
+                && !(agreed.entry().command() instanceof Command.Recover);
     }
 
     private static boolean hasSpoken(Agreed agreed, ShardState shard, NodeId node) {

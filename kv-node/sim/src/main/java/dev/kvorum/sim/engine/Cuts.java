@@ -47,6 +47,13 @@ public final class Cuts {
         forAWhile(between(side, bridge), 4_000);
     }
 
+    /** Cuts one node off from all others, until the returned action runs. */
+    public Action cutOff(int node) {
+        boolean[] side = new boolean[nodes];
+        side[node] = true;
+        return cut(between(side, -1));
+    }
+
     /**
      * Cuts one direction between this node and most others for a while: they do not hear the node, or the node does not
      * hear them.
@@ -97,14 +104,17 @@ public final class Cuts {
     }
 
     private void forAWhile(List<Way> ways, int mostMs) {
-        if (stopped) {
-            return;
+        if (!stopped) {
+            schedule.after(dice.between(10L, mostMs) * 1_000, cut(ways));
         }
+    }
+
+    private Action cut(List<Way> ways) {
         for (Way way : ways) {
             network.cut(way.from(), way.to());
             cut.add(way);
         }
-        schedule.after(dice.between(10L, mostMs) * 1_000, () -> ways.forEach(this::heal));
+        return () -> ways.forEach(this::heal);
     }
 
     private void heal(Way way) {

@@ -1,5 +1,7 @@
 package dev.kvorum.sim.engine;
 
+import java.util.stream.IntStream;
+
 /**
  * The network between nodes: delays, losses, and which directions are cut. Cuts are counted. So if two partitions cut
  * the same direction, it works again only after both have ended.
@@ -39,6 +41,11 @@ public final class Network {
 
     public boolean isOpenBothWays(int one, int other) {
         return isOpen(one, other) && isOpen(other, one);
+    }
+
+    /** Whether the node reaches any other. */
+    public boolean isConnected(int node) {
+        return IntStream.range(0, cuts.length).anyMatch(other -> other != node && isOpenBothWays(node, other));
     }
 
     /**

@@ -187,6 +187,7 @@ final class LeaderClients {
                 inFlight--;
                 List<Node> others = world.nodes().stream()
                         .filter(node -> node != former && node.answers())
+                        .filter(node -> !isStrict() || world.network().isConnected(node.index()))
                         .toList();
                 attempt(others.isEmpty() ? former : dice.pick(others));
             });

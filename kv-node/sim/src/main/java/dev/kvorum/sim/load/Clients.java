@@ -169,7 +169,8 @@ public final class Clients {
 
         private Node another() {
             List<Node> others = world.nodes().stream()
-                    .filter(node -> node != asked && node.answers())
+                    .filter(node ->
+                            node != asked && node.answers() && world.network().isConnected(node.index()))
                     .toList();
             return others.isEmpty() ? dice.pick(world.nodes()) : dice.pick(others);
         }

@@ -30,6 +30,21 @@ public record LoadSettings(
         int buckets,
         int deletesPerMille) {
 
+    /** For a run in which a node fails, although its clients would otherwise never retry. */
+    public LoadSettings withRetries() {
+        return new LoadSettings(
+                clients,
+                keys,
+                unsyncedKeys,
+                thinkMostMs,
+                timeoutMs,
+                oddLevelsPerMille,
+                largePerMille,
+                again == Again.NEVER ? Again.PATIENTLY : again,
+                buckets,
+                deletesPerMille);
+    }
+
     /** When and where a client sends a failed request again. */
     public enum Again {
         /** The client sends the request again at once, through any node. The retry may fail, too. */

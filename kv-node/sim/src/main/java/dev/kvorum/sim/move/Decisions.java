@@ -14,6 +14,7 @@ import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -46,7 +47,7 @@ final class Decisions {
     /**
      * One row of the moving shard, as the authority sends it to the nodes.
      *
-     * @param isSettled whether all replicas have passed the barrier of its epoch
+     * @param isSettled whether the barrier of its epoch has passed
      * @param voters {@link Row#voters} as a bit mask; kept because the search asks for it in every step
      * @param incomplete the same for {@link Row#incomplete}
      */
@@ -74,7 +75,7 @@ final class Decisions {
         this.known = known;
     }
 
-    static Decisions first() {
+    static Decisions first(int featureLevel) {
         var document = new Bootstrap(
                 "searched",
                 1,
@@ -90,7 +91,7 @@ final class Decisions {
         for (int node = 0; node < NODES.size(); node++) {
             decided = decided.after(new Command.Register(start(node, 1)));
         }
-        return decided.movingTo(FACTOR);
+        return decided.after(new Command.RaiseFeatureLevel(featureLevel)).movingTo(FACTOR);
     }
 
     static NodeId id(int node) {
@@ -98,11 +99,20 @@ final class Decisions {
     }
 
     private static Start start(int node, int volume) {
-        return new Start("searched", 1, NODES.get(node), new VolumeStart(new VolumeId(volume, node), 1, 1, 0), 1);
+        return new Start(
+                "searched",
+                1,
+                NODES.get(node),
+                new VolumeStart(new VolumeId(volume, node), 1, 1, 0),
+                Feature.KNOWN_LEVEL);
     }
 
     ShardState shard() {
         return state.shards().getFirst();
+    }
+
+    boolean awaitsAllReplicas() {
+        return !state.features().contains(Feature.MOVES_BESIDE_SILENT_NODES);
     }
 
     boolean isDone() {

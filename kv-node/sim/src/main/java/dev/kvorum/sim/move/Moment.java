@@ -44,8 +44,8 @@ final class Moment {
     private int lossesLeft;
     private int cancelsLeft;
 
-    Moment(int losses, int cancels) {
-        decisions = Decisions.first();
+    Moment(int featureLevel, int losses, int cancels) {
+        decisions = Decisions.first(featureLevel);
         adopted = new int[NODES];
         copied = new int[NODES];
         lossesLeft = losses;
@@ -109,8 +109,18 @@ final class Moment {
 
     /** All states that can follow this one by one normal step of a node, without a fault or a cancellation. */
     List<Moment> steps() {
+        return stepsFrom(0);
+    }
+
+    /** Whether the move has not ended, and only node 0, which keeps its replica, could take a step. */
+    boolean needsBystander(int losses) {
+        boolean mayWait = decisions.awaitsAllReplicas() || lossesLeft < losses;
+        return !mayWait && !decisions.isDone() && stepsFrom(1).isEmpty();
+    }
+
+    private List<Moment> stepsFrom(int firstNode) {
         List<Moment> next = new ArrayList<>();
-        for (int node = 0; node < NODES; node++) {
+        for (int node = firstNode; node < NODES; node++) {
             followAuthority(node, next);
             takeWrite(node, next);
             copy(node, next);

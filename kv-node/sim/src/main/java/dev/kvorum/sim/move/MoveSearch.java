@@ -17,10 +17,11 @@ public record MoveSearch(long states, long steps, @Nullable String violation) {
 
     /**
      * Explores every order of the steps of one replica's move. At any moment a node may lose its volume, up to
-     * {@code losses} times, and the move may be cancelled, up to {@code cancels} times. Both limits are 0 or 1.
+     * {@code losses} times, and the move may be cancelled, up to {@code cancels} times. Both limits are 0 or 1. From
+     * feature level 12 on, the move must end without a replica that stays, unless a volume is lost.
      */
-    public static MoveSearch run(int losses, int cancels) {
-        ArrayDeque<Moment> open = new ArrayDeque<>(List.of(new Moment(losses, cancels)));
+    public static MoveSearch run(int featureLevel, int losses, int cancels) {
+        ArrayDeque<Moment> open = new ArrayDeque<>(List.of(new Moment(featureLevel, losses, cancels)));
         Set<Moment> seen = new HashSet<>(open);
         long steps = 0;
         for (Moment moment = open.poll(); moment != null; moment = open.poll()) {
@@ -30,6 +31,9 @@ public record MoveSearch(long states, long steps, @Nullable String violation) {
             }
             if (next.isEmpty() && !moment.isGoodEnd()) {
                 return new MoveSearch(seen.size(), steps, "ring: the move ends badly: " + moment);
+            }
+            if (moment.needsBystander(losses)) {
+                return new MoveSearch(seen.size(), steps, "ring: the move waits for a bystander: " + moment);
             }
             next.addAll(moment.surprises());
             steps += next.size();

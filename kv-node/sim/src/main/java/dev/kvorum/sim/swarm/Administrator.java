@@ -182,7 +182,7 @@ final class Administrator {
         if (!agreed.before().isFounded()) {
             return;
         }
-        MoveLaws.check(agreed.before(), agreed.after(), world.nodes());
+        MoveLaws.check(agreed, world.nodes());
         int shards = agreed.before().shards().size();
         if (agreed.after().shards().size() > shards) {
             new TreeMap<>(excusedUs).forEach((shard, untilUs) -> excusedUs.put(shard + shards, untilUs));

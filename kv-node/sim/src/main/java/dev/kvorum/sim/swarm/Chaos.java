@@ -109,6 +109,18 @@ public final class Chaos {
         return administrator.changesRing();
     }
 
+    /**
+     * Runs an {@link Outage}, before the other faults begin. The node comes back among those, with a ring that is many
+     * epochs old.
+     */
+    public void changeRingWithoutANode() {
+        world.network().becomeCalm();
+        world.decisions().lagBy(dice.of(2_000, 20_000, 200_000));
+        Action back = new Outage(world, administrator, cuts, dice.split()).run();
+        blows.after(dice.between(0, 3_000), back);
+        world.network().becomeRough();
+    }
+
     public void begin() {
         if (settings.load().again() == LoadSettings.Again.NEVER) {
             // Clients never retry in this run, and every request must succeed. So delay messages only once the nodes

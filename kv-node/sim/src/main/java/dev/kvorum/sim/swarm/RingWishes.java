@@ -46,6 +46,14 @@ final class RingWishes {
                 RingPlan.of(state, nodes).command(running == null ? "" : running.id(), 0));
     }
 
+    /** As many of the nodes as a shard has replicas. */
+    static Weights fewest(AuthorityState state, Dice dice) {
+        List<RingNode> nodes = new ArrayList<>(state.ring().nodes());
+        Collections.shuffle(nodes, dice.splitSource());
+        spread(nodes);
+        return Weights.of(nodes.subList(0, state.charter().factor()));
+    }
+
     /**
      * Reorders the nodes so that the list begins with one node of each zone. The caller places the shards on the first
      * nodes of the list, and these must cover all zones because some writes ask for a replica in every zone.

@@ -12,4 +12,9 @@ import java.util.EnumSet;
  * @param unsafeMs how long faults are injected
  */
 public record RunSettings(
-        WorldSettings world, LoadSettings load, EnumSet<Fault> faults, int strikeMostMs, int unsafeMs) {}
+        WorldSettings world, LoadSettings load, EnumSet<Fault> faults, int strikeMostMs, int unsafeMs) {
+
+    public RunSettings withRetries() {
+        return new RunSettings(world, load.withRetries(), faults, strikeMostMs, unsafeMs);
+    }
+}

@@ -16,7 +16,8 @@ import java.util.Locale;
  * of {@link #SWARM} runs it.
  *
  * <p>In {@link #RING} shards move between nodes and are split, under all faults. In {@link #SCALE} they do so while
- * nothing fails, and every request must succeed.
+ * nothing fails, and every request must succeed. Every fourth seed of both begins with an {@link Outage}, and in
+ * {@link #SCALE} its clients may then retry once.
  *
  * <p>In {@link #TAKEOVER} homes are replaced for a moment and come back, under many clients. In {@link #QUIET} there
  * are so few writes that none of them syncs by chance the data that a crash left unsynced. In {@link #FULL} one disk
@@ -149,6 +150,14 @@ public enum Scenario {
     public boolean takesBackups(long seed, WorldSettings.Flaws flaws) {
         return this == BACKUP
                 || (this == SWARM && flaws.equals(WorldSettings.Flaws.NONE) && seed % 7 == 6 && seed % 8 != 5);
+    }
+
+    /** Whether this seed begins with an {@link Outage}. The authority and quorums need three replicas to spare one. */
+    public boolean hasOutage(long seed, WorldSettings world) {
+        return (this == RING || this == SCALE)
+                && seed % 4 == 1
+                && world.factor() >= 3
+                && world.flaws().area() != WorldSettings.Area.BUSY;
     }
 
     /** The name of the scenario on the command line. */

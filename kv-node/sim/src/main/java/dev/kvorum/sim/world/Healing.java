@@ -132,7 +132,8 @@ public record Healing(
         return new Healing(fewer, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, leastLevel);
     }
 
-    public Healing withBackups() {
+    /** Backups need that level, and so do moves beside a silent node. */
+    public Healing atNewestLevel() {
         return new Healing(features, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, Feature.KNOWN_LEVEL);
     }
 

@@ -35,6 +35,7 @@ public sealed interface Command {
             case Rebuilt ignored -> false;
             case PaceMoves ignored -> false;
             case ChooseVoters ignored -> false;
+            case NoteSilent ignored -> false;
             case Recover ignored -> false;
             case DeclareLost ignored -> true;
             case AcceptLoss ignored -> true;
@@ -130,6 +131,16 @@ public sealed interface Command {
 
     /** A node says how fast the ring change with this id may go beside its clients. Needs feature level 12. */
     record PaceMoves(String change, MovePace pace, NodeId node) implements Command {}
+
+    /**
+     * The leader names all nodes that it does not hear, so that their moves give way to others. A wrong or outdated
+     * list only delays moves. Needs feature level 12.
+     */
+    record NoteSilent(List<NodeId> nodes) implements Command {
+        public NoteSilent {
+            nodes = nodes.stream().sorted().toList();
+        }
+    }
 
     /** Splits every shard in two; {@code shards} is the resulting number. Needs feature level 5. */
     record SplitShards(int shards) implements Command {}

@@ -59,6 +59,7 @@ final class CommandCodec {
     private static final int CHANGE_JOBS = 21;
     private static final int DELETE_BUCKET = 22;
     private static final int PACE_MOVES = 23;
+    private static final int NOTE_SILENT = 24;
 
     private static final int NO_PROOF = 0;
     private static final int COUNTER = 1;
@@ -87,6 +88,7 @@ final class CommandCodec {
             case ChooseVoters choice -> write(choice.voters(), write(choice.from(), out.putByte(CHOOSE_VOTERS)));
             case Recover recovery -> write(recovery, out);
             case ChangeRing change -> write(change, out);
+            case Command.NoteSilent(List<NodeId> nodes) -> write(nodes, out.putByte(NOTE_SILENT));
             case SplitShards(int shards) -> out.putByte(SPLIT_SHARDS).putVar(shards);
             case MoveHome move -> write(move, out);
             case Command.PaceMoves(String change, MovePace pace, NodeId node) ->
@@ -162,6 +164,7 @@ final class CommandCodec {
             case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(Texts.smallNumber(in));
             case CHOOSE_VOTERS -> new ChooseVoters(readNodes(in), readNodes(in));
             case CHANGE_RING -> new ChangeRing(in.getText(), in.getText(), in.getLong(), RingTarget.read(in));
+            case NOTE_SILENT -> new Command.NoteSilent(readNodes(in));
             case SPLIT_SHARDS -> new SplitShards(Texts.smallNumber(in));
             case MOVE_HOME -> new MoveHome(Texts.smallNumber(in), in.getVar(), NodeId.read(in));
             case PACE_MOVES -> new Command.PaceMoves(in.getText(), in.getEnum(MovePace.values()), NodeId.read(in));

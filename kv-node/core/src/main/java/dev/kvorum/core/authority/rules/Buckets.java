@@ -21,12 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Buckets {
 
-    private final Shards shards;
-
-    Buckets(Shards shards) {
-        this.shards = shards;
-    }
-
     static int weakestWrite(int factor, List<BucketSettings> buckets) {
         return buckets.stream()
                 .mapToInt(bucket -> bucket.write().of(factor))
@@ -121,7 +115,7 @@ final class Buckets {
         }
         draft.buckets.set(number, bucket.deleted());
         // New epochs fence the nodes that have not heard of the deletion. They would report purged keys as absent.
-        shards.renewAll(draft);
+        draft.toState().rows().forEach(draft::announce);
         return draft.done();
     }
 
@@ -168,7 +162,7 @@ final class Buckets {
         if (settings.isLed() && draft.buckets.stream().noneMatch(BucketSettings::isLed)) {
             // New epochs abort the running sweeps. Those began without a flush, so their horizon could refuse a
             // decided write.
-            shards.renewAll(draft);
+            draft.toState().rows().forEach(draft::announce);
         }
         if (number == draft.buckets.size()) {
             draft.buckets.add(settings);

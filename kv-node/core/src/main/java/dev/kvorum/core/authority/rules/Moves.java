@@ -23,8 +23,8 @@ import java.util.TreeMap;
  * leader.
  *
  * <p>A replica moves in three stages: the target copies the shard, reads switch to the target, and the source deletes
- * its copy. Each stage gives the shard a new epoch. The next stage waits at a barrier until all replicas have settled
- * in that epoch. So no two replicas are ever more than one stage apart.
+ * its copy. Each stage gives the shard a new epoch. The next stage waits at a barrier until the source and the target
+ * have settled in that epoch. No move begins with a silent source or target, and one that is copying is cancelled.
  */
 final class Moves {
 
@@ -124,9 +124,9 @@ final class Moves {
         Row row = shard.row();
         if (row.isComplete(move.target())) {
             draft.announce(row.advancedTo(Move.Stage.SWITCHING).orderedBy(wanted(row)));
-        } else if (!isWanted(row, move) && shard.awaited().stream().allMatch(move.target()::equals)) {
+        } else if (!isWanted(row, move) && mayCancel(shard, move)) {
             draft.announce(row.advancedTo(Move.Stage.CANCELLING));
-        } else {
+        } else if (!hasSilentNode(move)) {
             occupy(move);
             if (move.bytesPerSecond() != limits.bytesPerSecond()) {
                 draft.put(shard.with(row.withMove(move.withRate(limits.bytesPerSecond()))));
@@ -134,10 +134,22 @@ final class Moves {
         }
     }
 
+    /** After a loss, a replica that has not passed the barrier may still read from the target's former volume. */
+    private static boolean mayCancel(ShardState shard, Move move) {
+        return shard.isOfMove() || shard.awaited().stream().allMatch(move.target()::equals);
+    }
+
     private boolean isWanted(Row row, Move move) {
         return wanted(row).contains(move.target())
                 && !wanted(row).contains(move.source())
-                && draft.node(move.target()).isCurrent();
+                && draft.node(move.target()).isCurrent()
+                && !hasSilentNode(move);
+    }
+
+    /** A source that was declared lost does not count, because the target copies from the other replicas. */
+    private boolean hasSilentNode(Move move) {
+        return draft.history.silent().stream()
+                .anyMatch(node -> move.involves(node) && draft.node(node).isCurrent());
     }
 
     private void begin(Row row) {

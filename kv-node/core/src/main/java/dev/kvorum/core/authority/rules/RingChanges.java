@@ -15,7 +15,6 @@ import dev.kvorum.core.ring.change.RingTarget;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.ring.change.Weights;
 import java.util.List;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +82,11 @@ final class RingChanges {
                 : "node " + node.node().name() + " is " + node.state().word() + "; leave it out";
     }
 
+    static Answer noteSilent(Draft draft, List<NodeId> nodes) {
+        draft.history = draft.history.withSilent(nodes);
+        return draft.done();
+    }
+
     /** Splits each shard into two with the same replicas, so no data move. */
     static Answer split(Draft draft, int wanted) {
         int shards = draft.shards.size();
@@ -101,7 +105,9 @@ final class RingChanges {
         }
         for (Row row : draft.toState().rows()) {
             ShardEntry half = new ShardEntry(row.shard() + shards, row.epoch(), row.replicas());
-            draft.shards.add(new ShardState(new Row(half, row.complete(), row.loss()), new TreeSet<>()));
+            draft.shards.add(new ShardState(
+                    new Row(half, row.complete(), row.loss()),
+                    draft.shards.get(row.shard()).awaited()));
         }
         draft.toState().rows().forEach(draft::announce);
         draft.history = draft.history.split();

@@ -62,7 +62,7 @@ public final class Rules {
 
     private final Shards shards = new Shards();
     private final RegistrationRules registrations = new RegistrationRules(shards);
-    private final Buckets buckets = new Buckets(shards);
+    private final Buckets buckets = new Buckets();
 
     private Rules() {}
 
@@ -164,6 +164,7 @@ public final class Rules {
             case AcceptLoss(int shard, long epoch) -> shards.accept(draft, shard, epoch);
             case Retire(NodeId node, VolumeId volume) -> shards.retire(draft, node, volume);
             case ChangeRing change -> RingChanges.change(draft, change);
+            case Command.NoteSilent(List<NodeId> nodes) -> RingChanges.noteSilent(draft, nodes);
             case SplitShards(int number) -> Backups.split(draft, number);
             case Command.ChangeJobs(var change) -> Backups.change(draft, change);
             case Command.PaceMoves report -> RingChanges.pace(draft, report);

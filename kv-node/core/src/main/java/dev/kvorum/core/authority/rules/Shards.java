@@ -132,7 +132,7 @@ final class Shards {
         }
         TreeSet<NodeId> awaited = new TreeSet<>(shard.awaited());
         awaited.remove(member);
-        draft.put(shard.awaiting(awaited));
+        draft.put(new ShardState(shard.row(), awaited, shard.isOfMove()));
     }
 
     Answer accept(Draft draft, int number, long epoch) {

@@ -7,7 +7,9 @@ import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.Move;
 import dev.kvorum.core.ring.change.Row;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,10 +138,33 @@ public final class Draft {
         voters = voters.stream().filter(voter -> !voter.equals(node)).toList();
     }
 
-    /** Publishes a shard's changed row under a new epoch. Every replica that is not lost must then pass its barrier. */
+    /** Publishes a shard's changed row under a new epoch, and begins its barrier. */
     public void announce(Row row) {
         ShardState next = new ShardState(row.at(nextEpoch()), new TreeSet<>());
-        put(next.awaiting(members(next)));
+        put(withBarrier(next, shards.get(row.shard())));
+    }
+
+    /**
+     * A move awaits only its source and its target. Once they refuse older epochs, a quorum of such an epoch consists
+     * of replicas that stay, and so is a quorum of the present row too. That does not hold for a replica that has lost
+     * its data, whose acknowledgements any other may still count. So all are awaited while one is being rebuilt, and
+     * those that have not passed the barrier of a loss or a recovery stay awaited.
+     */
+    private ShardState withBarrier(ShardState next, ShardState former) {
+        SortedSet<NodeId> members = members(next);
+        if (featureLevel < Feature.MOVES_BESIDE_SILENT_NODES.level()
+                || !next.lacking().isEmpty()) {
+            return next.awaiting(members);
+        }
+        TreeSet<NodeId> awaited = new TreeSet<>(former.isOfMove() ? List.of() : former.awaited());
+        awaited.retainAll(members);
+        Move move = next.row().move();
+        if (move == null || !next.row().hasTwoSets()) {
+            return next.awaiting(awaited);
+        }
+        boolean isOfMove = awaited.isEmpty();
+        members.stream().filter(move::involves).forEach(awaited::add);
+        return new ShardState(next.row(), awaited, isOfMove);
     }
 
     public long setting(ClusterSetting setting) {

@@ -21,15 +21,25 @@ import org.jspecify.annotations.Nullable;
  * @param target the placement of shards that the running ring change shall reach
  * @param splits how often the number of shards has doubled
  * @param paces what the nodes have reported about the running ring change
+ * @param silent the nodes that the leader does not hear. It keeps this list up to date only for a running ring change
  */
-public record RingHistory(List<RingChange> changes, RingTarget target, int splits, SortedMap<NodeId, MovePace> paces) {
+public record RingHistory(
+        List<RingChange> changes,
+        RingTarget target,
+        int splits,
+        SortedMap<NodeId, MovePace> paces,
+        List<NodeId> silent) {
 
-    static final RingHistory NONE = new RingHistory(List.of(), RingTarget.NONE, 0, new TreeMap<>());
+    static final RingHistory NONE = new RingHistory(List.of(), RingTarget.NONE, 0, new TreeMap<>(), List.of());
     static final int MOST_KEPT = 20;
+
+    /** A flag in the byte of {@link #splits}: the silent nodes follow. It is never set below feature level 12. */
+    private static final int HAS_SILENT = 64;
 
     public RingHistory {
         changes = List.copyOf(changes);
         paces = Collections.unmodifiableSortedMap(new TreeMap<>(paces));
+        silent = List.copyOf(silent);
     }
 
     public @Nullable RingChange running() {
@@ -39,23 +49,30 @@ public record RingHistory(List<RingChange> changes, RingTarget target, int split
     public RingHistory begun(RingChange change, RingTarget next) {
         List<RingChange> more = new ArrayList<>(changes.subList(changes.size() < MOST_KEPT ? 0 : 1, changes.size()));
         more.add(change);
-        return new RingHistory(more, next, splits, new TreeMap<>());
+        return new RingHistory(more, next, splits, new TreeMap<>(), silent);
     }
 
     public RingHistory ended(RingChange.State how) {
         List<RingChange> all = new ArrayList<>(changes);
         all.add(all.removeLast().with(how));
-        return new RingHistory(all, RingTarget.NONE, splits, new TreeMap<>());
+        return new RingHistory(all, RingTarget.NONE, splits, new TreeMap<>(), silent);
     }
 
     public RingHistory split() {
-        return new RingHistory(changes, target, splits + 1, paces);
+        return new RingHistory(changes, target, splits + 1, paces, silent);
     }
 
     public RingHistory paced(NodeId node, MovePace pace) {
         TreeMap<NodeId, MovePace> next = new TreeMap<>(paces);
         next.put(node, pace);
-        return new RingHistory(changes, target, splits, next);
+        return new RingHistory(changes, target, splits, next, silent);
+    }
+
+    /** Forgets the paces of these nodes, which would slow the others down until they are back. */
+    public RingHistory withSilent(List<NodeId> nodes) {
+        TreeMap<NodeId, MovePace> heard = new TreeMap<>(paces);
+        nodes.forEach(heard::remove);
+        return new RingHistory(changes, target, splits, heard, nodes);
     }
 
     /** The nodes whose clients slow the running ring change down. */
@@ -66,8 +83,11 @@ public record RingHistory(List<RingChange> changes, RingTarget target, int split
     }
 
     static RingHistory read(WireReader in) {
-        return new RingHistory(
-                Texts.list(in, Long.BYTES, RingChange::read), RingTarget.read(in), in.getByte(), readPaces(in));
+        List<RingChange> changes = Texts.list(in, Long.BYTES, RingChange::read);
+        RingTarget target = RingTarget.read(in);
+        int flags = in.getByte();
+        List<NodeId> silent = (flags & HAS_SILENT) == 0 ? List.of() : Texts.list(in, NodeId.BYTES, NodeId::read);
+        return new RingHistory(changes, target, flags & ~HAS_SILENT, readPaces(in), silent);
     }
 
     /** The paces fill the rest of the section, which is empty below feature level 12. */
@@ -83,7 +103,11 @@ public record RingHistory(List<RingChange> changes, RingTarget target, int split
         WireWriter out = new WireWriter().putVar(changes.size());
         changes.forEach(change -> change.write(out));
         target.write(out);
-        out.putByte(splits);
+        out.putByte(splits + (silent.isEmpty() ? 0 : HAS_SILENT));
+        if (!silent.isEmpty()) {
+            out.putVar(silent.size());
+            silent.forEach(node -> node.write(out));
+        }
         paces.forEach((node, pace) -> {
             node.write(out);
             out.putEnum(pace);

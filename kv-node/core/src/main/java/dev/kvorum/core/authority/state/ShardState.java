@@ -20,8 +20,10 @@ import java.util.TreeSet;
  *
  * @param awaited the replicas that have yet to report that they have settled in the shard's epoch. Copying the shard,
  *     or the next stage of moving it, waits until there are none
+ * @param isOfMove whether the barrier serves only the present stage of a move, and so ends with that stage. Any other
+ *     barrier goes on awaiting its replicas under the shard's next epoch
  */
-public record ShardState(Row row, SortedSet<NodeId> awaited) {
+public record ShardState(Row row, SortedSet<NodeId> awaited, boolean isOfMove) {
 
     /**
      * A flag in the byte that encodes the shard's {@link Loss}: when it is set, an encoded {@link Move} follows. Shards
@@ -29,7 +31,14 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
      */
     private static final int MOVING = 64;
 
+    /** The flag for {@link #isOfMove} in the same byte. */
+    private static final int OF_MOVE = 32;
+
     private static final List<Loss> LOSSES = List.of(Loss.values());
+
+    public ShardState(Row row, SortedSet<NodeId> awaited) {
+        this(row, awaited, false);
+    }
 
     public ShardState {
         awaited = Collections.unmodifiableSortedSet(new TreeSet<>(awaited));
@@ -76,13 +85,13 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
         return row.loss();
     }
 
-    /** Whether all replicas, except those declared lost, have passed the barrier of the shard's epoch. */
+    /** Whether the barrier of the shard's epoch awaits no replica any more. */
     public boolean isSettled() {
         return awaited.isEmpty();
     }
 
     public ShardState with(Row next) {
-        return new ShardState(next, awaited);
+        return new ShardState(next, awaited, isOfMove);
     }
 
     public ShardState awaiting(SortedSet<NodeId> members) {
@@ -102,12 +111,12 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
                 replicas.stream().filter(node -> !incomplete.contains(node)).toList();
         ShardEntry entry = new ShardEntry(shard, epoch, replicas);
         int flags = in.getByte();
-        int loss = flags & ~MOVING;
+        int loss = flags & ~(MOVING | OF_MOVE);
         if (loss >= LOSSES.size()) {
             throw new MalformedException("shard " + shard + " with loss " + loss);
         }
-        Move move = flags == loss ? null : Move.read(in);
-        return new ShardState(new Row(entry, complete, LOSSES.get(loss), move), awaited);
+        Move move = (flags & MOVING) == 0 ? null : Move.read(in);
+        return new ShardState(new Row(entry, complete, LOSSES.get(loss), move), awaited, (flags & OF_MOVE) != 0);
     }
 
     void write(WireWriter out) {
@@ -116,7 +125,7 @@ public record ShardState(Row row, SortedSet<NodeId> awaited) {
         write(row.isWhole() ? List.of() : row.incomplete(), out);
         write(awaited, out);
         Move move = row.move();
-        out.putByte(LOSSES.indexOf(row.loss()) + (move == null ? 0 : MOVING));
+        out.putByte(LOSSES.indexOf(row.loss()) + (move == null ? 0 : MOVING) + (isOfMove ? OF_MOVE : 0));
         if (move != null) {
             move.write(out);
         }

@@ -52,6 +52,17 @@ public final class Cluster {
         return cluster;
     }
 
+    /** A cluster at this feature level whose first three nodes hold all shards. */
+    public static Cluster atLevel(int featureLevel, int nodes) {
+        Cluster cluster = running(3);
+        for (int node = 0; node < nodes; node++) {
+            Start old = start(node, 100 + node, 2);
+            cluster.apply(new Register(new Start(ID, old.generation(), old.node(), old.volume(), featureLevel)));
+        }
+        cluster.apply(new Command.RaiseFeatureLevel(featureLevel));
+        return cluster;
+    }
+
     public Answer apply(Command command) {
         return apply(0, command);
     }
