@@ -143,18 +143,31 @@ public sealed interface ReplicationInput {
      * @param rows by shard number: the shard's replicas, which of them are complete, and whether writes may be lost
      * @param unsettled shards of which some replica may still be working under an earlier epoch
      * @param features the protocol features that all nodes understand
+     * @param busiest the shards that the running ring change shall copy first, in this order
      */
     record RingChanged(
             Ring ring,
             List<BucketSettings> buckets,
             List<Row> rows,
             SortedSet<Integer> unsettled,
-            EnumSet<Feature> features)
+            EnumSet<Feature> features,
+            List<Integer> busiest)
             implements ReplicationInput {
         public RingChanged {
             buckets = List.copyOf(buckets);
             rows = List.copyOf(rows);
+            busiest = List.copyOf(busiest);
             unsettled = Collections.unmodifiableSortedSet(new TreeSet<>(unsettled));
+        }
+
+        /** Without shards that a ring change shall copy before others. */
+        public RingChanged(
+                Ring ring,
+                List<BucketSettings> buckets,
+                List<Row> rows,
+                SortedSet<Integer> unsettled,
+                EnumSet<Feature> features) {
+            this(ring, buckets, rows, unsettled, features, List.of());
         }
 
         /** A ring in which every replica is complete, no change is in progress, and all features are enabled. */

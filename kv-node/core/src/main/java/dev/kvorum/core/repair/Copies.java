@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The shards that one lane has yet to copy from other replicas. Runs a few {@link Copy copies} at once, so that one
@@ -108,14 +109,25 @@ final class Copies {
         List.copyOf(missing.keySet()).forEach(this::remove);
     }
 
-    /** Starts as many copies as may run. Those without a live source are tried again at the next call. */
+    /**
+     * Starts as many copies as may run, those of the busiest shards first. Those without a live source are tried again
+     * at the next call.
+     */
     void start() {
+        List<Integer> busiest = missing.isEmpty() ? List.of() : here.table().busiest();
+        for (int rank = 0; rank < busiest.size() && running.size() < MOST_RUNNING; rank++) {
+            start(missing.get(busiest.get(rank)));
+        }
         var next = missing.firstEntry();
         for (; next != null && running.size() < MOST_RUNNING; next = missing.higherEntry(next.getKey())) {
-            if (!running.contains(next.getValue())) {
-                running.add(next.getValue());
-                goOn(next.getValue());
-            }
+            start(next.getValue());
+        }
+    }
+
+    private void start(@Nullable Copy copy) {
+        if (copy != null && !running.contains(copy)) {
+            running.add(copy);
+            goOn(copy);
         }
     }
 

@@ -43,6 +43,8 @@ public enum Feature {
     SLOW_START(12),
     /** The barriers of a move await only its source and its target, and no move begins with a silent node. */
     MOVES_BESIDE_SILENT_NODES(12),
+    /** Nodes tell each other their requests by shard, and a ring change moves the busiest shards first. */
+    BUSIEST_FIRST(12),
     /** A node tells its peers when its disk cannot even store a deletion. */
     EXHAUSTED_DISKS(12);
 

@@ -30,6 +30,7 @@ public final class Table {
     private final List<BucketSettings> buckets;
     private final List<Row> rows;
     private final SortedSet<Integer> unsettled;
+    private final List<Integer> busiest;
     private final boolean[] own;
     private final BitSet read = new BitSet();
     private final BitSet deleted = new BitSet();
@@ -48,6 +49,7 @@ public final class Table {
         this.rows = told.rows();
         this.features = told.features();
         this.unsettled = told.unsettled();
+        this.busiest = told.busiest();
         this.own = new boolean[ring.shards()];
         for (int shard = lane.number(); shard < own.length; shard += lane.lanes()) {
             Row row = row(shard);
@@ -138,6 +140,11 @@ public final class Table {
      */
     public boolean isSettled(int shard) {
         return !unsettled.contains(shard);
+    }
+
+    /** The shards of all lanes that the running ring change shall copy first, in this order. */
+    public List<Integer> busiest() {
+        return busiest;
     }
 
     public boolean knowsBucket(Key key) {

@@ -98,9 +98,17 @@ record RingOrder(Vertx vertx, Decisions decisions) {
                     && (now.state().history().running() != null || plan.steps().isEmpty());
             Future<AuthorityView> begun = isThere
                     ? Future.succeededFuture(now)
-                    : raiseAndDecide(now, plan.command(supersedes, System.currentTimeMillis()));
+                    : withLoad(now, plan)
+                            .compose(ordered ->
+                                    raiseAndDecide(now, ordered.command(supersedes, System.currentTimeMillis())));
             return begun.map(after -> changed(after, nodes, plan.id()));
         });
+    }
+
+    private Future<RingPlan> withLoad(AuthorityView now, RingPlan plan) {
+        return now.state().features().contains(Feature.BUSIEST_FIRST)
+                ? decisions.authority().requestsByShard(now.state()).map(plan::withLoad)
+                : Future.succeededFuture(plan);
     }
 
     /**

@@ -19,6 +19,7 @@ import dev.kvorum.core.node.Leftovers;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.node.link.ControlMessage;
+import dev.kvorum.core.node.link.LoadMessage;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Feature;
@@ -86,6 +87,7 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     }
 
     final ScanShell scan;
+    final ShardLoads loads;
     private final Context context;
     private final AuthorityStart start;
     private final Node node;
@@ -117,6 +119,9 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
                 context.owner(), new PeerTls(start.config().doors().keyring()), this);
         this.shell = new AuthorityShell(context, parts, links, this);
         this.scan = new ScanShell(context, node, links, start.store());
+        this.loads = new ShardLoads(
+                (ms, task) -> context.owner().setTimer(ms, timer -> task.run()),
+                (to, load) -> links.send(to, new ControlMessage.Load(load)));
     }
 
     void begin(GroupWrites.Found found) {
@@ -310,6 +315,11 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     @Override
     public void onNeighbours(List<RingNode> nodes) {
         shell.step(greetings.meet(nodes));
+    }
+
+    @Override
+    public void onLoad(NodeId from, LoadMessage message) {
+        loads.onMessage(from, message);
     }
 
     @Override

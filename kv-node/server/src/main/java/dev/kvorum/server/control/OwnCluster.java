@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,7 @@ public final class OwnCluster implements AuthorityControl {
     private volatile @Nullable NodeStorage store;
     private volatile @Nullable FoundingDocument document;
     private volatile @Nullable EnrolmentShell enrolment;
+    private volatile Supplier<List<Long>> ownRequests = List::of;
 
     /** Null if the node belonged to a cluster when its store was opened. */
     private volatile @Nullable Loader loader;
@@ -122,6 +124,7 @@ public final class OwnCluster implements AuthorityControl {
 
     private Future<Void> begin(AuthorityStart start, AuthorityShell.Parts parts) {
         EnrolmentShell begun = new EnrolmentShell(context, start, parts, node, processEnd);
+        begun.loads.countBy(ownRequests);
         enrolment = begun;
         control.enrol(begun);
         begun.begin(parts.found());
@@ -200,6 +203,26 @@ public final class OwnCluster implements AuthorityControl {
     @Override
     public Future<MoveCost> moveCost() {
         return times.cost(authority().state());
+    }
+
+    /** Sets the source of this node's recent requests by shard. Must be called before {@link #load}. */
+    public void countRequestsBy(Supplier<List<Long>> requests) {
+        ownRequests = requests;
+    }
+
+    @Override
+    public Future<long[]> requestsByShard(AuthorityState state) {
+        EnrolmentShell begun = enrolment;
+        NodeStorage opened = store;
+        if (begun == null || opened == null) {
+            return Future.failedFuture(NO_CLUSTER);
+        }
+        List<NodeId> others = state.nodes().keySet().stream()
+                .filter(id -> !id.equals(opened.identity().nodeId())
+                        && !state.isRetired(id)
+                        && control.view().isAlive(id))
+                .toList();
+        return Contexts.on(context, () -> begun.loads.collect(state.shards().size(), others));
     }
 
     /** The users of this state; null if this process cannot rely on them yet. */

@@ -3,6 +3,7 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.authority.AuthorityEffect.Trouble;
 import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.request.Outcome;
 import io.vertx.core.Future;
@@ -41,6 +42,9 @@ public interface AuthorityControl {
 
     /** Estimates the bytes of a move by sampling this node's shards, and its time from the moves that it has seen. */
     Future<MoveCost> moveCost();
+
+    /** The recent requests of all nodes that answer within a second, by shard. Needs feature level 12. */
+    Future<long[]> requestsByShard(AuthorityState state);
 
     /** A node's answer when it is invited to join a cluster. */
     sealed interface Joining {

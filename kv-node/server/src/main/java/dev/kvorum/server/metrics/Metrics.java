@@ -17,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All metrics of a process. Created once at startup; the HTTP and RESP doors of each event loop then get a request
@@ -34,6 +36,9 @@ public final class Metrics implements AutoCloseable {
 
     /** Of the last minute; {@link Recent} renews it. */
     volatile Capacity.Load load = new Capacity.Load(0, 0);
+
+    /** Null while the node has no ring; {@link Recent} renews it. */
+    volatile Recent.@Nullable ShardTotals minuteAgo;
 
     public Metrics() {
         gc.bindTo(registry);
@@ -74,6 +79,18 @@ public final class Metrics implements AutoCloseable {
 
     Totals totals(long atNs) {
         return Totals.of(meters, atNs);
+    }
+
+    /** The requests of about the last minute for each shard; empty while the node has no ring. For any thread. */
+    public List<Long> recentByShard() {
+        Recent.ShardTotals before = minuteAgo;
+        if (before == null) {
+            return List.of();
+        }
+        long[] now = byShard(before.layout());
+        return IntStream.range(0, now.length)
+                .mapToObj(shard -> now[shard] - before.requests()[shard])
+                .toList();
     }
 
     /** Requests since the start, for each shard. */

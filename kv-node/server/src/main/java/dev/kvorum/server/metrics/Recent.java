@@ -42,7 +42,7 @@ public final class Recent {
     public record ShardRate(int shard, long tenthsPerSecond) {}
 
     @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
-    private record ShardTotals(long atNs, ShardLayout layout, long[] requests) {}
+    record ShardTotals(long atNs, ShardLayout layout, long[] requests) {}
 
     private final Metrics metrics;
     private final Deque<Totals> looks = new ArrayDeque<>();
@@ -83,6 +83,7 @@ public final class Recent {
                 shardLooks.remove();
             }
         }
+        metrics.minuteAgo = shardLooks.peek();
     }
 
     /**

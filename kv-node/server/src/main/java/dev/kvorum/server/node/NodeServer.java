@@ -76,6 +76,7 @@ public final class NodeServer {
                 .build();
         this.contexts = Contexts.create(vertx, sockets, loops);
         this.process = new NodeProcess(vertx, config, contexts, halt);
+        process.ownCluster().countRequestsBy(metrics::recentByShard);
         this.adminDoor = new AdminDoor(
                 vertx, config, new AdminDoor.Node(process, process, process.ownCluster(), process.jobs), metrics);
         if (!Epoll.isAvailable()) {

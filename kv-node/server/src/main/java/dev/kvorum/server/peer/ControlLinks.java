@@ -8,6 +8,7 @@ import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.node.Greetings;
 import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.node.link.Frames;
+import dev.kvorum.core.node.link.LoadMessage;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
@@ -94,6 +95,8 @@ public final class ControlLinks {
         void onNeighbours(List<RingNode> nodes);
 
         void onScan(NodeId from, ScanMessage message);
+
+        void onLoad(NodeId from, LoadMessage message);
 
         void onPacket(ConsensusPacket packet);
 
@@ -285,6 +288,7 @@ public final class ControlLinks {
                     LOG.warn("turned away by {}: {}", socket.remoteAddress(), why);
                 case ControlMessage.LogPacket(ConsensusPacket packet) -> onPacket(packet);
                 case ControlMessage.Scan(var scan) -> ifTrusted(from -> listener.onScan(from, scan));
+                case ControlMessage.Load(var load) -> ifTrusted(from -> listener.onLoad(from, load));
                 case ControlMessage.Command(AuthorityMessage command) -> {
                     if (link != null) {
                         listener.onMessage(link.peer(), command);

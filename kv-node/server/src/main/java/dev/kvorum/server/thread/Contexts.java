@@ -44,8 +44,8 @@ public record Contexts(List<Context> data, Context control, Sockets sockets) {
     }
 
     /** Runs a task on a context, from any thread; completes when the task's future does. */
-    public static Future<Void> on(Context context, Supplier<Future<Void>> task) {
-        Promise<Void> done = Promise.promise();
+    public static <T> Future<T> on(Context context, Supplier<Future<T>> task) {
+        Promise<T> done = Promise.promise();
         context.runOnContext(here -> task.get().onComplete(done));
         return done.future();
     }

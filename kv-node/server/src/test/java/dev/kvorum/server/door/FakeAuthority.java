@@ -65,6 +65,11 @@ public final class FakeAuthority implements AuthorityControl {
     }
 
     @Override
+    public Future<long[]> requestsByShard(AuthorityState now) {
+        return Future.succeededFuture(new long[now.shards().size()]);
+    }
+
+    @Override
     public AuthorityView authority() {
         return new AuthorityView(state, FakeNode.id(1), Role.FOLLOWER, 4, index, index + 2, List.of(FakeNode.id(0)));
     }

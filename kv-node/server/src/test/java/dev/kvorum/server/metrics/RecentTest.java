@@ -123,10 +123,12 @@ class RecentTest {
         assertThat(top).hasSize(10);
         assertThat(top.getFirst()).isEqualTo(new Recent.ShardRate(11, 60));
         assertThat(top.getLast()).isEqualTo(new Recent.ShardRate(2, 15));
+        assertThat(metrics.recentByShard()).hasSize(16).startsWith(1L, 2L, 3L);
         for (int second = 1; second <= 100; second++) {
             recent.look((2 + second) * SECOND, new ShardLayout(16, 0));
         }
         assertThat(recent.topShards(102 * SECOND)).isEmpty();
+        assertThat(metrics.recentByShard()).containsOnly(0L);
     }
 
     private void read(int times, long tookNs) {

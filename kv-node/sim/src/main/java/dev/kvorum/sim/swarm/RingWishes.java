@@ -5,6 +5,7 @@ import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.rules.RingPlan;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.core.ring.change.Weights;
@@ -40,10 +41,15 @@ final class RingWishes {
                         .limit(dice.between(factor, most))
                         .map(node -> node.withWeight(dice.of(1, 1, 3)))
                         .toList());
+        RingPlan plan = RingPlan.of(state, nodes);
+        if (state.features().contains(Feature.BUSIEST_FIRST)) {
+            plan = plan.withLoad(
+                    dice.splitSource().longs(state.shards().size(), 0, 100).toArray());
+        }
         return List.of(
                 new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, dice.of(1, 2, 8, 64)),
                 new Command.SetSetting(ClusterSetting.BYTES_PER_SECOND_PER_NODE, dice.of(64 << 10, 128 << 20)),
-                RingPlan.of(state, nodes).command(running == null ? "" : running.id(), 0));
+                plan.command(running == null ? "" : running.id(), 0));
     }
 
     /** As many of the nodes as a shard has replicas. */

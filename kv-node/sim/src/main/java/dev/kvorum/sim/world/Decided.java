@@ -32,7 +32,13 @@ public record Decided(long number, Ring ring, List<Row> rows, AuthorityState sta
         // Failover changes no rule of the authority, so a run has it without raising its level that far.
         features.removeIf(
                 feature -> feature != Feature.FAILOVER && !state.features().contains(feature));
-        return new ReplicationInput.RingChanged(ring, buckets(), rows, state.unsettled(), features);
+        return new ReplicationInput.RingChanged(
+                ring,
+                buckets(),
+                rows,
+                state.unsettled(),
+                features,
+                state.history().target().busiest());
     }
 
     /** The complete replicas of the shard. */

@@ -134,6 +134,7 @@ final class CommandCodec {
                 .putText(change.supersedes())
                 .putLong(change.askedAtMs());
         change.target().write(out);
+        change.target().writeBusiest(out);
     }
 
     private static void write(NewVolume anew, WireWriter out) {
@@ -163,7 +164,12 @@ final class CommandCodec {
             case SET_SETTING -> new SetSetting(in.getEnum(ClusterSetting.values()), in.getVar());
             case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(Texts.smallNumber(in));
             case CHOOSE_VOTERS -> new ChooseVoters(readNodes(in), readNodes(in));
-            case CHANGE_RING -> new ChangeRing(in.getText(), in.getText(), in.getLong(), RingTarget.read(in));
+            case CHANGE_RING ->
+                new ChangeRing(
+                        in.getText(),
+                        in.getText(),
+                        in.getLong(),
+                        RingTarget.read(in).readBusiest(in));
             case NOTE_SILENT -> new Command.NoteSilent(readNodes(in));
             case SPLIT_SHARDS -> new SplitShards(Texts.smallNumber(in));
             case MOVE_HOME -> new MoveHome(Texts.smallNumber(in), in.getVar(), NodeId.read(in));

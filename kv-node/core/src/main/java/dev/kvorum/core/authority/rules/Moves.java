@@ -13,6 +13,7 @@ import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.core.ring.change.RingTarget;
 import dev.kvorum.core.ring.change.Row;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -83,21 +84,28 @@ final class Moves {
     }
 
     /**
-     * Puts the shards with the most moves first, because the moves of a shard follow each other. Otherwise a few such
-     * shards would be left at the end, while the nodes idle. Older builds go by the shards' numbers alone.
+     * Shards that lack a replica come first, and then the busiest, which relieve their sources most. Of the rest, those
+     * with the most moves come first, because the moves of a shard follow each other. Otherwise a few such shards would
+     * be left at the end, while the nodes idle. Older builds go by the moves or by the shards' numbers alone.
      */
     private List<Row> inOrder(List<Row> rows) {
         if (draft.featureLevel < Feature.STREAMS.level()) {
             return rows;
         }
-        TreeMap<Integer, List<Row>> byMoves = new TreeMap<>();
-        for (Row row : rows) {
-            int moves = target.movesFrom(row);
-            byMoves.computeIfAbsent(moves, first -> new ArrayList<>()).add(row);
+        int[] ranks = new int[draft.shards.size()];
+        Arrays.fill(ranks, Integer.MAX_VALUE);
+        for (int rank = 0; rank < target.busiest().size(); rank++) {
+            ranks[target.busiest().get(rank)] = rank;
         }
-        List<Row> ordered = new ArrayList<>(rows.size());
-        byMoves.descendingMap().values().forEach(ordered::addAll);
-        return ordered;
+        boolean repairsFirst = draft.featureLevel >= Feature.BUSIEST_FIRST.level();
+        record Due(Row row, boolean canWait, int rank, int moves) {}
+        return rows.stream()
+                .map(row -> new Due(row, !repairsFirst || row.isWhole(), ranks[row.shard()], target.movesFrom(row)))
+                .sorted(Comparator.comparing(Due::canWait)
+                        .thenComparingInt(Due::rank)
+                        .thenComparingInt(due -> -due.moves()))
+                .map(Due::row)
+                .toList();
     }
 
     private List<NodeId> wanted(Row row) {

@@ -26,7 +26,7 @@ import java.util.function.Function;
  * with different builds need not compute the same plan.
  *
  * @param id the id that the change gets if this plan is carried out
- * @param steps one for each replica that moves, by shard. Shards move in this order as far as their nodes have capacity
+ * @param steps one for each replica that moves, by shard
  */
 public record RingPlan(String id, RingTarget target, PlacementPlan placement, List<Step> steps) {
 
@@ -80,6 +80,11 @@ public record RingPlan(String id, RingTarget target, PlacementPlan placement, Li
                     .advancedTo(Move.Stage.SWITCHING)
                     .advancedTo(Move.Stage.CLEANING);
         }
+    }
+
+    /** The same plan, with the busiest shards first. Needs feature level 12. */
+    public RingPlan withLoad(long[] requestsByShard) {
+        return new RingPlan(id, target.withLoad(requestsByShard), placement, steps);
     }
 
     /**

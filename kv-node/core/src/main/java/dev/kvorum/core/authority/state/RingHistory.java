@@ -36,6 +36,9 @@ public record RingHistory(
     /** A flag in the byte of {@link #splits}: the silent nodes follow. It is never set below feature level 12. */
     private static final int HAS_SILENT = 64;
 
+    /** Likewise for the busiest shards of the target. */
+    private static final int HAS_BUSIEST = 32;
+
     public RingHistory {
         changes = List.copyOf(changes);
         paces = Collections.unmodifiableSortedMap(new TreeMap<>(paces));
@@ -87,7 +90,8 @@ public record RingHistory(
         RingTarget target = RingTarget.read(in);
         int flags = in.getByte();
         List<NodeId> silent = (flags & HAS_SILENT) == 0 ? List.of() : Texts.list(in, NodeId.BYTES, NodeId::read);
-        return new RingHistory(changes, target, flags & ~HAS_SILENT, readPaces(in), silent);
+        RingTarget ordered = (flags & HAS_BUSIEST) == 0 ? target : target.readBusiest(in);
+        return new RingHistory(changes, ordered, flags & ~(HAS_SILENT | HAS_BUSIEST), readPaces(in), silent);
     }
 
     /** The paces fill the rest of the section, which is empty below feature level 12. */
@@ -103,11 +107,13 @@ public record RingHistory(
         WireWriter out = new WireWriter().putVar(changes.size());
         changes.forEach(change -> change.write(out));
         target.write(out);
-        out.putByte(splits + (silent.isEmpty() ? 0 : HAS_SILENT));
+        out.putByte(
+                splits + (silent.isEmpty() ? 0 : HAS_SILENT) + (target.busiest().isEmpty() ? 0 : HAS_BUSIEST));
         if (!silent.isEmpty()) {
             out.putVar(silent.size());
             silent.forEach(node -> node.write(out));
         }
+        target.writeBusiest(out);
         paces.forEach((node, pace) -> {
             node.write(out);
             out.putEnum(pace);

@@ -15,6 +15,12 @@ public final class Rows {
      * @param ring the ring of {@code state}; passed in so that the caller builds it only once per epoch
      */
     public static RingChanged of(Ring ring, AuthorityState state) {
-        return new RingChanged(ring, state.buckets(), state.rows(), state.unsettled(), state.features());
+        return new RingChanged(
+                ring,
+                state.buckets(),
+                state.rows(),
+                state.unsettled(),
+                state.features(),
+                state.history().target().busiest());
     }
 }

@@ -67,6 +67,9 @@ public sealed interface ControlMessage {
     /** A request for one page of a shard's keys, or its answer; used to list the keys of the whole cluster. */
     record Scan(ScanMessage message) implements ControlMessage {}
 
+    /** A question for a node's recent requests by shard, or its answer. Needs feature level 12. */
+    record Load(LoadMessage message) implements ControlMessage {}
+
     default void write(WireWriter out) {
         out.putByte(VERSION);
         switch (this) {
@@ -75,6 +78,7 @@ public sealed interface ControlMessage {
             case LogPacket(ConsensusPacket packet) -> out.putByte(3).putBytes(ConsensusCodec.encode(packet));
             case Command(AuthorityMessage message) -> out.putByte(4).putBytes(AuthorityCodec.encode(message));
             case Scan(ScanMessage message) -> message.write(out.putByte(7));
+            case Load(LoadMessage message) -> message.write(out.putByte(8));
             case Retired(NodeId node) -> node.write(out.putByte(5));
             case Neighbours(List<RingNode> nodes) -> {
                 out.putByte(6).putVar(nodes.size());
@@ -102,6 +106,7 @@ public sealed interface ControlMessage {
             case 5 -> new Retired(NodeId.read(in));
             case 6 -> Neighbours.read(in);
             case 7 -> new Scan(ScanMessage.read(in));
+            case 8 -> new Load(LoadMessage.read(in));
             default -> throw new MalformedException("unknown kind of control message " + kind);
         };
         in.end();

@@ -6,28 +6,56 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * The placement of shards that a ring change shall reach.
  *
  * @param table for each shard its replicas, the preferred home first
+ * @param busiest the shards that shall move before the others, in this order; empty below feature level 12
  */
-public record RingTarget(Weights nodes, List<List<NodeId>> table) {
+public record RingTarget(Weights nodes, List<List<NodeId>> table, List<Integer> busiest) {
 
     /** An empty placeholder that is used while no ring change is running. */
     public static final RingTarget NONE = new RingTarget(new Weights(new TreeMap<>()), List.of());
 
+    public RingTarget(Weights nodes, List<List<NodeId>> table) {
+        this(nodes, table, List.of());
+    }
+
     public RingTarget {
+        busiest = List.copyOf(busiest);
+        for (int shard : busiest) {
+            Checks.requireRange("a busy shard", shard, 0, table.size() - 1L);
+        }
         table = table.stream().map(List::copyOf).toList();
         for (List<NodeId> replicas : table) {
             boolean fits = replicas.stream().filter(nodes::has).distinct().count() == replicas.size();
             Checks.require(fits, "a replica set", replicas, "name distinct nodes of the target");
         }
+    }
+
+    /**
+     * A copy in which the shards with more requests than the average move first. The others keep the order that ends
+     * the change soonest.
+     *
+     * @param requests by shard
+     */
+    public RingTarget withLoad(long[] requests) {
+        long average = Arrays.stream(requests).sum() / table.size();
+        List<Integer> busy = IntStream.range(0, table.size())
+                .filter(shard -> requests[shard] > average)
+                .boxed()
+                .sorted(Comparator.comparingLong(shard -> -requests[shard]))
+                .toList();
+        return new RingTarget(nodes, table, busy);
     }
 
     /**
@@ -107,8 +135,23 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table) {
                         })));
     }
 
+    /** Reads what {@link #writeBusiest} has written, which is nothing if the reader is at its end. */
+    public RingTarget readBusiest(WireReader in) {
+        return in.remaining() == 0
+                ? this
+                : new RingTarget(nodes, table, Bootstrap.readList(in, 1, WireReader::getShort));
+    }
+
+    /** Appends nothing if no shard is busy, so that older builds can read the result. */
+    public void writeBusiest(WireWriter out) {
+        if (!busiest.isEmpty()) {
+            out.putVar(busiest.size());
+            busiest.forEach(out::putShort);
+        }
+    }
+
     /**
-     * Appends the binary form. Each replica is written as an index into the list of nodes instead of a node id, so that
+     * Appends nodes and table. Each replica is written as an index into the list of nodes instead of a node id, so that
      * even the largest table fits into one Raft log entry.
      */
     public void write(WireWriter out) {

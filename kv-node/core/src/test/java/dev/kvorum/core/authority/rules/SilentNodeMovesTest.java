@@ -8,6 +8,7 @@ import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.state.ShardState;
@@ -159,6 +160,17 @@ class SilentNodeMovesTest {
         reportWithout(SILENT);
 
         assertThat(cluster.state.history().running()).isNull();
+    }
+
+    @Test
+    void aNodeThatFallsSilentNoLongerSlowsTheOthersDown() {
+        change(0, 1, 2, 3, 4);
+        String change = cluster.state.history().changes().getLast().id();
+        must(new Command.PaceMoves(change, MovePace.SIXTH, id(SILENT)));
+        must(new Command.PaceMoves(change, MovePace.HALF, id(0)));
+        noteSilent(SILENT);
+
+        assertThat(cluster.state.history().yielding()).containsExactly(id(0));
     }
 
     private void noteSilent(int... nodes) {
