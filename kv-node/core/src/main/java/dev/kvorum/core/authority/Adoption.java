@@ -31,11 +31,15 @@ final class Adoption {
 
     private static final int MOST_REPORTED = 4_096;
 
+    /** A node's share swings by design, and each report costs all nodes. So a faster pace must hold this long first. */
+    private static final int FASTER_PACE_MS = 5_000;
+
     private final @Nullable Bootstrap document;
     private @Nullable AuthorityState adopted;
     private @Nullable Ring ring;
     private long settledEpoch;
     private MovePace pace = MovePace.FULL;
+    private long fasterSinceMs;
     private final TreeMap<Integer, Long> rebuilt = new TreeMap<>();
 
     Adoption(@Nullable Bootstrap document) {
@@ -81,14 +85,16 @@ final class Adoption {
         pace = next;
     }
 
-    /** Null if no ring change runs, or the replicated state shows this node's pace already. */
+    /** Null if no ring change runs, or the pace in the replicated state will do. */
     @Nullable
-    PaceMoves reportPace(AuthorityState durable, NodeId self, VolumeId volume) {
+    PaceMoves reportPace(long nowMs, AuthorityState durable, NodeId self, VolumeId volume) {
         RingChange running = durable.history().running();
         boolean isKnown = durable.featureLevel() >= Feature.MOVE_PACE.level() && durable.isCurrent(self, volume);
-        return running == null || !isKnown || durable.history().paces().get(self) == pace
-                ? null
-                : new PaceMoves(running.id(), pace, self);
+        MovePace reported = durable.history().paces().get(self);
+        boolean isFaster = reported != null && pace.compareTo(reported) > 0;
+        fasterSinceMs = isFaster ? fasterSinceMs : nowMs;
+        boolean isDue = isFaster ? nowMs - fasterSinceMs >= FASTER_PACE_MS : pace != reported;
+        return running != null && isKnown && isDue ? new PaceMoves(running.id(), pace, self) : null;
     }
 
     /**

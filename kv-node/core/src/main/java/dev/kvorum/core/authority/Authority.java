@@ -420,7 +420,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private void report() {
         AuthorityState known = keeper.durable().state();
         VolumeId volume = registration.start().volume().volume();
-        report(Purpose.MOVE_PACE, sharePace, () -> adoption.reportPace(known, self, volume));
+        report(Purpose.MOVE_PACE, sharePace, () -> adoption.reportPace(nowMs, known, self, volume));
         report(Purpose.BARRIER, barrierPace, () -> adoption.report(known, self, volume));
         report(Purpose.REBUILT, rebuiltPace, () -> adoption.reportRebuilt(known, self, volume));
     }

@@ -34,6 +34,9 @@ public final class BackgroundScheduler implements Background {
 
     private static final int IDLE_AFTER_MS = 1_000;
 
+    /** One costly piece, such as a backup's first, must not stop its kind for so long that other nodes give it up. */
+    static final int MAX_REST_MS = 2_000;
+
     /**
      * What the operating system says about a window.
      *
@@ -82,8 +85,9 @@ public final class BackgroundScheduler implements Background {
             return 0;
         }
         int share = Math.max(kind.guaranteedPerMille(), sharePerMille / Math.max(working.size(), kindsBefore));
-        long restMs =
-                limits.computeIfAbsent(kind, first -> new RateLimit()).spend(nowMs, cpuUs, (long) share * millicores);
+        RateLimit limit = limits.computeIfAbsent(kind, first -> new RateLimit());
+        long restMs = Math.min(MAX_REST_MS, limit.spend(nowMs, cpuUs, (long) share * millicores));
+        limit.forgiveAfter(nowMs + MAX_REST_MS);
         restsUntilMs = Math.max(restsUntilMs, nowMs + restMs);
         return restMs;
     }

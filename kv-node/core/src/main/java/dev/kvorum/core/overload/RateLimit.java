@@ -17,4 +17,9 @@ public final class RateLimit {
         paidUntilUs = Math.max(paidUntilUs, (nowMs - BURST_MS) * 1_000) + amount * 1_000_000 / perSecond;
         return Math.max(0, paidUntilUs / 1_000 - nowMs);
     }
+
+    /** Forgives what would not be paid by this time. */
+    void forgiveAfter(long atMs) {
+        paidUntilUs = Math.min(paidUntilUs, atMs * 1_000);
+    }
 }

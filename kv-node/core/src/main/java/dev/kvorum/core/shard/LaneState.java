@@ -141,6 +141,10 @@ public final class LaneState implements ShardOutlook, Host {
                 slowStart.skip();
             }
         }
+        if (slowStart.isRunning() && disks.givesUpHomes(nowMs)) {
+            // It would stand still for as long as the disk is full, and a rolling restart would wait for it.
+            slowStart.skip();
+        }
         if (disks.isExhausted() && table != null && table.has(Feature.EXHAUSTED_DISKS)) {
             pace = Pace.EXHAUSTED;
         }

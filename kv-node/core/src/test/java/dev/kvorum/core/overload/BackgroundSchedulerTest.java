@@ -92,6 +92,15 @@ class BackgroundSchedulerTest {
     }
 
     @Test
+    void oneCostlyPieceStopsItsKindOnlyBriefly() {
+        latency = used -> 3;
+        run(10);
+
+        assertThat(scheduler.spend(nowMs, Kind.BACKUP, 5_000_000)).isEqualTo(BackgroundScheduler.MAX_REST_MS);
+        assertThat(scheduler.spend(nowMs + 2_000, Kind.BACKUP, 1_000)).isLessThan(100);
+    }
+
+    @Test
     void kindsDivideTheShare() {
         latency = used -> used <= 600 ? 5 : 50;
         run(10);

@@ -10,6 +10,7 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import java.util.HashMap;
 import java.util.List;
@@ -177,5 +178,15 @@ public final class CurrentRing {
                 settings.write().of(factor),
                 settings.isLed() ? Durability.FSYNC : durability,
                 1);
+    }
+
+    /** Whether the shard of these slots is read from fewer complete replicas than it should have. */
+    public boolean lacksReplica(SlotRange slots) {
+        return state().shards()
+                        .get(ring().shardOf(slots.first()))
+                        .row()
+                        .voters()
+                        .size()
+                < ring().factor();
     }
 }

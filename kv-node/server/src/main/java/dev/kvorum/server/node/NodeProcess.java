@@ -136,7 +136,10 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.streams = new Streams(
                 links.streams(),
                 contexts.sockets(),
-                StreamLimits.of(config, background),
+                StreamLimits.of(
+                        config,
+                        background,
+                        slots -> Objects.requireNonNull(founded).lacksReplica(slots)),
                 () -> store().transfers(),
                 news);
         this.control = new ControlLoop(vertx, new Addresses(vertx), tls, this::tellLoops, this::onBug);

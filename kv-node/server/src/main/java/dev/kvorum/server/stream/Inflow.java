@@ -88,7 +88,7 @@ final class Inflow {
             connection.restUntil(turn);
             StreamMessage message = connection.receive();
             for (; message instanceof Chunk chunk; message = connection.receive()) {
-                connection.rest(traffic.spend(add(chunk, files), pull.bytesPerSecond()));
+                connection.rest(traffic.spend(pull.slots(), add(chunk, files), pull.bytesPerSecond()));
             }
             return message;
         }

@@ -58,7 +58,7 @@ final class Outflow {
         Chunk chunk = connection.newChunk();
         try {
             while (!verdict.isDone() && fill(chunk.bytes(), export)) {
-                long restMs = traffic.spend(chunk.bytes().readableBytes(), request.bytesPerSecond());
+                long restMs = traffic.spend(request.slots(), chunk.bytes().readableBytes(), request.bytesPerSecond());
                 connection.send(chunk);
                 connection.rest(restMs);
             }

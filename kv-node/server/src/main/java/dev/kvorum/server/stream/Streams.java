@@ -170,7 +170,7 @@ public final class Streams {
         if (!closed) {
             lanes.onChanged(flow.pull.id(), flow.pull.slots());
         }
-        traffic.spendOwnTime(flow.pull.bytesPerSecond());
+        traffic.spendOwnTime(flow.pull.slots());
         tell(answer);
     }
 

@@ -4,6 +4,7 @@ import dev.kvorum.core.lane.Background.Kind;
 import dev.kvorum.core.lane.StreamEffect.Pull;
 import dev.kvorum.core.lane.StreamInput.Cause;
 import dev.kvorum.core.overload.RateLimit;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.thread.Clock;
 import java.util.ArrayList;
@@ -31,10 +32,10 @@ final class Traffic {
          *
          * @param bytesPerSecond as in {@link Pull}
          */
-        long spend(int chunkBytes, long bytesPerSecond) {
+        long spend(SlotRange slots, int chunkBytes, long bytesPerSecond) {
             bytes.addAndGet(chunkBytes);
             long limit = bytesPerSecond == Pull.REBUILD ? limits.rebuildBytesPerSecond() : bytesPerSecond;
-            return Math.max(charge(chunkBytes, limit), spendOwnTime(bytesPerSecond));
+            return Math.max(charge(chunkBytes, limit), spendOwnTime(slots));
         }
     }
 
@@ -50,13 +51,9 @@ final class Traffic {
         this.limits = limits;
     }
 
-    /**
-     * Charges the CPU time of the calling thread, and returns for how many milliseconds streams must rest.
-     *
-     * @param bytesPerSecond as in {@link Pull}
-     */
-    long spendOwnTime(long bytesPerSecond) {
-        return limits.background().spendOwnTime(bytesPerSecond == Pull.REBUILD ? Kind.REBUILD : Kind.MOVE);
+    /** Charges the CPU time of the calling thread, and returns for how many milliseconds such streams must rest. */
+    long spendOwnTime(SlotRange slots) {
+        return limits.background().spendOwnTime(limits.lacksReplica().test(slots) ? Kind.REBUILD : Kind.MOVE);
     }
 
     void onFailed(Cause cause) {

@@ -41,7 +41,7 @@ class RingChangesIT {
     private int rounds;
 
     RingChangesIT(@TempDir Path directory) throws Exception {
-        nodes = new LoopbackNodes(directory, Map.of());
+        nodes = new LoopbackNodes(directory, Map.of("KVORUM_MIN_BACKGROUND_PERCENT", "100"));
         admin = new Administrator(nodes);
     }
 

@@ -68,7 +68,7 @@ final class StreamNode implements Streams.Listener, PeerLinks.Self, PeerLinks.Li
         this.place = place;
         imports = new StoreFiles(store.dataDir()).imports();
         storage = ((Recovery.Fresh) NodeStorage.open(store)).storage();
-        var limits = new StreamLimits(1L << 30, silence, memory, new BackgroundShell(100));
+        var limits = new StreamLimits(1L << 30, silence, memory, new BackgroundShell(100), slots -> false);
         streams = new Streams(links.streams(), sockets, limits, storage::transfers, this);
         links.listen(place.host(), place.ports().peer()).await(SOON_S, TimeUnit.SECONDS);
         Contexts.on(context, this::begin).await(SOON_S, TimeUnit.SECONDS);

@@ -37,7 +37,7 @@ public record MoveLimits(long mostCopying, long bytesPerSecond) {
      * The limit that holds at this pace. Beside clients a change begins with one move a node, and doubles that with each
      * round: the first moves run code that the JIT has not compiled yet, and cost several times as much as later ones.
      *
-     * @param done how many moves of the change an average node has finished
+     * @param done how many moves of the change each source has finished, or each target if they are fewer
      */
     long mostCopying(MovePace pace, int shards, int done) {
         long paced = Math.clamp(shards / HARMLESS_SHARE, pace.of(mostCopying), mostCopying);

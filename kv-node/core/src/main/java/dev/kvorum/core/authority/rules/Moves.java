@@ -44,11 +44,9 @@ final class Moves {
         MovePace slowest = draft.history.paces().values().stream()
                 .min(Comparator.naturalOrder())
                 .orElse(MovePace.FULL);
-        int left = target.movesFrom(draft.shards.stream().map(ShardState::row).toList());
-        // Each move has two nodes.
-        int doneByEach = 2
-                * Math.max(0, draft.history.changes().getLast().moves() - left)
-                / target.nodes().byNode().size();
+        List<Row> rows = draft.shards.stream().map(ShardState::row).toList();
+        int done = Math.max(0, draft.history.changes().getLast().moves() - target.movesFrom(rows));
+        int doneByEach = done / Math.max(1, target.parallelNodes(rows));
         this.mostCopying = limits.mostCopying(slowest, draft.shards.size(), doneByEach);
         this.mostIfUnknown = limits.mostCopying(MovePace.SIXTH, draft.shards.size(), doneByEach);
     }
@@ -165,7 +163,7 @@ final class Moves {
             draft.announce(row.orderedBy(wanted(row)));
         } else if (mayMove(row)) {
             target.nextMoves(row, node -> draft.node(node).node().zone(), limits.bytesPerSecond()).stream()
-                    .filter(move -> isFree(move.source()) && isFree(move.target()) && isWanted(row, move))
+                    .filter(move -> isFree(move.source(), row) && isFree(move.target(), row) && isWanted(row, move))
                     .findFirst()
                     .ifPresent(move -> {
                         occupy(move);
@@ -183,7 +181,7 @@ final class Moves {
         boolean hasFreeTarget = false;
         for (NodeId node : wanted(row)) {
             if (!row.entry().isReplica(node)) {
-                hasFreeTarget |= isFree(node);
+                hasFreeTarget |= isFree(node, row);
             } else if (!row.isComplete(node)) {
                 return false;
             }
@@ -191,7 +189,11 @@ final class Moves {
         return hasFreeTarget && row.loss() != Loss.POSSIBLE;
     }
 
-    private boolean isFree(NodeId node) {
+    /** The pace does not hold for a shard that lacks a replica. Its source may be lost, and would never report one. */
+    private boolean isFree(NodeId node, Row row) {
+        if (!row.isWhole()) {
+            return busy.getOrDefault(node, 0) < limits.mostCopying();
+        }
         // Until a node has reported, it may be saturated.
         boolean isUnknown = draft.featureLevel >= Feature.MOVE_PACE.level()
                 && !draft.history.paces().containsKey(node);

@@ -93,6 +93,18 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table, List<Integer> 
         return moves.values().stream().max(Integer::compare).orElse(0);
     }
 
+    /** How many nodes must still send replicas, or receive some if those are fewer. */
+    public int parallelNodes(List<Row> rows) {
+        TreeSet<NodeId> sources = new TreeSet<>();
+        TreeSet<NodeId> targets = new TreeSet<>();
+        for (int shard = 0; shard < table.size(); shard++) {
+            List<NodeId> present = rows.get(shard).readSet();
+            targets.addAll(missingIn(present, table.get(shard)));
+            sources.addAll(missingIn(table.get(shard), present));
+        }
+        return Math.min(sources.size(), targets.size());
+    }
+
     /**
      * The candidates for the shard's next replica move towards this placement; the caller picks one. Replicas that have
      * lost their data move first. Among the possible moves, only those are offered that keep the shard in the most

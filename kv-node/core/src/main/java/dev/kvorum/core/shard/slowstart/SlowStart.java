@@ -74,7 +74,7 @@ public final class SlowStart {
         };
     }
 
-    /** Rules out a slow start, because some peer would not understand it. */
+    /** Rules out a slow start, or ends it. */
     public void skip() {
         state = State.OVER;
     }

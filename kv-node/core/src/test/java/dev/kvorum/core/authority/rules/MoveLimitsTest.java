@@ -3,6 +3,7 @@ package dev.kvorum.core.authority.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.MovePace;
@@ -85,6 +86,26 @@ class MoveLimitsTest {
         assertThat(StateForm.decode(StateForm.encode(new StateForm.Snapshot(1, 1, cluster.state)))
                         .state())
                 .isEqualTo(cluster.state);
+    }
+
+    @Test
+    void shardsThatLackAReplicaDoNotWaitForThePace() {
+        must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
+        must(new Command.DeclareLost(id(0), Cluster.volume(100), Cause.PERSON));
+        IntStream.range(1, 3).forEach(cluster::passBarriers);
+        Weights others =
+                Weights.of(IntStream.range(1, 4).mapToObj(Cluster::place).toList());
+        must(RingPlan.of(cluster.state, others).command("", 0));
+
+        assertThat(moves()).hasSize(48);
+    }
+
+    @Test
+    void theNarrowerSideOfAChangeSetsItsRamp() {
+        growTo(4);
+
+        assertThat(cluster.state.history().target().parallelNodes(cluster.state.rows()))
+                .isEqualTo(1);
     }
 
     @Test
