@@ -118,10 +118,13 @@ record StageTrap(Ground ground, ScaledCluster cluster, Traffic traffic) {
         };
     }
 
-    /** Most moves pass their first barrier together, as the resize begins. After it they wait for their target. */
+    /** After its first barrier a move waits for its target, and at its end for its source to delete the shard. */
     private static Stream<JsonNode> awaited(JsonNode move) {
-        boolean isCopying = move.path("stage").asText().equals("copying");
-        return Stream.concat(
-                move.path("awaited").valueStream(), isCopying ? Stream.of(move.path("to")) : Stream.empty());
+        Stream<JsonNode> worker = switch (move.path("stage").asText()) {
+            case "copying" -> Stream.of(move.path("to"));
+            case "cleaning" -> Stream.of(move.path("from"));
+            default -> Stream.empty();
+        };
+        return Stream.concat(move.path("awaited").valueStream(), worker);
     }
 }

@@ -131,7 +131,7 @@ final class Submissions {
 
     /**
      * Called when this node no longer leads. Sends the commands of other nodes back to them; they look for the new
-     * leader.
+     * leader. Its own note of silent nodes is dropped: it would be outdated by the time that it reaches the next leader.
      */
     void turnPeersAway(@Nullable NodeId leader) {
         waiting.values().removeIf(each -> {
@@ -139,7 +139,7 @@ final class Submissions {
                 out.accept(new Send(node, new NotLeader(each.submission.id(), leader)));
                 return true;
             }
-            return false;
+            return each.asker.equals(new Asker.Own(Purpose.SILENT_NODES));
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.kvorum.core.repair;
 
+import dev.kvorum.core.lane.Background;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
@@ -110,11 +111,16 @@ final class Copies {
     }
 
     /**
-     * Starts as many copies as may run, those of the busiest shards first. Those without a live source are tried again
-     * at the next call.
+     * Starts as many copies as may run: first those of shards that lack a replica, then those of the busiest. Those
+     * without a live source are tried again at the next call.
      */
     void start() {
         List<Integer> busiest = missing.isEmpty() ? List.of() : here.table().busiest();
+        for (Copy copy : busiest.isEmpty() ? List.<Copy>of() : List.copyOf(missing.values())) {
+            if (running.size() < MOST_RUNNING && copy.kind() == Background.Kind.REBUILD) {
+                start(missing.get(copy.shard));
+            }
+        }
         for (int rank = 0; rank < busiest.size() && running.size() < MOST_RUNNING; rank++) {
             start(missing.get(busiest.get(rank)));
         }
