@@ -111,27 +111,29 @@ final class Copies {
     }
 
     /**
-     * Starts as many copies as may run: first those of shards that lack a replica, then those of the busiest. Those
+     * Starts as many copies as may run: first those of shards that lack a replica, and of each kind the busiest. Those
      * without a live source are tried again at the next call.
      */
     void start() {
         List<Integer> busiest = missing.isEmpty() ? List.of() : here.table().busiest();
-        for (Copy copy : busiest.isEmpty() ? List.<Copy>of() : List.copyOf(missing.values())) {
-            if (running.size() < MOST_RUNNING && copy.kind() == Background.Kind.REBUILD) {
-                start(missing.get(copy.shard));
-            }
+        if (!busiest.isEmpty()) {
+            start(busiest, copy -> copy.kind() == Background.Kind.REBUILD);
         }
+        start(busiest, copy -> true);
+    }
+
+    private void start(List<Integer> busiest, Predicate<Copy> isDue) {
         for (int rank = 0; rank < busiest.size() && running.size() < MOST_RUNNING; rank++) {
-            start(missing.get(busiest.get(rank)));
+            start(missing.get(busiest.get(rank)), isDue);
         }
         var next = missing.firstEntry();
         for (; next != null && running.size() < MOST_RUNNING; next = missing.higherEntry(next.getKey())) {
-            start(next.getValue());
+            start(next.getValue(), isDue);
         }
     }
 
-    private void start(@Nullable Copy copy) {
-        if (copy != null && !running.contains(copy)) {
+    private void start(@Nullable Copy copy, Predicate<Copy> isDue) {
+        if (copy != null && isDue.test(copy) && !running.contains(copy)) {
             running.add(copy);
             goOn(copy);
         }
