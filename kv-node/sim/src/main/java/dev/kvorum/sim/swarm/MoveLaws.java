@@ -46,7 +46,7 @@ final class MoveLaws {
         }
     }
 
-    /** A new epoch must not excuse a replica from the barrier of a loss or a recovery. */
+    /** A new epoch must not excuse a replica from the barrier of a loss, a recovery or a split. */
     private static void requireKept(ShardState former, ShardState shard, @Nullable NodeId reporter) {
         boolean isKept = former.isOfMove()
                 || former.epoch() == shard.epoch()

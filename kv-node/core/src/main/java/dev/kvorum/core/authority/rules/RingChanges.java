@@ -15,6 +15,7 @@ import dev.kvorum.core.ring.change.RingTarget;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.ring.change.Weights;
 import java.util.List;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,11 +106,12 @@ final class RingChanges {
         }
         for (Row row : draft.toState().rows()) {
             ShardEntry half = new ShardEntry(row.shard() + shards, row.epoch(), row.replicas());
-            draft.shards.add(new ShardState(
-                    new Row(half, row.complete(), row.loss()),
-                    draft.shards.get(row.shard()).awaited()));
+            draft.shards.add(new ShardState(new Row(half, row.complete(), row.loss()), new TreeSet<>()));
         }
         draft.toState().rows().forEach(draft::announce);
+        // A request in progress keeps its shard's former number, and would count by the wrong row if the halves moved
+        // apart. So no move begins until every replica has settled.
+        draft.shards.replaceAll(shard -> shard.awaiting(draft.members(shard)));
         draft.history = draft.history.split();
         return draft.done();
     }

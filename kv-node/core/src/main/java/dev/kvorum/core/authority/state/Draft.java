@@ -148,7 +148,7 @@ public final class Draft {
      * A move awaits only its source and its target. Once they refuse older epochs, a quorum of such an epoch consists
      * of replicas that stay, and so is a quorum of the present row too. That does not hold for a replica that has lost
      * its data, whose acknowledgements any other may still count. So all are awaited while one is being rebuilt, and
-     * those that have not passed the barrier of a loss or a recovery stay awaited.
+     * those that have not passed the barrier of a loss, a recovery or a split stay awaited.
      */
     private ShardState withBarrier(ShardState next, ShardState former) {
         SortedSet<NodeId> members = members(next);

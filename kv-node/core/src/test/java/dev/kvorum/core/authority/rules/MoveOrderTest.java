@@ -42,6 +42,7 @@ class MoveOrderTest {
         for (int shards = 16; shards <= SHARDS; shards *= 2) {
             must(new Command.SplitShards(shards));
         }
+        IntStream.range(0, 3).forEach(cluster::passBarriers);
         must(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, 1));
     }
 

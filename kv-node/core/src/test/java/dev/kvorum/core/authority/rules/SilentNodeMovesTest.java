@@ -80,7 +80,6 @@ class SilentNodeMovesTest {
     void otherNewEpochsDuringTheSilenceHoldUpNoMove() {
         must(new Command.MoveHome(
                 0, 1, cluster.state.rows().getFirst().replicas().getLast()));
-        must(new Command.SplitShards(16));
         change(0, 1, 2, 3, 4);
         must(new Command.DeclareBucket(BucketSettings.led("led")));
         reportWithout(SILENT);
@@ -98,10 +97,10 @@ class SilentNodeMovesTest {
                 .allMatch(shard -> shard.row().move() == null && shard.awaited().contains(id(SILENT)));
     }
 
-    @Test
-    void theBarrierOfARecoveryOutlastsLaterEpochs() {
-        must(new Command.Recover(2, List.of(id(0))));
-        must(new Command.SplitShards(16));
+    @ParameterizedTest
+    @ValueSource(strings = {"recovery", "split"})
+    void theBarrierOfARecoveryOrASplitAwaitsAllReplicasAlsoUnderLaterEpochs(String cause) {
+        must(cause.equals("split") ? new Command.SplitShards(16) : new Command.Recover(2, List.of(id(0))));
         must(new Command.DeclareBucket(BucketSettings.led("led")));
         change(0, 1, 2, 3, 4);
         reportWithout(SILENT);
@@ -181,6 +180,7 @@ class SilentNodeMovesTest {
         while (cluster.state.shards().size() < shards) {
             must(new Command.SplitShards(2 * cluster.state.shards().size()));
         }
+        reportWithout();
     }
 
     private RingPlan plan(int... nodes) {
