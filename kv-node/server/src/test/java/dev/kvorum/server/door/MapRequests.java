@@ -65,6 +65,10 @@ public final class MapRequests implements Requests {
         }
     }
 
+    public void releaseOldest() {
+        heldBack.removeLast().run();
+    }
+
     public int held() {
         return heldBack.size();
     }

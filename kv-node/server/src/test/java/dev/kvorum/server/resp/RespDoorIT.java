@@ -191,8 +191,8 @@ class RespDoorIT {
         says("MGET a b", "-CLUSTERDOWN quorum_unavailable because\r\n");
     }
 
-    @Test
-    void aSettingClosesTheConnectionInPlaceOfAnUnknownOutcomeUnlessTheCommandHasAPrefix() {
+    /** Opens a door that closes at an unknown outcome, which every request for the key {@code b} has. */
+    private int closingPort() {
         var doors = DoorFixture.config(Map.of("KVORUM_RESP_UNKNOWN_OUTCOME", "close"))
                 .doors();
         var door = new RespDoor(
@@ -201,7 +201,38 @@ class RespDoorIT {
         var failed = ClientReply.Failed.unknown(ErrorCode.QUORUM_UNAVAILABLE, "because");
         fixture.run(() ->
                 fixture.requests.failWhen(request -> request.key().toString().equals("0/b") ? failed : null));
+        return closing;
+    }
 
+    @ParameterizedTest
+    @CsvSource({"INCR b", "MSET b 1"})
+    void commandsThatWaitAtAnUnknownOutcomeNeverRun(String failing) {
+        try (RawSocket client = new RawSocket(closingPort())) {
+            fixture.run(fixture.requests::hold);
+            client.send("PING\r\nSET k 1\r\n" + failing + "\r\nSET k 500\r\nINCR k\r\nINCR k\r\n");
+            assertThat(client.read(7)).isEqualTo("+PONG\r\n");
+            fixture.run(fixture.requests::release);
+            assertThat(client.readAll()).isEqualTo("+OK\r\n");
+        }
+        says("GET k", "$1\r\n1\r\n");
+    }
+
+    @Test
+    void theCloseAtAnUnknownOutcomeWaitsForWritesInFlight() {
+        try (RawSocket client = new RawSocket(closingPort())) {
+            fixture.run(fixture.requests::hold);
+            client.send("PING\r\nINCR b\r\nSET k 500\r\n");
+            assertThat(client.read(7)).isEqualTo("+PONG\r\n");
+            fixture.run(fixture.requests::releaseOldest);
+            assertThat(client.isSilentFor(100)).isTrue();
+            fixture.run(fixture.requests::release);
+            assertThat(client.readAll()).isEmpty();
+        }
+    }
+
+    @Test
+    void aSettingClosesTheConnectionInPlaceOfAnUnknownOutcomeUnlessTheCommandHasAPrefix() {
+        int closing = closingPort();
         for (String command : List.of("INCR b", "MSET a 1 b 2", "MULTI\r\nINCR b\r\nEXEC")) {
             try (RawSocket client = new RawSocket(closing)) {
                 client.send("KV.ONCE id INCR b\r\nSET a 1\r\n" + command + "\r\nPING\r\n");

@@ -130,7 +130,9 @@ public final class Listening {
 
     void runNext() {
         Runnable command = next;
-        if (command != null && connection.owesNothing()) {
+        if (command != null
+                && connection.owesNothing()
+                && !connection.pipeline().isStopped()) {
             next = null;
             command.run();
         }

@@ -38,13 +38,22 @@ enum Manner {
         return value instanceof Long number ? Reply.number(number) : Reply.bulk(value.toString());
     }
 
-    /** Other errors with an unknown outcome would recur if a library reconnected and sent the command again. */
+    /** A command that a stopped pipeline has turned away gets no error either, even if its reply comes first. */
     Reply failure(RespConnection connection, ClientReply.Failed failed) {
+        stopIfCloses(connection, failed);
+        boolean closes = this == REDIS && connection.pipeline().isStopped();
+        return closes ? _ -> connection.breakOff() : Reply.error(line(failed));
+    }
+
+    /** Other errors with an unknown outcome would recur if a library reconnected and sent the command again. */
+    void stopIfCloses(RespConnection connection, ClientReply.Failed failed) {
         boolean closes = this == REDIS
                 && failed.outcome() == Outcome.UNKNOWN
                 && (failed.code() == ErrorCode.QUORUM_UNAVAILABLE || failed.code() == ErrorCode.TIMEOUT)
                 && connection.loop().config().closesAtUnknownOutcome();
-        return closes ? _ -> connection.breakOff() : Reply.error(line(failed));
+        if (closes) {
+            connection.pipeline().stop();
+        }
     }
 
     String line(ClientReply.Failed failed) {

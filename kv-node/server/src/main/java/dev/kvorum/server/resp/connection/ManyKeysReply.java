@@ -323,6 +323,9 @@ public final class ManyKeysReply extends PendingReply {
             dropValues();
         }
         applied |= reply instanceof ClientReply.Written || (failed != null && failed.outcome() == Outcome.UNKNOWN);
+        if (failure != null && total != Total.VALUES) {
+            manner.stopIfCloses(connection, told(failure));
+        }
     }
 
     /** A list that has begun may use the reserve, because it can only fail by closing the connection. */
@@ -392,7 +395,7 @@ public final class ManyKeysReply extends PendingReply {
      * already, RESP cannot turn it into an error, so the connection is closed instead.
      */
     private void fail(ClientReply.Failed failed, RespWriter out) {
-        if (listOpen) {
+        if (listOpen || connection.pipeline().isStopped()) {
             connection.breakOff();
         } else {
             out.error(manner.line(failed));

@@ -31,7 +31,11 @@ public final class Pipeline {
 
     private static final Reply BUSY = Reply.error(ErrorLines.of(Gate.REFUSAL));
 
+    private static final ClientReply STOPPED = ClientReply.Failed.notApplied(
+            ErrorCode.QUORUM_UNAVAILABLE, "the connection closes because another of its commands has failed");
+
     private final RespLoop loop;
+    private final Requests admitted;
     private final RespConnection connection;
     private final Caller caller;
     private final KeyOrder order = new KeyOrder();
@@ -51,6 +55,10 @@ public final class Pipeline {
     /** Begins the command that runs {@linkplain #alone alone}, while that waits for earlier requests. */
     private @Nullable Promise<Void> emptied;
 
+    /** Closes the connection, while that waits for requests in flight. */
+    private @Nullable Runnable closing;
+
+    private boolean stopped;
     private boolean runsAlone;
     private long arrivals;
     private int open;
@@ -58,6 +66,7 @@ public final class Pipeline {
 
     Pipeline(RespLoop loop, RespConnection connection) {
         this.loop = loop;
+        this.admitted = (request, sink) -> submitUnlessStopped(loop.requests().admitted(), request, sink);
         this.connection = connection;
         this.caller = new Caller(loop.requests().gate());
     }
@@ -122,17 +131,17 @@ public final class Pipeline {
     void submit(ClientRequest request, ReplySink sink) {
         open++;
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
-        Requests store = loop.requests().admitted();
         if (KeyOrder.hasOneLine(request.key())) {
-            order.awaitAll(Set.of(KeyOrder.lineOf(request.key())), turn(request, store, sink));
+            order.awaitAll(Set.of(KeyOrder.lineOf(request.key())), turn(request, admitted, sink));
         } else if (!order.take(request.key())) {
-            order.await(request.key(), request.isPlainRead() ? readBehind(request, sink) : turn(request, store, sink));
+            order.await(
+                    request.key(), request.isPlainRead() ? readBehind(request, sink) : turn(request, admitted, sink));
         } else if (request.key().equals(hotKey) && request.isPlainRead()) {
             WaitingRead read = read(request, sink, null);
             hotRead = read;
             read.begin(Former.ANSWERED);
         } else {
-            store.submit(request, sink);
+            admitted.submit(request, sink);
         }
     }
 
@@ -145,18 +154,17 @@ public final class Pipeline {
         }
         open++;
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
-        Requests store = loop.requests().admitted();
         Key line = KeyOrder.lineOf(request.key());
         if (order.take(line)) {
-            store.submit(signed(request), sink);
+            admitted.submit(signed(request), sink);
         } else {
             order.await(
                     line,
                     new JoinedRequest(
                             request.from(System.identityHashCode(this)),
                             sink,
-                            store,
-                            turn(request, store, sink),
+                            admitted,
+                            turn(request, admitted, sink),
                             order.last(line)));
         }
     }
@@ -171,8 +179,7 @@ public final class Pipeline {
     }
 
     private WaitingRead read(ClientRequest request, ReplySink sink, KeyOrder.@Nullable Turn before) {
-        Requests store = loop.requests().admitted();
-        return new WaitingRead(request, sink, before, told -> turn(request, store, told), () -> arrivals);
+        return new WaitingRead(request, sink, before, told -> turn(request, admitted, told), () -> arrivals);
     }
 
     void onBytesArrived() {
@@ -220,7 +227,7 @@ public final class Pipeline {
                 sink.reply(ClientReply.Failed.notApplied(
                         ErrorCode.TIMEOUT, "an earlier command of this connection on this key took all the time"));
             } else {
-                store.submit(signed(request), sink);
+                submitUnlessStopped(store, signed(request), sink);
             }
         };
     }
@@ -248,6 +255,7 @@ public final class Pipeline {
             order.pass(KeyOrder.lineOf(key), endOf(reply));
             beginUnfinished();
             beginAlone();
+            closeIfIdle();
             loop.meter().finished(operation, reply, startNs, nowNs);
         } catch (Throwable bug) {
             abandonUnfinished();
@@ -280,6 +288,41 @@ public final class Pipeline {
         // Reserve room in the event loop's request queue for the remaining keys of a multi-key command. With no request
         // in flight, reserve none: the command then waits for its client to read replies, which may never happen.
         caller.reserve(unfinished == null || open == 0 ? 0 : unfinished.unbegunBytes());
+    }
+
+    /** Begins no further request, because the client will not get its reply and may send it again. */
+    void stop() {
+        if (!stopped) {
+            stopped = true;
+            connection.endWhenAnswered();
+        }
+    }
+
+    boolean isStopped() {
+        return stopped;
+    }
+
+    /** Stops, and closes once nothing is in flight that could overwrite what the client writes after reconnecting. */
+    void stopAndThen(Runnable close) {
+        stop();
+        closing = close;
+        closeIfIdle();
+    }
+
+    private void closeIfIdle() {
+        Runnable close = closing;
+        if (close != null && open == 0) {
+            closing = null;
+            close.run();
+        }
+    }
+
+    private void submitUnlessStopped(Requests store, ClientRequest request, ReplySink sink) {
+        if (stopped) {
+            sink.reply(STOPPED);
+        } else {
+            store.submit(request, sink);
+        }
     }
 
     void close() {

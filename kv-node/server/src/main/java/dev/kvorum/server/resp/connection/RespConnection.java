@@ -190,7 +190,7 @@ public final class RespConnection {
         brokenOff = true;
         ending = true;
         output.flush();
-        socket.close();
+        pipeline.stopAndThen(socket::close);
     }
 
     /** Closes the connection after an exception in the door. Pending replies are dropped when they are complete. */
