@@ -70,6 +70,10 @@ final class Completions {
         return bySession.isEmpty();
     }
 
+    long bytes() {
+        return bytes;
+    }
+
     void adopt(Journal journal) {
         for (Journal.Sender adopted : journal.senders()) {
             Sender sender = sender(adopted.session(), adopted.keepMs());

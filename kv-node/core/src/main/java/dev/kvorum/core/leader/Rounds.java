@@ -37,6 +37,7 @@ final class Rounds {
     private Journal sent = Journal.NONE;
     private long sentMs;
     private long sentBytes;
+    private long sentRecordBytes;
     private long decided;
     private long decidedTime;
     private long time;
@@ -135,8 +136,9 @@ final class Rounds {
         sent = new Journal(leader.term, sent.round() + 1, time, objects, ancestors, leader.completions.forRound());
         sentMs = here.nowMs();
         sentBytes = bytes;
+        sentRecordBytes = leader.completions.bytes();
         inFlight.add(sent);
-        retry.begin(sentMs, leader.shared.journalBytes);
+        retry.begin(sentMs, leader.shared.journalBytes + leader.shared.completionBytes);
         leader.send(Majority.ALL, new Propose(here.nextId(), leader.shard, sent));
     }
 
@@ -159,7 +161,8 @@ final class Rounds {
 
     void onTick() {
         boolean hasShrunk = sentBytes > 0 || (!sent.senders().isEmpty() && leader.completions.isEmpty());
-        if (hasShrunk && bytes == 0 && (sentBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= TRIM_AFTER_MS)) {
+        long freedBytes = sentBytes + (leader.completions.isEmpty() ? sentRecordBytes : 0);
+        if (hasShrunk && bytes == 0 && (freedBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= TRIM_AFTER_MS)) {
             want();
         }
         // A decided round is repeated too, because a rebuilding replica waits for it (rule 12).

@@ -155,7 +155,11 @@ final class Forwards {
             here.send(verdict.asker(), verdict);
         } else if (operations.get(verdict.id()) instanceof ForwardOperation write) {
             ClientReply reply = verdict.reply();
-            if (reply != null) {
+            if (reply instanceof Failed failed
+                    && failed.outcome() == Outcome.UNKNOWN
+                    && write.request.operation().onlyReads()) {
+                routeAnew(write);
+            } else if (reply != null) {
                 end(write, reply);
             } else {
                 onNotRun(write, from, verdict);

@@ -135,6 +135,48 @@ class FailoverTest {
         assertUnknown(write);
     }
 
+    /** A program whose reply has so many copies of the value of {@code KEY}. */
+    private static Operation.Program readsAndWrite(int reads) {
+        var steps = new ArrayList<>(Collections.nCopies(reads, new Step(KEY, new Operation.Read())));
+        steps.add(new Step(KEY, put(10_000)));
+        return new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
+    }
+
+    @Test
+    void programThatOnlyReadsIsRepeatedIfItsVerdictIsUnknown() {
+        assertThat(nodes.reply(nodes.submit(2, KEY, put(10_000))).failure()).isNull();
+        nodes.lost = sent -> sent.message() instanceof Forwarded;
+        var steps = List.of(new Step(KEY, new Operation.Read()));
+        long read = nodes.submit(2, KEY, new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON));
+        long write = submitLosing(Forwarded.class, readsAndWrite(7));
+        nodes.kill(0);
+        assertThat(nodes.reply(read)).isInstanceOf(ClientReply.Ran.class);
+        assertUnknown(write);
+    }
+
+    @Test
+    void largeRecordsDelayTheRepetitionOfARoundAndLeaveTheJournalAtOnce() {
+        assertThat(nodes.reply(nodes.submit(2, KEY, put(10_000))).failure()).isNull();
+        nodes.sent.clear();
+        nodes.lost = sent -> sent.message() instanceof Forwarded;
+        nodes.submit(2, KEY, readsAndWrite(4));
+        nodes.run(20);
+        nodes.lost = sent -> sent.message() instanceof Forwarded || sent.message() instanceof Propose;
+        nodes.submit(2, KEY, readsAndWrite(4));
+        nodes.run(20);
+        int proposals = sent(Propose.class).size();
+        nodes.run(140);
+        assertThat(sent(Propose.class)).hasSize(proposals);
+
+        nodes.lost = sent -> sent.message() instanceof Forwarded;
+        nodes.run(700);
+        nodes.lost = sent -> false;
+        assertThat(sent(Propose.class).getLast().journal().senders()).isNotEmpty();
+        sent(Forwarded.class).forEach(reply -> nodes.tell(2, new ReplicationInput.Received(id(0), reply)));
+        nodes.run(200);
+        assertThat(sent(Propose.class).getLast().journal().senders()).isEmpty();
+    }
+
     @Test
     void nodeThatReachesNoMajorityGivesUpEarly() {
         long write = submitLosing(Forwarded.class, INCREMENT);
