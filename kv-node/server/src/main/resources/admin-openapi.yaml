@@ -123,6 +123,15 @@ paths:
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Status'}}}}
         default: {$ref: '#/components/responses/Error'}
+  /admin/v1/connections/close:
+    post:
+      operationId: closeConnections
+      summary: Close idle RESP connections gradually, so that their clients reach other nodes
+      x-role: Full
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/CloseOrder'}}}}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/CloseReport'}}}}
+        default: {$ref: '#/components/responses/Error'}
   /admin/v1/recover:
     post:
       operationId: recover
@@ -643,6 +652,20 @@ components:
         origin: {$ref: '#/components/schemas/Origin'}
         cause: {$ref: '#/components/schemas/Cause'}
     Cause: {type: [object, 'null'], properties: {code: {type: string}, message: {type: string}}}
+    CloseOrder:
+      type: object
+      required: [percent]
+      properties:
+        percent: {type: integer, minimum: 1, maximum: 100}
+        withinMs: {type: integer, minimum: 1, maximum: 600000, default: 10000}
+        idleMs: {type: integer, minimum: 0, maximum: 600000, default: 100}
+    CloseReport:
+      type: object
+      properties:
+        connections: {type: integer}
+        clusterClients: {type: integer}
+        closed: {type: integer}
+        busy: {type: integer}
     Recovery:
       type: object
       required: [clusterId, generation]

@@ -10,6 +10,7 @@ import dev.kvorum.cli.acting.RecoverCommand;
 import dev.kvorum.cli.acting.ReplaceCommand;
 import dev.kvorum.cli.acting.RestartCommand;
 import dev.kvorum.cli.acting.RestoreCommand;
+import dev.kvorum.cli.acting.SpreadCommand;
 import dev.kvorum.cli.acting.UserCommand;
 import dev.kvorum.cli.bucket.DelCommand;
 import dev.kvorum.cli.bucket.ExportCommand;
@@ -74,6 +75,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
             UserCommand.class,
             ReplaceCommand.class,
             RestartCommand.class,
+            SpreadCommand.class,
             ApproveCommand.class,
             RecoverCommand.class,
             KeysCommand.class,

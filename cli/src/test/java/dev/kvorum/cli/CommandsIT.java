@@ -63,6 +63,22 @@ final class CommandsIT {
     }
 
     @Test
+    void spreadingReportsEachNodeAndFailsIfOneHasNotDoneIt() throws Exception {
+        kube.answers.put(
+                "POST /admin/v1/connections/close", "200 {'connections':9,'clusterClients':2,'closed':6,'busy':1}");
+        Run done = kube.run("spread");
+        assertThat(done.code()).isZero();
+        assertThat(done.out()).containsPattern("demo-0 +9 +2 +6 +1").contains("demo-1");
+
+        Files.delete(directory.resolve("demo-1.port"));
+        Run partly = kube.run("spread --percent 50");
+        assertThat(partly.code()).isEqualTo(1);
+        assertThat(partly.out()).contains("demo-0");
+        assertThat(partly.err()).contains("demo-1 does not answer");
+        assertThat(kube.run("spread --percent 0").code()).isEqualTo(2);
+    }
+
+    @Test
     void ofSeveralClustersNoneIsGuessed() throws Exception {
         kube.has("kvclusters", "{'items':[{'metadata':{'name':'demo'}},{'metadata':{'name':'b'}}]}");
 

@@ -31,6 +31,9 @@ final class Router {
     static final int PROBE_MS = 1_000;
     static final int PROBE_IN_TROUBLE_MS = 200;
 
+    /** How often the connections through a load balancer are replaced, so that they reach nodes that are new. */
+    static final int RENEW_MS = 60_000;
+
     /** One failed probe proves little, because it may have used a connection that was broken already. */
     private static final int PROBES_UNTIL_GONE = 2;
 
@@ -46,6 +49,7 @@ final class Router {
     private Homes homes = new Homes(List.of(), List.of());
     private String lastTrouble = "none has answered yet";
     private long nextProbeMs = Long.MIN_VALUE;
+    private long nextRenewalMs = Long.MIN_VALUE;
     private int turn;
     private boolean takesIds;
     private final Set<Address> overdue = new HashSet<>();
@@ -226,6 +230,7 @@ final class Router {
      * asks one healthy node, in rotation, and all unhealthy ones.
      */
     void tick(long nowMs) {
+        renewBalanced(nowMs);
         long earlyMs = isInTrouble() || !overdue.isEmpty() ? PROBE_MS - PROBE_IN_TROUBLE_MS : 0;
         if (nowMs + earlyMs < nextProbeMs) {
             return;
@@ -243,6 +248,20 @@ final class Router {
         }
         nodesThatAre(Health.IMPAIRED).forEach(this::probe);
         nodesThatAre(Health.UNREACHABLE).forEach(this::probe);
+    }
+
+    /** A seed that is no node's address may be a Service, and so may the only node, which the single endpoint shows. */
+    private void renewBalanced(long nowMs) {
+        if (nowMs < nextRenewalMs) {
+            return;
+        }
+        nextRenewalMs = nowMs + RENEW_MS;
+        for (Address address : nodes.keySet()) {
+            if (homes.nodes().size() == 1
+                    || (!homes.nodes().isEmpty() && !homes.nodes().contains(address))) {
+                network.renew(address);
+            }
+        }
     }
 
     /**

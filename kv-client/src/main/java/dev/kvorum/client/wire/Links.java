@@ -22,6 +22,7 @@ public final class Links implements Network {
 
     private final Map<Use, Link> links = new HashMap<>();
     private final List<Former> formers = new ArrayList<>();
+    private final List<Link> renewed = new ArrayList<>();
     private final ClusterPin pin =
             new ClusterPin(() -> all().forEach(link -> link.close("the client has moved to another cluster")));
     private final Context context;
@@ -56,7 +57,9 @@ public final class Links implements Network {
             return false;
         }
         Map<Use, Link> replaced = Map.copyOf(links);
-        formers.add(new Former(dialer, List.copyOf(links.values())));
+        renewed.addAll(links.values());
+        formers.add(new Former(dialer, List.copyOf(renewed)));
+        renewed.clear();
         links.clear();
         dialer = Dialer.of(context.owner(), access, silenceMs);
         replaced.forEach((use, link) -> link.withdrawWaiting().forEach(exchange -> send(use.node(), exchange)));
@@ -74,6 +77,17 @@ public final class Links implements Network {
         Use use = new Use(node, request instanceof Request.Http, request.purpose(), number);
         Link link = links.get(use);
         (link == null || link.isClosed() ? open(use) : link).send(exchange);
+    }
+
+    @Override
+    public void renew(Address node) {
+        for (Use use : List.copyOf(links.keySet())) {
+            boolean carriesLoad = use.purpose() == Request.Purpose.READ || use.purpose() == Request.Purpose.WRITE;
+            Link link = carriesLoad && use.node().equals(node) ? links.remove(use) : null;
+            if (link != null) {
+                renewed.add(link);
+            }
+        }
     }
 
     private Link open(Use use) {
@@ -102,6 +116,8 @@ public final class Links implements Network {
     public void tick(int tickMs) {
         all().forEach(link -> link.tick(tickMs));
         links.values().removeIf(Link::isClosed);
+        renewed.stream().filter(Link::isIdle).toList().forEach(link -> link.close("the connection was replaced"));
+        renewed.removeIf(Link::isClosed);
         for (Former former : List.copyOf(formers)) {
             if (former.links.stream().allMatch(Link::isIdle)) {
                 formers.remove(former);
@@ -119,6 +135,7 @@ public final class Links implements Network {
 
     private List<Link> all() {
         List<Link> all = new ArrayList<>(links.values());
+        all.addAll(renewed);
         formers.forEach(former -> all.addAll(former.links));
         return all;
     }

@@ -9,4 +9,7 @@ public interface Network {
      * it is sent. The reply never comes before this method has returned.
      */
     void send(Address node, Exchange exchange);
+
+    /** Sends later reads and writes for this address over new connections. Those in flight end on their own. */
+    default void renew(Address node) {}
 }

@@ -8,6 +8,7 @@ import dev.kvorum.client.error.KvorumException;
 import dev.kvorum.client.error.Outcome;
 import dev.kvorum.client.wire.Address;
 import dev.kvorum.client.wire.Exchange;
+import dev.kvorum.client.wire.Network;
 import dev.kvorum.client.wire.Reply;
 import dev.kvorum.client.wire.Request;
 import java.util.ArrayDeque;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests routing, retries and deadlines, with two fake nodes and a clock that the test moves. */
-class CallsTest {
+class CallsTest implements Network {
 
     private static final Address A = new Address("a", 1);
     private static final Address B = new Address("b", 1);
@@ -44,9 +45,15 @@ class CallsTest {
     private final Map<Address, String> states = new HashMap<>(Map.of(A, "ok", B, "ok"));
     private final Map<Address, String> views = new HashMap<>();
     private final List<Reply> results = new ArrayList<>();
+    private final List<Address> renewed = new ArrayList<>();
     private long nowMs;
     private int joins;
-    private final Calls calls = new Calls(this::send, List.of(A), () -> nowMs);
+    private final Calls calls = new Calls(this, List.of(A), () -> nowMs);
+
+    @Override
+    public void renew(Address node) {
+        renewed.add(node);
+    }
 
     private record Attempt(Address node, Exchange exchange) {
         String text() {
@@ -91,6 +98,18 @@ class CallsTest {
         views.replaceAll((node, old) -> view(" 0-16383", ""));
         pass(Router.PROBE_MS);
         assertThat(nodeFor(SLOT_OF_B)).isEqualTo(A);
+    }
+
+    @Test
+    void onlyAddressesThatMayBeAServiceGetNewConnections() {
+        pass(Router.RENEW_MS);
+        assertThat(renewed).isEmpty();
+        views.replaceAll((node, old) -> view(" 0-8191", " 8192-16383").replace("a:1", "c:1"));
+        pass(Router.RENEW_MS);
+        assertThat(renewed).containsExactly(A);
+        views.replaceAll((node, old) -> "2 b:1@2 master - 0 0 1 connected 0-16383\n");
+        pass(Router.RENEW_MS);
+        assertThat(renewed).containsExactly(A, A, B);
     }
 
     @Test
@@ -418,7 +437,8 @@ class CallsTest {
         return attempts.remove().node();
     }
 
-    private void send(Address node, Exchange exchange) {
+    @Override
+    public void send(Address node, Exchange exchange) {
         (exchange.request().purpose() == Request.Purpose.PROBE ? probes : attempts).add(new Attempt(node, exchange));
     }
 

@@ -110,6 +110,25 @@ class SecuredLinksIT {
     }
 
     @Test
+    void aRenewedConnectionTakesNoMoreRequestsAndClosesAfterItsLastAnswer() {
+        answers.putAll(Map.of("same", "+OK", "DECR", ":2"));
+        int port = listen(new NetServerOptions());
+        Links links = new Links(context, port, 1, 90_000);
+        Future<Reply> first = send(links, port, withPassword("same"), INCR);
+        NetSocket former = incremented.future().await();
+        Promise<Void> closed = Promise.promise();
+        former.closeHandler(closed::complete);
+
+        context.runOnContext(onLoop -> links.renew(new Address(HOST, port)));
+        Request next = Request.Resp.of(Request.Purpose.WRITE, "DECR", "k");
+        assertThat(send(links, port, withPassword("same"), next).await()).isEqualTo(new Reply.Count(2));
+        former.write(":1\r\n");
+        assertThat(first.await()).isEqualTo(new Reply.Count(1));
+        context.runOnContext(onLoop -> links.tick(1));
+        closed.future().await();
+    }
+
+    @Test
     void aReplacedConnectionClosesOnlyAfterItsLastAnswer() {
         answers.putAll(Map.of("old", "+OK", "new", "+OK", "DECR", ":2"));
         int port = listen(new NetServerOptions());

@@ -6,6 +6,7 @@ import dev.kvorum.server.door.BackupView;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.door.RespConnections;
 import dev.kvorum.server.keyring.DoorKind;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.AccessReadings;
@@ -42,7 +43,12 @@ public final class AdminDoor {
      * @param view queried anew for each request, because the node's ids and the ring are unknown while it starts
      * @param backups lists the backup store
      */
-    public record Node(NodeView view, ClusterControl control, AuthorityControl authority, BackupView backups) {
+    public record Node(
+            NodeView view,
+            ClusterControl control,
+            AuthorityControl authority,
+            BackupView backups,
+            RespConnections resp) {
 
         private List<Reading> figures(Metrics metrics, Budget budget) {
             List<Reading> figures = new ArrayList<>(AuthorityReadings.of(authority.authority()));
@@ -65,7 +71,7 @@ public final class AdminDoor {
         var handlers = new Route.Handlers(
                 new Health(view, config.admin().stuckLoopMs(), () -> awaitsDoors),
                 new StatusRequests(view, documents, stats, () -> metrics.scrape(figures.get())),
-                new NodeRequests(node.control(), node.authority(), documents),
+                new NodeRequests(node.control(), node.authority(), documents, node.resp()),
                 new RepairRequests(view, node.control(), node.authority()),
                 new RingRequests(vertx, node.authority()),
                 new AuthorityRequests(vertx, node.authority()),

@@ -7,6 +7,7 @@ import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.ClusterControl.Founding;
 import dev.kvorum.server.door.ClusterControl.Recovery;
+import dev.kvorum.server.door.RespConnections;
 import dev.kvorum.server.door.RestoreControl;
 import dev.kvorum.server.json.BootstrapJson;
 import dev.kvorum.server.json.CommandJson;
@@ -17,11 +18,13 @@ import dev.kvorum.server.json.RestoreJson;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
 import dev.kvorum.server.web.Guard;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.function.Consumer;
 
 /** Handles the admin requests that this node carries out by itself, without a decision of the authority. */
-record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocuments documents) {
+record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocuments documents, RespConnections resp) {
 
     private static final int BODY_MOST_BYTES = 65_536;
     private static final int DOCUMENT_MOST_BYTES = 1_048_576;
@@ -83,6 +86,21 @@ record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocu
                 .onFailure(failure -> failed(request, "drain_failed", String.valueOf(failure)));
     }
 
+    void closeConnections(HttpServerRequest request) {
+        readJson(request, BODY_MOST_BYTES, body -> {
+            Future<RespConnections.Report> closing = resp.close(CommandJson.closeOrder(body));
+            if (closing == null) {
+                Answers.problem(
+                        request,
+                        Problem.of(409, "change_running", "this node is still closing connections; wait for that"));
+            } else {
+                // The report comes on the event loop that finishes last.
+                Future.fromCompletionStage(closing.toCompletionStage(), Vertx.currentContext())
+                        .onSuccess(new Guard(request).handler(report -> answer(request, report)));
+            }
+        });
+    }
+
     /** Rebuilds the authority when most of its voters are lost for good. */
     void recover(HttpServerRequest request) {
         readJson(request, BODY_MOST_BYTES, body -> {
@@ -136,6 +154,15 @@ record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocu
             case Recovery.Refused(String detail) ->
                 Answers.problem(request, Problem.of(409, "recovery_refused", detail));
         }
+    }
+
+    private static void answer(HttpServerRequest request, RespConnections.Report report) {
+        JsonText json = new JsonText().beginObject();
+        json.field("connections", report.connections());
+        json.field("clusterClients", report.clusterClients());
+        json.field("closed", report.closed());
+        json.field("busy", report.busy());
+        Answers.json(request, json.endObject().toBytes());
     }
 
     private static void failed(HttpServerRequest request, String code, String detail) {

@@ -32,6 +32,7 @@ final class Routes {
             route(POST, "/admin/v1/cluster/search", FULL, to -> to.node()::search),
             route(POST, "/admin/v1/cluster/load", FULL, to -> to.node()::load),
             route(POST, "/admin/v1/drain", FULL, to -> to.node()::drain),
+            route(POST, "/admin/v1/connections/close", FULL, to -> to.node()::closeConnections),
             route(POST, "/admin/v1/recover", FULL, to -> to.node()::recover),
             route(GET, "/admin/v1/repair", VIEW, to -> to.repair()::show),
             route(POST, "/admin/v1/repair/check", FULL, to -> to.repair()::check),

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param httpHeaderBytes the most bytes of an HTTP request's header lines, and of its first line. A smaller limit
  *     refuses valid requests: a percent-encoded key takes up to 3,072 bytes, and a {@code Kvorum-Context} header up to
  *     4,096.
+ * @param httpSpreadMs when a node has joined or restarted, the others ask each busy HTTP client within this time to
+ *     reconnect once, so that a load balancer can send it there. A longer time spreads the handshakes out, and
+ *     relieves the other nodes later. 0 turns it off.
  * @param respArrayElements the most elements of a RESP command, its name included, such as the keys of one {@code
  *     MGET}. More elements take more memory, within {@code halfRequestBytes}.
  * @param respPipelineDepth the most commands of one connection that wait for their reply; further ones stay in the
@@ -83,6 +86,9 @@ public record DoorConfig(
 
         @Setting(byDefault = "8192", unit = "bytes", least = 1_024, most = 1_048_576)
         int httpHeaderBytes,
+
+        @Setting(byDefault = "60000", unit = "ms", least = 0, most = 86_400_000)
+        int httpSpreadMs,
 
         @Setting(byDefault = "65536", least = 3, most = 1_048_576)
         int respArrayElements,

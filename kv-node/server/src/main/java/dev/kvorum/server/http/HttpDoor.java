@@ -16,8 +16,14 @@ import io.vertx.core.Vertx;
  */
 public final class HttpDoor {
 
+    private static final int LOOK_MS = 1_000;
+
+    private final Vertx vertx;
+    private final int spreadMs;
+    private final Newcomers newcomers;
     private final WebServer server;
     private final Watches watches;
+    private volatile long lookTimer = -1;
 
     /**
      * Creates the door of one event loop, without listening yet.
@@ -28,6 +34,9 @@ public final class HttpDoor {
     public HttpDoor(Vertx vertx, DoorSettings config, Requests requests, NodeView node, RequestMeter meter) {
         HttpRequests handler = new HttpRequests(requests, node, meter, config);
         var door = new WebServer.Door(node.access().visitors("http"), handler::handle, HttpRequests::refuse);
+        this.vertx = vertx;
+        this.spreadMs = config.now().httpSpreadMs();
+        this.newcomers = new Newcomers(node);
         this.watches = handler.watches;
         this.server = new WebServer(vertx, config, config.budget(), meter, door);
     }
@@ -39,7 +48,21 @@ public final class HttpDoor {
      * @return the port, or the failure to listen, such as an address in use
      */
     public Future<Integer> listen(String host, int port) {
+        if (spreadMs > 0) {
+            newcomers.look();
+            lookTimer = vertx.setPeriodic(LOOK_MS, _ -> spreadIfNodeHasCome());
+        }
         return server.listen(host, port);
+    }
+
+    /**
+     * All busy connections are renewed, because a Service picks nodes at random and sends some back here. Each is
+     * renewed only once for a newcomer, so clients that reach no other node are left alone afterwards.
+     */
+    private void spreadIfNodeHasCome() {
+        if (newcomers.look()) {
+            server.renewConnectionsWithin(spreadMs);
+        }
     }
 
     /**
@@ -56,6 +79,7 @@ public final class HttpDoor {
      * the latest.
      */
     public Future<Void> close(long graceMs) {
+        vertx.cancelTimer(lookTimer);
         return server.close(graceMs);
     }
 }

@@ -11,6 +11,7 @@ import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Checks;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.door.RespConnections;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +98,16 @@ public final class CommandJson {
      */
     public static Recover recover(byte[] json) {
         return read(json, fields -> new Recover(fields.text("clusterId"), fields.number("generation")));
+    }
+
+    /** Reads {@code {"percent":50,"withinMs":10000,"idleMs":100}}, of which the times may be left out. */
+    public static RespConnections.Order closeOrder(byte[] json) {
+        return read(
+                json,
+                fields -> new RespConnections.Order(
+                        fields.integer("percent"),
+                        fields.has("withinMs") ? fields.integer("withinMs") : 10_000,
+                        fields.has("idleMs") ? fields.integer("idleMs") : 100));
     }
 
     /** Reads {@code {"requestTimeoutMs":500,"durability":null}}: settings of a node with their values. */

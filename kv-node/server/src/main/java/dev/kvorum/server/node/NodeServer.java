@@ -10,6 +10,7 @@ import dev.kvorum.server.metrics.SlotMeter;
 import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.Sockets;
 import dev.kvorum.server.resp.RespDoor;
+import dev.kvorum.server.resp.RespDoors;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
 import dev.kvorum.server.volume.ClosedMark;
@@ -56,6 +57,7 @@ public final class NodeServer {
     private final AdminDoor adminDoor;
     private final List<HttpDoor> httpDoors = new ArrayList<>();
     private final List<RespDoor> respDoors = new ArrayList<>();
+    private final RespDoors listening = new RespDoors();
     private Future<Boolean> rereading = Future.succeededFuture();
     private @Nullable Future<Void> stopping;
     private @Nullable Future<Void> dismissing;
@@ -78,7 +80,10 @@ public final class NodeServer {
         this.process = new NodeProcess(vertx, config, contexts, halt);
         process.ownCluster().countRequestsBy(metrics::recentByShard);
         this.adminDoor = new AdminDoor(
-                vertx, config, new AdminDoor.Node(process, process, process.ownCluster(), process.jobs), metrics);
+                vertx,
+                config,
+                new AdminDoor.Node(process, process, process.ownCluster(), process.jobs, listening),
+                metrics);
         if (!Epoll.isAvailable()) {
             LOG.info("no native transport on this machine: {}", String.valueOf(Epoll.unavailabilityCause()));
         }
@@ -173,7 +178,8 @@ public final class NodeServer {
                 loop.context(),
                 () -> Endpoints.open("httpPort", host, config.ports().httpPort(), http::listen)
                         .compose(open ->
-                                Endpoints.open("respPort", host, config.ports().respPort(), resp::listen)));
+                                Endpoints.open("respPort", host, config.ports().respPort(), resp::listen))
+                        .onSuccess(open -> listening.add(resp)));
     }
 
     private Future<Void> openEndpoint(int port) {

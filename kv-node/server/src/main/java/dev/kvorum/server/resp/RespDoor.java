@@ -87,6 +87,10 @@ public final class RespDoor {
         });
     }
 
+    RespLoop loop() {
+        return loop;
+    }
+
     private void onNodeClient(RespConnection connection, NetSocketInternal socket) {
         socket.shutdownHandler(stopping -> leaveOnceRedirected(connection));
     }

@@ -45,11 +45,13 @@ final class WebPeer extends ChannelDuplexHandler {
     private final WebMemory memory;
     private final Visitor visitor;
     private final LoginDelay delay;
+    private final Renewal renewal = new Renewal();
     private final List<Begun> begun = new ArrayList<>(1);
     private @Nullable ChannelHandlerContext context;
     private boolean watchesBytes = true;
     private boolean ended;
     private boolean inputEnded;
+    private boolean isClosing;
     private long halfSinceMs;
     private long activeAtMs = nowMs();
     private @Nullable HttpServerResponse latest;
@@ -100,6 +102,10 @@ final class WebPeer extends ChannelDuplexHandler {
 
     LoginDelay delay() {
         return delay;
+    }
+
+    Renewal renewal() {
+        return renewal;
     }
 
     Place place() {
@@ -183,6 +189,18 @@ final class WebPeer extends ChannelDuplexHandler {
         }
     }
 
+    /** Announces that the current HTTP/1.1 answer is the last, and closes the connection when it is sent. */
+    void closeAfter(HttpServerResponse last) {
+        isClosing = true;
+        last.putHeader("Connection", "close");
+        closeWhenAnswered();
+    }
+
+    /** Whether the last answer was announced. The client may then send its later requests again elsewhere. */
+    boolean isClosing() {
+        return isClosing;
+    }
+
     /** Called when the headers of a request are complete. */
     void requestBegins(HttpServerRequest request) {
         halfSinceMs = 0;
@@ -190,6 +208,7 @@ final class WebPeer extends ChannelDuplexHandler {
         begun.removeIf(before -> before.request().isEnded());
         begun.add(new Begun(request, nowMs()));
         latest = request.response();
+        renewal.onRequest(request);
     }
 
     /** Whether nothing was read or written for {@code ms} milliseconds, and no answer is pending or unsent. */

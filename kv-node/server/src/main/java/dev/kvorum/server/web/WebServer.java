@@ -112,6 +112,11 @@ public final class WebServer {
         leaving = true;
     }
 
+    /** Asks each busy client to reconnect once, at a random moment within this time. */
+    public void renewConnectionsWithin(int ms) {
+        peers.all().forEach(peer -> peer.renewal().scheduleWithin(ms));
+    }
+
     /**
      * Accepts no more connections, and answers the requests in flight. Closes the connections after {@code graceMs} at
      * the latest.
@@ -153,6 +158,7 @@ public final class WebServer {
         Http2ConnectionHandler http2 = pipeline.get(Http2ConnectionHandler.class);
         if (http2 != null) {
             peer.becomesHttp2();
+            peer.renewal().watch(http2, pipeline.context(http2));
             var writability = new Http2Writability(http2.encoder().flowController());
             pipeline.addBefore(pipeline.context(http2).name(), "http2-writability", writability);
         }
@@ -162,6 +168,9 @@ public final class WebServer {
         WebPeer peer = peers.of(request.connection());
         if (peer == null) {
             request.connection().close();
+            return;
+        }
+        if (peer.isClosing()) {
             return;
         }
         peer.requestBegins(request);
@@ -192,7 +201,10 @@ public final class WebServer {
     }
 
     private void serve(HttpServerRequest request, WebPeer peer) {
-        if (leaving && request.version() == HttpVersion.HTTP_1_1) {
+        boolean isHttp11 = request.version() == HttpVersion.HTTP_1_1;
+        if (isHttp11 && peer.renewal().takeIfDue()) {
+            peer.closeAfter(request.response());
+        } else if (isHttp11 && leaving) {
             request.response().putHeader("Connection", "close");
         }
         try {

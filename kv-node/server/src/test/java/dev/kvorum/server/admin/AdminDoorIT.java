@@ -13,6 +13,7 @@ import dev.kvorum.server.door.FakeAuthority;
 import dev.kvorum.server.door.FakeNode;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.RepairControl;
+import dev.kvorum.server.door.RespConnections.Report;
 import dev.kvorum.server.json.BootstrapJson;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -106,7 +107,15 @@ class AdminDoorIT {
         AdminDoor door = new AdminDoor(
                 fixture.vertx,
                 config,
-                new AdminDoor.Node(fixture.node, control, new FakeAuthority(), () -> Future.failedFuture("no store")),
+                new AdminDoor.Node(
+                        fixture.node,
+                        control,
+                        new FakeAuthority(),
+                        () -> Future.failedFuture("no store"),
+                        order -> order.idleMs() == 0
+                                ? null
+                                : Future.succeededFuture(
+                                        new Report(order.percent(), 0, order.withinMs(), order.idleMs()))),
                 fixture.metrics);
         return fixture.on(() -> door.listen("127.0.0.1", 0));
     }
@@ -308,6 +317,16 @@ class AdminDoorIT {
                 "requestTimeout in the request is no setting of a node; did you mean requestTimeoutMs");
         assertProblem(patch("{\"durability\":\"disk\"}"), 400, "bad_request", "durability is \\\"disk\\\"");
         assertThat(get("/admin/v1/settings").body()).contains("\"durability\":null");
+    }
+
+    @Test
+    void closingConnectionsChecksItsOrderAndReports() {
+        String path = "/admin/v1/connections/close";
+        assertThat(post(path, "{\"percent\":50}").body())
+                .isEqualTo("{\"connections\":50,\"clusterClients\":0,\"closed\":10000,\"busy\":100}");
+        assertThat(post(path, "{\"percent\":101}").body()).contains("percent is 101; use 1 to 100");
+        assertThat(post(path, "{}").statusCode()).isEqualTo(400);
+        assertThat(post(path, "{\"percent\":5,\"idleMs\":0}").body()).contains("change_running");
     }
 
     @Test

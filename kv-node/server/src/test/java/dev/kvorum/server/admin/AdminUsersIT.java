@@ -242,7 +242,11 @@ class AdminUsersIT {
 
     private int opened(Map<String, String> variables) {
         var node = new AdminDoor.Node(
-                fixture.node, new AuthorityDoorIT.NoControl(), authority, () -> Future.failedFuture("no store"));
+                fixture.node,
+                new AuthorityDoorIT.NoControl(),
+                authority,
+                () -> Future.failedFuture("no store"),
+                _ -> null);
         AdminDoor door = new AdminDoor(fixture.vertx, DoorFixture.config(variables), node, fixture.metrics);
         return fixture.on(() -> door.listen("127.0.0.1", 0));
     }

@@ -76,7 +76,8 @@ class AuthorityDoorIT {
         AdminDoor door = new AdminDoor(
                 fixture.vertx,
                 DoorFixture.config(Map.of()),
-                new AdminDoor.Node(fixture.node, new NoControl(), authority, () -> Future.failedFuture("no store")),
+                new AdminDoor.Node(
+                        fixture.node, new NoControl(), authority, () -> Future.failedFuture("no store"), _ -> null),
                 fixture.metrics);
         return fixture.on(() -> door.listen("127.0.0.1", 0));
     }

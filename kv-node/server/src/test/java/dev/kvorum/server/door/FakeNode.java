@@ -1,7 +1,11 @@
 package dev.kvorum.server.door;
 
 import dev.kvorum.core.access.Users;
+import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.rules.Rules;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.Seat;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.pubsub.BrokerMessage;
@@ -21,6 +25,7 @@ import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -207,6 +212,46 @@ public final class FakeNode implements NodeView {
                 .toList();
         ring = Ring.founded(DOCUMENT.clusterId(), 1, ring.nodes(), sets);
         founded = new CurrentRing(Rules.found(DOCUMENT), ring);
+    }
+
+    /** Gives the nodes, in the order of their numbers, these registered start counts. */
+    public void registerStarts(int... counts) {
+        AuthorityState old = Rules.found(DOCUMENT);
+        var nodes = new TreeMap<>(old.nodes());
+        for (int i = 0; i < counts.length; i++) {
+            var place = new RingNode(
+                    id(i),
+                    "node-" + i,
+                    "zone-0",
+                    1,
+                    "127.0.0.1",
+                    RING.nodes().getFirst().ports());
+            nodes.put(id(i), NodeEntry.expected(place).started(new VolumeStart(Seat.FOUNDING, counts[i], 0, 0), 1));
+        }
+        var state = new AuthorityState(
+                old.charter(),
+                nodes,
+                old.shards(),
+                old.epoch(),
+                old.voters(),
+                old.session(),
+                old.buckets(),
+                old.weakestWrite(),
+                old.settings(),
+                old.featureLevel(),
+                old.recents(),
+                old.history(),
+                old.users(),
+                old.jobs());
+        founded = new CurrentRing(state, ring);
+    }
+
+    /** Adds a fourth node to the ring, which holds nothing yet. */
+    public void addNode() {
+        List<RingNode> nodes = new ArrayList<>(RING.nodes());
+        nodes.add(new RingNode(
+                id(3), "node-3", "zone-0", 1, "127.0.0.4", nodes.getFirst().ports()));
+        ring = Ring.at(RING.clusterId(), RING.epoch(), RING.factor(), nodes, RING.entries());
     }
 
     /** Behaves from now on as if these nodes had stopped answering. */

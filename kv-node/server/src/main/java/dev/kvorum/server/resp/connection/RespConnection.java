@@ -178,6 +178,13 @@ public final class RespConnection {
         }
     }
 
+    /** Whether the client has sent nothing since this time, and would lose nothing but the connection if it closed. */
+    public boolean isIdleSince(long ms) {
+        boolean isServed = !ending && !held && !hasInput() && !events.hasUndelivered() && owed.isEmpty();
+        boolean hasState = session.hasTransaction() || listening.holds() || listening.isSubscribed();
+        return lastReadMs <= ms && isServed && !hasState && !output.hasUnsent();
+    }
+
     /** The node is stopping: closes the connection when everything that the client has sent is answered. */
     public void leave() {
         leaving = true;

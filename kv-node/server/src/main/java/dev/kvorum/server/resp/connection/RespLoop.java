@@ -109,7 +109,7 @@ public final class RespLoop {
     }
 
     /** Milliseconds since an arbitrary zero, on a clock that never goes back. */
-    long nowMs() {
+    public long nowMs() {
         return System.nanoTime() / 1_000_000;
     }
 

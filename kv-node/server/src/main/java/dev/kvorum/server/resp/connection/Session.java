@@ -109,6 +109,11 @@ public final class Session {
         return transaction != null && transaction.isQueueing();
     }
 
+    /** Whether the connection has sent {@code WATCH} or {@code MULTI}, and has not ended that. */
+    boolean hasTransaction() {
+        return transaction != null;
+    }
+
     /** The transaction, which this call begins if there is none. */
     public Transaction transaction() {
         if (transaction == null) {

@@ -1,0 +1,56 @@
+package dev.kvorum.server.resp;
+
+import dev.kvorum.server.door.RespConnections;
+import dev.kvorum.server.resp.connection.RespLoop;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The RESP doors of all event loops, among which it divides an order to close connections. */
+public final class RespDoors implements RespConnections {
+
+    private final List<RespLoop> loops = new CopyOnWriteArrayList<>();
+    private Future<Report> closing = Future.succeededFuture(Report.NONE);
+
+    /** Adds a door that listens. May be called from any thread. */
+    public void add(RespDoor door) {
+        loops.add(door.loop());
+    }
+
+    @Override
+    public @Nullable Future<Report> close(Order order) {
+        if (!closing.isComplete()) {
+            return null;
+        }
+        List<RespLoop> all = List.copyOf(loops);
+        List<Future<GradualClose>> parts = all.stream()
+                .map(loop -> on(loop, () -> Future.succeededFuture(new GradualClose(loop, order))))
+                .toList();
+        closing = Future.all(parts).compose(counted -> run(all, counted.list(), order.percent()));
+        return closing;
+    }
+
+    /** Rounds the running sum, because with one connection on each loop any share would round up to all. */
+    private static Future<Report> run(List<RespLoop> loops, List<GradualClose> parts, int percent) {
+        List<Future<Report>> reports = new ArrayList<>();
+        int candidates = 0;
+        for (int i = 0; i < parts.size(); i++) {
+            GradualClose part = parts.get(i);
+            int before = Math.ceilDiv(candidates * percent, 100);
+            candidates += part.candidates();
+            int count = Math.ceilDiv(candidates * percent, 100) - before;
+            reports.add(on(loops.get(i), () -> part.run(count)));
+        }
+        return Future.all(reports).map(done -> done.<Report>list().stream().reduce(Report.NONE, Report::plus));
+    }
+
+    private static <T> Future<T> on(RespLoop loop, Supplier<Future<T>> work) {
+        Promise<T> done = Promise.promise();
+        loop.context().runOnContext(_ -> work.get().onComplete(done));
+        return done.future();
+    }
+}
