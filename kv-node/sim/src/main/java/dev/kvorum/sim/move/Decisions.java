@@ -61,7 +61,7 @@ final class Decisions {
         }
     }
 
-    private record Identity(List<View> views, ShardState shard, RingTarget target, long volumes) {}
+    private record Identity(List<View> views, ShardState shard, RingTarget target, long volumes, int featureLevel) {}
 
     final List<View> views;
     private final AuthorityState state;
@@ -154,7 +154,7 @@ final class Decisions {
     private Decisions apply(Command command) {
         long index = state.epoch();
         AuthorityState next = Rules.standard()
-                .apply(state, index, new Submission(new CommandId(0, index), index, 0, command))
+                .apply(state, index, new Submission(new CommandId(state.featureLevel(), index), index, 0, command))
                 .state();
         ShardState shard = next.shards().getFirst();
         View view = new View(shard.row(), shard.isSettled());
@@ -182,7 +182,7 @@ final class Decisions {
                 .mapToLong(node -> 1L + node.former().size())
                 .sum();
         var identity =
-                new Identity(told, next.shards().getFirst(), next.history().target(), volumes);
+                new Identity(told, next.shards().getFirst(), next.history().target(), volumes, next.featureLevel());
         return known.computeIfAbsent(identity, first -> new Decisions(next, told, known));
     }
 }
