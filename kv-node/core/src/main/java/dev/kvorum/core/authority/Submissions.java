@@ -131,7 +131,7 @@ final class Submissions {
 
     /**
      * Called when this node no longer leads. Sends the commands of other nodes back to them; they look for the new
-     * leader. Its own note of silent nodes is dropped: it would be outdated by the time that it reaches the next leader.
+     * leader. Its own note of silent nodes is dropped: it would be outdated when the next leader gets it.
      */
     void turnPeersAway(@Nullable NodeId leader) {
         waiting.values().removeIf(each -> {

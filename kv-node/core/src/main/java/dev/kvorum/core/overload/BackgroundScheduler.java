@@ -1,6 +1,6 @@
 package dev.kvorum.core.overload;
 
-import dev.kvorum.core.lane.Background;
+import dev.kvorum.core.turn.Background;
 import java.util.EnumMap;
 import java.util.EnumSet;
 
@@ -48,6 +48,7 @@ public final class BackgroundScheduler implements Background {
     private final EnumMap<Kind, RateLimit> limits = new EnumMap<>(Kind.class);
     private final EnumSet<Kind> working = EnumSet.noneOf(Kind.class);
     private final int minPerMille;
+    private boolean isRingChanging;
     private int kindsBefore;
     private int millicores = 1_000;
     private int sharePerMille = FULL_PER_MILLE;
@@ -92,12 +93,13 @@ public final class BackgroundScheduler implements Background {
         return restMs;
     }
 
-    /**
-     * Adjusts the share.
-     *
-     * @param isRingChanging whether shards wait to be moved, which counts as background work on all nodes
-     */
-    public void endWindow(long nowMs, Cpu cpu, boolean isRingChanging) {
+    /** Shards wait to be moved in this window. That counts as background work on all nodes. */
+    public void onRingChanging() {
+        isRingChanging = true;
+    }
+
+    /** Adjusts the share. */
+    public void endWindow(long nowMs, Cpu cpu) {
         millicores = cpu.millicores();
         boolean hasWork = isRingChanging || !working.isEmpty() || restsUntilMs > nowMs - WINDOW_MS;
         boolean isSaturated = ticks > 0 && (cpu.isThrottled() || lagMs >= (long) SATURATED_LAG_MS * ticks);
@@ -115,6 +117,7 @@ public final class BackgroundScheduler implements Background {
         }
         kindsBefore = working.size();
         working.clear();
+        isRingChanging = false;
         ticks = 0;
         lagMs = 0;
     }

@@ -1,6 +1,5 @@
 package dev.kvorum.core.repair;
 
-import dev.kvorum.core.lane.Background;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
@@ -14,6 +13,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.shard.LocalObjects;
+import dev.kvorum.core.turn.Background;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

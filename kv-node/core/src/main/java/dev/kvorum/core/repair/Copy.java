@@ -1,6 +1,5 @@
 package dev.kvorum.core.repair;
 
-import dev.kvorum.core.lane.Background;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
@@ -9,6 +8,7 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.turn.Background;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

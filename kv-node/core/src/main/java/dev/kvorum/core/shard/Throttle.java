@@ -1,11 +1,11 @@
 package dev.kvorum.core.shard;
 
-import dev.kvorum.core.lane.Background;
+import dev.kvorum.core.turn.Background;
 
 /**
  * Paces the background work of one lane, page by page. It keeps to the lane's part of the node's bytes per second, and
- * rests as the node's scheduler says. The scheduler is charged the time that a page took, which is longer when a disk, a
- * processor or the network is busy.
+ * rests as the node's scheduler says. The scheduler is charged the time that a page took, which is longer when a disk,
+ * a processor or the network is busy.
  */
 public final class Throttle {
 

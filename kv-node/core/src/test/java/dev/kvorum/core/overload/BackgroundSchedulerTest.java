@@ -5,8 +5,8 @@ import static dev.kvorum.core.overload.BackgroundScheduler.FULL_PER_MILLE;
 import static dev.kvorum.core.overload.BackgroundScheduler.WINDOW_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.lane.Background.Kind;
 import dev.kvorum.core.overload.BackgroundScheduler.Cpu;
+import dev.kvorum.core.turn.Background.Kind;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
@@ -101,6 +101,20 @@ class BackgroundSchedulerTest {
     }
 
     @Test
+    void aRingChangeRaisesTheShareOfANodeThatCopiesNothing() {
+        latency = used -> 3;
+        run(10);
+        for (int window = 0; window < 30; window++) {
+            scheduler.onClients(nowMs, new ClientMeter.Sample(100, 300, 0));
+            scheduler.onRingChanging();
+            nowMs += WINDOW_MS;
+            scheduler.endWindow(nowMs, cpu);
+        }
+
+        assertThat(scheduler.sharePerMille()).isEqualTo(FULL_PER_MILLE);
+    }
+
+    @Test
     void kindsDivideTheShare() {
         latency = used -> used <= 600 ? 5 : 50;
         run(10);
@@ -163,7 +177,7 @@ class BackgroundSchedulerTest {
                 long waitedMs = 100L * latency.applyAsInt(usedMs * 1_000 / WINDOW_MS);
                 scheduler.onClients(nowMs, new ClientMeter.Sample(100, waitedMs, lagMs));
             }
-            scheduler.endWindow(nowMs, cpu, false);
+            scheduler.endWindow(nowMs, cpu);
         }
         workedMs.replaceAll((kind, ms) -> ms / seconds);
         return workedMs;

@@ -2,7 +2,7 @@ package dev.kvorum.core.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.lane.Background;
+import dev.kvorum.core.turn.Background;
 import org.junit.jupiter.api.Test;
 
 class ThrottleTest {

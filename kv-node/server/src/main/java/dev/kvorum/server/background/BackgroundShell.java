@@ -1,9 +1,9 @@
 package dev.kvorum.server.background;
 
-import dev.kvorum.core.lane.Background;
 import dev.kvorum.core.overload.BackgroundScheduler;
 import dev.kvorum.core.overload.BackgroundScheduler.Cpu;
 import dev.kvorum.core.overload.ClientMeter;
+import dev.kvorum.core.turn.Background;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
@@ -46,7 +46,10 @@ public final class BackgroundShell implements Background {
     }
 
     private synchronized int endWindow(Cpu cpu, boolean isRingChanging) {
-        scheduler.endWindow(Clock.nowMs(), cpu, isRingChanging);
+        if (isRingChanging) {
+            scheduler.onRingChanging();
+        }
+        scheduler.endWindow(Clock.nowMs(), cpu);
         return scheduler.sharePerMille();
     }
 

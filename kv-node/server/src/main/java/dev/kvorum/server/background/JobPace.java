@@ -1,7 +1,7 @@
 package dev.kvorum.server.background;
 
-import dev.kvorum.core.lane.Background;
 import dev.kvorum.core.overload.RateLimit;
+import dev.kvorum.core.turn.Background;
 import dev.kvorum.server.thread.Clock;
 
 /** Holds the backups and other jobs of a node to their rate and to their share of the CPU. For their threads. */

@@ -1,10 +1,10 @@
 package dev.kvorum.server.stream;
 
-import dev.kvorum.core.lane.Background.Kind;
 import dev.kvorum.core.lane.StreamEffect.Pull;
 import dev.kvorum.core.lane.StreamInput.Cause;
 import dev.kvorum.core.overload.RateLimit;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.turn.Background.Kind;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.thread.Clock;
 import java.util.ArrayList;

@@ -102,6 +102,24 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     void begin() {
         tick();
+        if (number == 0) {
+            endWindowLater();
+        }
+    }
+
+    /** Simulated work takes no CPU time, so only latency and pauses lower the share of background work. */
+    private void endWindowLater() {
+        node.later(BackgroundScheduler.WINDOW_MS * 1_000L, () -> {
+            int before = background.sharePerMille();
+            if (node.decided().state().history().running() != null) {
+                background.onRingChanging();
+            }
+            background.endWindow(node.nowMs(), new BackgroundScheduler.Cpu(1_000, false));
+            if (background.sharePerMille() != before) {
+                node.authority().step(new AuthorityGroupInput.BackgroundShare(background.sharePerMille()));
+            }
+            endWindowLater();
+        });
     }
 
     private void tick() {

@@ -8,6 +8,7 @@ import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.overload.BackgroundScheduler;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.NodeId;
@@ -302,9 +303,9 @@ public final class Node implements Victim {
         place = Objects.requireNonNull(first.ring().node(authority().volume().node()));
         serving = true;
 
-        var background = new BackgroundShell(this);
+        var background = new BackgroundScheduler(BackgroundScheduler.DEFAULT_MIN_PER_MILLE);
         for (int number = 0; number < lanes.loops(); number++) {
-            loops.add(new Loop(this, number, lanes, this::machine, background.scheduler));
+            loops.add(new Loop(this, number, lanes, this::machine, background));
         }
         gossiper = new Gossiper(this, world, dice.splitSource());
         loops.forEach(Loop::begin);

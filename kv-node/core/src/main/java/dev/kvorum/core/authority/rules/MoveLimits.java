@@ -34,8 +34,8 @@ public record MoveLimits(long mostCopying, long bytesPerSecond) {
     }
 
     /**
-     * The limit that holds at this pace. Beside clients a change begins with one move a node, and doubles that with each
-     * round: the first moves run code that the JIT has not compiled yet, and cost several times as much as later ones.
+     * The limit that holds at this pace. Beside clients a change begins with one move a node, and doubles that with
+     * each round. The first moves run code that the JIT has not compiled yet, and cost much more than later ones.
      *
      * @param done how many moves of the change each source has finished, or each target if they are fewer
      */

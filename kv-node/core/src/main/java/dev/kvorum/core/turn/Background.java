@@ -1,4 +1,4 @@
-package dev.kvorum.core.lane;
+package dev.kvorum.core.turn;
 
 /** What background work asks the node's scheduler after each piece. May be called from the thread of any lane. */
 public interface Background {
