@@ -133,15 +133,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         var tls = new PeerTls(config.doors().keyring());
         this.links = new PeerLinks(new Addresses(vertx), tls, PeerLinks.SILENCE, loops);
         var news = new StreamNews(loops, lanes);
-        this.streams = new Streams(
-                links.streams(),
-                contexts.sockets(),
-                StreamLimits.of(
-                        config,
-                        background,
-                        slots -> Objects.requireNonNull(founded).lacksReplica(slots)),
-                () -> store().transfers(),
-                news);
+        var limits = StreamLimits.of(config, background, slots -> joined().lacksReplica(slots));
+        this.streams = new Streams(links.streams(), contexts.sockets(), limits, () -> store().transfers(), news);
         this.control = new ControlLoop(vertx, new Addresses(vertx), tls, this::tellLoops, this::onBug);
         this.contexts = contexts;
         this.processEnd = new ProcessEnd(vertx, this::store, halt);
@@ -284,13 +277,13 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         background.begin(
                 contexts.control(),
                 loops.size(),
-                () -> Objects.requireNonNull(founded).state().history().running() != null,
+                () -> joined().state().history().running() != null,
                 share -> ownCluster.tellAuthority(new AuthorityGroupInput.BackgroundShare(share)));
         if (store().tree().wasUnknown()) {
             tellLoops(new ReplicationInput.CheckAsked());
         }
         onFirstLoop(() -> {
-            CurrentRing latest = Objects.requireNonNull(founded);
+            CurrentRing latest = joined();
             links.begin(latest.ring(), greetings);
             streams.become(latest.streamsAtOnce());
         });
@@ -319,6 +312,10 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     public void fallSilent() {
         control.fallSilent();
         onFirstLoop(links::retire);
+    }
+
+    private CurrentRing joined() {
+        return Objects.requireNonNull(founded, "no ring yet");
     }
 
     NodeStorage store() {
@@ -468,7 +465,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public NodeId home(int shard) {
-        return outlooks.home(shard, Objects.requireNonNull(founded).ring());
+        return outlooks.home(shard, joined().ring());
     }
 
     @Override
@@ -554,9 +551,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     @Override
     public ShardLeaders leaders() {
         return (question, sink) -> {
-            int lane = lanes.of(Objects.requireNonNull(founded)
-                    .ring()
-                    .shardOf(question.slots().first()));
+            int lane = lanes.of(joined().ring().shardOf(question.slots().first()));
             loops.get(lanes.loopOf(lane)).askLeader(lane, question, sink);
         };
     }

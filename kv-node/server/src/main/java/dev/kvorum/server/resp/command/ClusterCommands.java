@@ -197,7 +197,7 @@ final class ClusterCommands {
 
     /** Tells the Java client the slot of each bucket with one slot, and under the empty name that of its own bucket. */
     private static String oneSlots(RespConnection connection, CurrentRing founded) {
-        User user = connection.visitor().user();
+        User user = connection.admission().visitor().user();
         CurrentRing.Bucket own = KeyCommands.bucketOf(connection, founded);
         StringBuilder lines = new StringBuilder();
         for (BucketSettings bucket : founded.buckets()) {

@@ -276,12 +276,12 @@ public final class Commands implements Interpreter {
     private static void requirePrincipal(Command command, RespConnection connection, Arguments arguments) {
         boolean isOpen = command.needs().alone() == Need.NOTHING;
         if (!connection.admission().isAdmitted()
-                && (!isOpen || connection.visitor().lacksTls())) {
+                && (!isOpen || connection.admission().visitor().lacksTls())) {
             throw new Refusal(connection.admission().refusal(command.name()));
         }
         if (isOpen && ConnectionCommands.isLogin(command, arguments)) {
             // If the login is malformed, the commands behind it must not run as the former principal.
-            connection.visitor().awaitPassword();
+            connection.admission().visitor().awaitPassword();
         }
     }
 

@@ -129,7 +129,7 @@ final class ConnectionCommands {
         if (arguments.count() > 2) {
             throw ACL.refusal(arguments);
         }
-        connection.reply(Reply.bulk(connection.userName()));
+        connection.reply(Reply.bulk(connection.admission().userName()));
     }
 
     void ping(RespConnection connection, Arguments arguments) {
@@ -160,7 +160,7 @@ final class ConnectionCommands {
     void reset(RespConnection connection, Arguments arguments) {
         connection.session().reset();
         connection.listening().reset();
-        connection.visitor().logOut();
+        connection.admission().visitor().logOut();
         connection.client().askVersion(2);
         connection.reply(out -> {
             connection.client().reset();
@@ -193,7 +193,8 @@ final class ConnectionCommands {
 
     private static String linesOfUser(RespConnection asking) {
         return asking.loop().connections().stream()
-                .filter(other -> other.userName().equals(asking.userName()))
+                .filter(other ->
+                        other.admission().userName().equals(asking.admission().userName()))
                 .map(RespConnection::clientLine)
                 .collect(Collectors.joining("\n", "", "\n"));
     }

@@ -91,7 +91,9 @@ final class KeyspaceCommands {
             throw new Refusal("ERR bad_request KV.ONCE takes a write that names its keys, or EXEC");
         }
         var writable = VisibleKeys.of(
-                keys.bucket(connection), Access.WRITE, connection.visitor().user());
+                keys.bucket(connection),
+                Access.WRITE,
+                connection.admission().visitor().user());
         if (connection.session().admit(writable.bucket(), KeyCommands.DELETE)) {
             var walk = new ClusterWalk(connection, node.clusterKeys(), writable);
             answerAlone(connection, () -> walk.clear().map(Reply.OK));
@@ -206,7 +208,8 @@ final class KeyspaceCommands {
     }
 
     private VisibleKeys visible(RespConnection connection) {
-        return VisibleKeys.of(keys.bucket(connection), connection.visitor().user());
+        return VisibleKeys.of(
+                keys.bucket(connection), connection.admission().visitor().user());
     }
 
     private static Future<Reply> chosen(ScanPages.Page page, ScanOptions options, ClusterWalk walk) {

@@ -19,7 +19,7 @@ final class Permissions {
 
     /** Throws a {@link Refusal} if a right is missing. An anonymous client that was admitted has all rights. */
     static void require(Need need, KeyPlaces keys, RespConnection connection, Arguments arguments) {
-        User user = connection.visitor().user();
+        User user = connection.admission().visitor().user();
         if (user == null) {
             return;
         }
@@ -45,15 +45,15 @@ final class Permissions {
 
     /** Refuses a bucket on which the user has no right, whether it exists or not. */
     static void requireAny(String bucket, String shown, RespConnection connection, Arguments arguments) {
-        User user = connection.visitor().user();
+        User user = connection.admission().visitor().user();
         if (user != null && !user.rights().hasAnyOn(bucket)) {
             throw forbidden(connection, arguments.word(0), bucket, "use " + shown);
         }
     }
 
     private static Refusal forbidden(RespConnection connection, String action, String bucket, String what) {
-        connection.visitor().audit(action, bucket, "forbidden");
-        return new Refusal("NOPERM forbidden user " + connection.userName() + " may not " + what);
+        connection.admission().visitor().audit(action, bucket, "forbidden");
+        return new Refusal("NOPERM forbidden user " + connection.admission().userName() + " may not " + what);
     }
 
     private static boolean allowsEach(

@@ -53,7 +53,8 @@ final class Prefixes {
             require(isExec || command.flags().contains("write"), "KV.ONCE id", "a write or EXEC", command);
             connection
                     .session()
-                    .use(options -> options.withId(connection.visitor().user(), id));
+                    .use(options ->
+                            options.withId(connection.admission().visitor().user(), id));
         }
         if (explain) {
             boolean hasKeys = command.hasKeys() && !command.name().equals("watch");

@@ -66,7 +66,7 @@ final class ScriptCommands {
 
     /** A command without keys passes the check of keys, but takes time in the bucket and changes its texts. */
     private static boolean hasAnyRight(RespConnection connection, CurrentRing.Bucket bucket, Access access) {
-        User user = connection.visitor().user();
+        User user = connection.admission().visitor().user();
         return user == null || !user.rights().prefixes(access, bucket.name()).isEmpty();
     }
 

@@ -95,13 +95,13 @@ final class ServerCommands {
 
     void slowlog(RespConnection connection, Arguments arguments) {
         SlowLog log = node.access().slowLog();
-        List<SlowLog.Entry> entries = log.of(connection.userName());
+        List<SlowLog.Entry> entries = log.of(connection.admission().userName());
         switch (arguments.word(1) + ' ' + (arguments.count() - 2)) {
             case "get 0" -> connection.reply(newest(entries, 10));
             case "get 1" -> connection.reply(newest(entries, arguments.number(2)));
             case "len 0" -> connection.reply(Reply.number(entries.size()));
             case "reset 0" -> {
-                log.reset(connection.userName());
+                log.reset(connection.admission().userName());
                 connection.reply(Reply.OK);
             }
             default -> throw SLOWLOG.refusal(arguments);
@@ -162,7 +162,8 @@ final class ServerCommands {
             return Future.succeededFuture("");
         }
         ByVisibleKeys<KeyspaceSize> sizes = connection.client().isAtEndpoint() ? ofCluster : ofNode;
-        return sizes.of(VisibleKeys.of(bucket, connection.visitor().user())).line();
+        return sizes.of(VisibleKeys.of(bucket, connection.admission().visitor().user()))
+                .line();
     }
 
     private void section(String section, RespConnection connection, StringBuilder text) {

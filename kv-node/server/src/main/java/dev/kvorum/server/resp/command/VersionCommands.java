@@ -91,7 +91,9 @@ final class VersionCommands {
             Permissions.require(Need.READ_AND_WRITE, KeyPlaces.ONE, connection, arguments);
         }
         Target target = target(connection, arguments, named);
-        connection.session().use(options -> options.withId(connection.visitor().user(), named.bytes("idem")));
+        connection
+                .session()
+                .use(options -> options.withId(connection.admission().visitor().user(), named.bytes("idem")));
         named.end((write instanceof Operation.Put ? "TYPE, TTL, NX, " : "") + "XX, IFMATCH, CONTEXT, IDEM, ");
         Shape shape = answer -> answer instanceof ClientReply.ConditionFailed unmet
                 ? Reply.error(ErrorLines.of(Target.problem(write, unmet)))
@@ -103,7 +105,7 @@ final class VersionCommands {
     private Target target(RespConnection connection, Arguments arguments, NamedOptions named) {
         CurrentRing.Bucket bucket = keys.bucket(connection);
         byte[] key = arguments.key(1);
-        User user = connection.visitor().user();
+        User user = connection.admission().visitor().user();
         Target target = new Target(bucket, key, user == null || user.rights().allows(Access.READ, bucket.name(), key));
         int factor = keys.founded().ring().factor();
         ContextToken context = target.parseContext(named.text("context"), "CONTEXT");

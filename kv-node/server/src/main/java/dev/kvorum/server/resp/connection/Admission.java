@@ -77,7 +77,7 @@ public final class Admission {
         return result == Verdict.ADMITTED;
     }
 
-    Visitor visitor() {
+    public Visitor visitor() {
         return visitor;
     }
 
@@ -103,7 +103,8 @@ public final class Admission {
         return !waiting;
     }
 
-    String userName() {
+    /** The name of the connection's user; {@code default} if it has none, as in Redis. */
+    public String userName() {
         User user = visitor.user();
         return user == null ? User.ANY_NAME : user.name();
     }

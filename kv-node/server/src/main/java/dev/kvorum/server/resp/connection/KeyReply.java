@@ -33,7 +33,7 @@ final class KeyReply implements ReplySink {
         this.asksValue = shape.showsValue();
         this.startNs = startNs;
         this.command = connection.client().command();
-        this.user = connection.userName();
+        this.user = connection.admission().userName();
         this.pending = connection.replyLater();
         if (asksValue) {
             connection.output().ask();

@@ -108,7 +108,7 @@ public final class ManyKeysReply extends PendingReply {
         this.values = new @Nullable Sibling[total == Total.VALUES ? keys.length : 0];
         this.startNs = connection.turnNs();
         this.command = connection.client().command();
-        this.user = connection.userName();
+        this.user = connection.admission().userName();
         this.holding = new Holding(connection.loop().budget().clients());
         for (int place = 0; place < keys.length; place++) {
             unbegunBytes += Gate.bytesOf(keys[place], operations[place]);

@@ -1,6 +1,5 @@
 package dev.kvorum.server.resp.connection;
 
-import dev.kvorum.server.access.Visitor;
 import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.resp.wire.EarlyArguments;
 import dev.kvorum.server.resp.wire.InputBuffer;
@@ -112,15 +111,6 @@ public final class RespConnection {
         return admission;
     }
 
-    public Visitor visitor() {
-        return admission.visitor();
-    }
-
-    /** The name of the connection's user; {@code default} if it has none, as in Redis. */
-    public String userName() {
-        return admission.userName();
-    }
-
     RespOutput output() {
         return output;
     }
@@ -131,7 +121,7 @@ public final class RespConnection {
     }
 
     public String clientLine() {
-        return client.line(userName(), session.describe(), loop.nowMs(), lastReadMs);
+        return client.line(admission.userName(), session.describe(), loop.nowMs(), lastReadMs);
     }
 
     /** Replies to the command that is being carried out. */

@@ -58,7 +58,7 @@ public final class Session {
 
     /** The bucket of the present command; null for an anonymous client in database 0. */
     public @Nullable String bucketName() {
-        User user = connection.visitor().user();
+        User user = connection.admission().visitor().user();
         return bucketName == null && user != null ? user.rights().defaultBucket() : bucketName;
     }
 
@@ -182,7 +182,7 @@ public final class Session {
             Arguments.checkKeyLength(name.length);
             keys.add(bucket.key(name));
         }
-        User user = connection.visitor().user();
+        User user = connection.admission().visitor().user();
         Grant grant = user == null
                 ? Grant.ALL
                 : new Grant(
@@ -198,7 +198,7 @@ public final class Session {
         if (!admit(bucket, step.operation())) {
             return;
         }
-        connection.visitor().chargeTokens(step.operation().weight() - 1);
+        connection.admission().visitor().chargeTokens(step.operation().weight() - 1);
         if (isQueueing()) {
             transaction().queue(bucket, List.of(step), answers -> Shape.ANSWER.of(answers.getFirst()));
         } else {
@@ -246,7 +246,7 @@ public final class Session {
 
     /** Submits a command on several keys that was {@linkplain #admit admitted}. The client gets one reply for all. */
     public void submitAll(CurrentRing.Bucket bucket, ManyKeysReply.Total total, byte[][] keys, Operation[] operations) {
-        connection.visitor().chargeTokens(keys.length - 1);
+        connection.admission().visitor().chargeTokens(keys.length - 1);
         if (isQueueing()) {
             transaction().queue(bucket, steps(bucket, keys, operations), total::of);
         } else if (!options.explain()) {

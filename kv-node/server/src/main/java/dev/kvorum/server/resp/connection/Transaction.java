@@ -92,7 +92,7 @@ public final class Transaction {
         Arrays.fill(reads, READ);
         watches = true;
         count(bucket, Session.steps(bucket, keys, reads));
-        connection.visitor().chargeTokens(keys.length - 1);
+        connection.admission().visitor().chargeTokens(keys.length - 1);
         ManyKeysReply pending = new ManyKeysReply(connection, bucket, ManyKeysReply.Total.OK, keys, reads);
         pending.watchFor(this);
         connection.submitAll(pending);
@@ -172,7 +172,7 @@ public final class Transaction {
         submitted = true;
         Manner manner = connection.session().manner();
         PendingReply.Later pending = connection.replyLater();
-        String user = connection.userName();
+        String user = connection.admission().userName();
         long startNs = connection.turnNs();
         RespOutput output = connection.output();
         steps.forEach(step -> output.ask());
@@ -226,7 +226,7 @@ public final class Transaction {
     }
 
     private @Nullable Rights presentRights() {
-        User user = connection.visitor().user();
+        User user = connection.admission().visitor().user();
         return user != null ? user.rights() : null;
     }
 

@@ -77,7 +77,7 @@ public final class BlockedCall {
         Words first = Objects.requireNonNull(spec.blocking()).alone(words, 0);
         // Refuses a move between two units before it waits.
         new Unit(bucket).add(connection.session().step(bucket, spec, first));
-        connection.visitor().chargeTokens(whole.operation().weight() - 1);
+        connection.admission().visitor().chargeTokens(whole.operation().weight() - 1);
         // In a quorum bucket, receipts with elements in them would use up the room that a key has for ids.
         RequestId series = bucket.isLed() ? new RequestId(IDS.nextLong(), IDS.nextLong(), 0, 0) : null;
         connection.listening().runAlone(() -> {
@@ -96,8 +96,14 @@ public final class BlockedCall {
         Answer answer = reason.equals("error")
                 ? Answer.error("UNBLOCKED client unblocked via CLIENT UNBLOCK")
                 : Answer.NIL_ARRAY;
-        connection.reply(
-                Reply.number(node.broker().unblock(arguments.number(2), connection.userName(), answer) ? 1 : 0));
+        connection.reply(Reply.number(
+                node.broker()
+                                .unblock(
+                                        arguments.number(2),
+                                        connection.admission().userName(),
+                                        answer)
+                        ? 1
+                        : 0));
     }
 
     /** Each try carries the user's present rights, which the home checks. */
@@ -128,11 +134,12 @@ public final class BlockedCall {
 
     /** Only a command that has found its keys empty needs room among the topics. */
     private void join() {
-        if (!memory.take(connection.userName(), command.topics().getFirst().bucket(), weightBytes)) {
+        if (!memory.take(
+                connection.admission().userName(), command.topics().getFirst().bucket(), weightBytes)) {
             throw new Refusal(Subscriber.NO_ROOM);
         }
         trying.release();
-        client.broker.onBlocked(client.id, connection.userName(), command.topics());
+        client.broker.onBlocked(client.id, connection.admission().userName(), command.topics());
     }
 
     int bucket() {

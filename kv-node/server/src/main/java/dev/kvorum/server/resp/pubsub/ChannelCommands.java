@@ -182,15 +182,16 @@ public final class ChannelCommands {
 
     private ChannelRights rights(RespConnection connection) {
         return new ChannelRights(
-                connection.visitor().user(), buckets.apply(connection).name());
+                connection.admission().visitor().user(),
+                buckets.apply(connection).name());
     }
 
     private void require(boolean isAllowed, RespConnection connection, Arguments arguments, String what) {
         if (!isAllowed) {
             String bucket = buckets.apply(connection).name();
-            connection.visitor().audit(arguments.word(0), bucket, "forbidden");
-            throw new Refusal(
-                    "NOPERM forbidden user " + connection.userName() + " may not " + what + " in bucket " + bucket);
+            connection.admission().visitor().audit(arguments.word(0), bucket, "forbidden");
+            throw new Refusal("NOPERM forbidden user " + connection.admission().userName() + " may not " + what
+                    + " in bucket " + bucket);
         }
     }
 }

@@ -69,7 +69,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         Set<Topic> own = ofKind(kind);
         List<Topic> fresh =
                 named.stream().distinct().filter(topic -> !own.contains(topic)).toList();
-        if (!memory.take(connection.userName(), named.getFirst().bucket(), weight(fresh))) {
+        if (!memory.take(connection.admission().userName(), named.getFirst().bucket(), weight(fresh))) {
             connection.listening().end(Reply.error(NO_ROOM));
             return;
         }
@@ -137,7 +137,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
             endOnce(deleted.get());
         } else if (!all().stream()
                 .allMatch(topic -> isAdmitted() && rights(topic).maySubscribe(topic))) {
-            connection.visitor().audit("subscribe", null, "forbidden");
+            connection.admission().visitor().audit("subscribe", null, "forbidden");
             connection.abort();
         }
     }
@@ -209,7 +209,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
     }
 
     boolean isAdmitted() {
-        return connection.visitor().verdict() == Verdict.ADMITTED;
+        return connection.admission().visitor().verdict() == Verdict.ADMITTED;
     }
 
     private void endOnce(String error) {
@@ -230,7 +230,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
                 .buckets()
                 .get(topic.bucket())
                 .name();
-        return new ChannelRights(connection.visitor().user(), bucket);
+        return new ChannelRights(connection.admission().visitor().user(), bucket);
     }
 
     private Set<Topic> ofKind(Topic.Kind kind) {
