@@ -1,33 +1,11 @@
 package dev.kvorum.server.door;
 
+import dev.kvorum.server.json.CommandJson.CloseOrder;
 import io.vertx.core.Future;
 import org.jspecify.annotations.Nullable;
 
 /** Lets an administrator close RESP connections, so that their clients reconnect to other nodes. */
 public interface RespConnections {
-
-    /**
-     * What to close.
-     *
-     * @param percent the share of the connections, leaving out those of cluster clients
-     * @param withinMs the time over which they are closed
-     * @param idleMs for how long a connection must have sent nothing
-     */
-    record Order(int percent, int withinMs, int idleMs) {
-        private static final int MAX_MS = 600_000;
-
-        public Order {
-            require("percent", percent, 1, 100);
-            require("withinMs", withinMs, 1, MAX_MS);
-            require("idleMs", idleMs, 0, MAX_MS);
-        }
-
-        private static void require(String name, int value, int min, int max) {
-            if (value < min || value > max) {
-                throw new IllegalArgumentException(name + " is " + value + "; use " + min + " to " + max);
-            }
-        }
-    }
 
     /**
      * What was done.
@@ -50,5 +28,5 @@ public interface RespConnections {
 
     /** Carries out the order; null while an earlier one runs. Called on the control loop. */
     @Nullable
-    Future<Report> close(Order order);
+    Future<Report> close(CloseOrder order);
 }

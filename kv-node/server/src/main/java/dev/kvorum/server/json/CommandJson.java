@@ -11,7 +11,6 @@ import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Checks;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.server.door.RespConnections;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -100,11 +99,34 @@ public final class CommandJson {
         return read(json, fields -> new Recover(fields.text("clusterId"), fields.number("generation")));
     }
 
+    /**
+     * The body of {@code POST /admin/v1/connections/close}: which RESP connections to close.
+     *
+     * @param percent the share of the connections, leaving out those of cluster clients
+     * @param withinMs the time over which they are closed
+     * @param idleMs for how long a connection must have sent nothing
+     */
+    public record CloseOrder(int percent, int withinMs, int idleMs) {
+        private static final int MAX_MS = 600_000;
+
+        public CloseOrder {
+            require("percent", percent, 1, 100);
+            require("withinMs", withinMs, 1, MAX_MS);
+            require("idleMs", idleMs, 0, MAX_MS);
+        }
+
+        private static void require(String name, int value, int min, int max) {
+            if (value < min || value > max) {
+                throw new IllegalArgumentException(name + " is " + value + "; use " + min + " to " + max);
+            }
+        }
+    }
+
     /** Reads {@code {"percent":50,"withinMs":10000,"idleMs":100}}, of which the times may be left out. */
-    public static RespConnections.Order closeOrder(byte[] json) {
+    public static CloseOrder closeOrder(byte[] json) {
         return read(
                 json,
-                fields -> new RespConnections.Order(
+                fields -> new CloseOrder(
                         fields.integer("percent"),
                         fields.has("withinMs") ? fields.integer("withinMs") : 10_000,
                         fields.has("idleMs") ? fields.integer("idleMs") : 100));

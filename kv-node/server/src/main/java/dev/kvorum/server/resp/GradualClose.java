@@ -1,7 +1,7 @@
 package dev.kvorum.server.resp;
 
-import dev.kvorum.server.door.RespConnections.Order;
 import dev.kvorum.server.door.RespConnections.Report;
+import dev.kvorum.server.json.CommandJson.CloseOrder;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.RespLoop;
 import io.vertx.core.Future;
@@ -19,7 +19,7 @@ public final class GradualClose {
     private static final int LOOK_MS = 50;
 
     private final RespLoop loop;
-    private final Order order;
+    private final CloseOrder order;
     private final int connections;
     private final int candidates;
     private final List<RespConnection> left = new ArrayList<>();
@@ -28,7 +28,7 @@ public final class GradualClose {
     private int wanted;
     private int closed;
 
-    public GradualClose(RespLoop loop, Order order) {
+    public GradualClose(RespLoop loop, CloseOrder order) {
         this.loop = loop;
         this.order = order;
         left.addAll(loop.connections());

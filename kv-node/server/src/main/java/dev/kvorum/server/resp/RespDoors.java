@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp;
 
 import dev.kvorum.server.door.RespConnections;
+import dev.kvorum.server.json.CommandJson.CloseOrder;
 import dev.kvorum.server.resp.connection.RespLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -22,7 +23,7 @@ public final class RespDoors implements RespConnections {
     }
 
     @Override
-    public @Nullable Future<Report> close(Order order) {
+    public @Nullable Future<Report> close(CloseOrder order) {
         if (!closing.isComplete()) {
             return null;
         }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.door.RawSocket;
-import dev.kvorum.server.door.RespConnections.Order;
 import dev.kvorum.server.door.RespConnections.Report;
+import dev.kvorum.server.json.CommandJson.CloseOrder;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ class GradualCloseIT extends RespTalk {
         }
         long beginNs = System.nanoTime();
 
-        assertThat(close(new Order(50, 500, 0))).isEqualTo(new Report(10, 0, 5, 0));
+        assertThat(close(new CloseOrder(50, 500, 0))).isEqualTo(new Report(10, 0, 5, 0));
 
         assertThat(System.nanoTime() - beginNs).isGreaterThan(390_000_000L);
         fixture.waitUntil("five are open", () -> door.loop().connections().size() == 5);
@@ -56,26 +56,26 @@ class GradualCloseIT extends RespTalk {
         fixture.run(fixture.requests::hold);
         client("PING\r\nGET k\r\n", "+PONG\r\n");
 
-        assertThat(close(new Order(100, 100, 0))).isEqualTo(new Report(7, 0, 1, 6));
+        assertThat(close(new CloseOrder(100, 100, 0))).isEqualTo(new Report(7, 0, 1, 6));
 
         assertThat(socket.readAll()).isEmpty();
         assertThat(watching.send("UNWATCH\r\n").readThrough("\r\n")).isEqualTo("+OK\r\n");
-        assertThat(close(new Order(100, 100, 0)).closed()).isEqualTo(1);
+        assertThat(close(new CloseOrder(100, 100, 0)).closed()).isEqualTo(1);
     }
 
     @Test
     void connectionThatWasUsedLatelyStays() {
-        assertThat(close(new Order(100, 1, 600_000))).isEqualTo(new Report(1, 0, 0, 1));
+        assertThat(close(new CloseOrder(100, 1, 600_000))).isEqualTo(new Report(1, 0, 0, 1));
         says("PING", "+PONG\r\n");
     }
 
     @Test
     void oneOrderRunsAtATime() {
         fixture.run(() -> {
-            Future<Report> first = doors.close(new Order(100, 600_000, 600_000));
+            Future<Report> first = doors.close(new CloseOrder(100, 600_000, 600_000));
             assertThat(first).isNotNull();
         });
-        assertThat(fixture.on(() -> Future.succeededFuture(doors.close(new Order(1, 1, 0)) == null)))
+        assertThat(fixture.on(() -> Future.succeededFuture(doors.close(new CloseOrder(1, 1, 0)) == null)))
                 .isTrue();
     }
 
@@ -86,7 +86,7 @@ class GradualCloseIT extends RespTalk {
         return client;
     }
 
-    private Report close(Order order) {
+    private Report close(CloseOrder order) {
         return fixture.on(() -> Objects.requireNonNull(doors.close(order)));
     }
 }
