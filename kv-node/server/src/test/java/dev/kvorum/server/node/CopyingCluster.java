@@ -77,8 +77,13 @@ final class CopyingCluster implements AutoCloseable {
     CopyingCluster(Path directory, Reason reason, int bytesPerSecond) throws Exception {
         this.reason = reason;
         target = reason.target;
-        var settings =
-                new HashMap<>(Map.of("KVORUM_HINT_BYTES", "0", "KVORUM_REPAIR_BYTES_PER_SECOND", "" + bytesPerSecond));
+        var settings = new HashMap<>(Map.of(
+                "KVORUM_HINT_BYTES",
+                "0",
+                "KVORUM_MIN_BACKGROUND_PERCENT",
+                "100",
+                "KVORUM_REPAIR_BYTES_PER_SECOND",
+                "" + bytesPerSecond));
         settings.putAll(new KeysDirectory(directory.resolve("keys")).write(1, 1).variables("boringssl"));
         nodes = new LoopbackNodes(directory, settings);
         admin = new Administrator(nodes);
