@@ -18,7 +18,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -153,8 +155,28 @@ class WholeBucketIT {
         });
         assertThat(ask(0, "redis", login, "FLUSHDB", "KEYS *")).startsWith("+OK", "+OK", "*11");
         assertThat(ask(0, "default", "SET stays 1")).containsExactly("+OK");
-        assertThat(ask(1, "redis", "DBSIZE", "FLUSHALL", "DBSIZE")).containsExactly(":1089", "+OK", ":0");
+        assertThat(ask(1, "redis", "DBSIZE")).containsExactly(":1089");
+        flushesAtOnceDeleteEachKeyOnce(1_089);
         assertThat(ask(2, "default", "KEYS *")).containsExactly("*1", "stays");
+    }
+
+    private void flushesAtOnceDeleteEachKeyOnce(int keys) {
+        long before = deletions(1);
+        List<CompletableFuture<List<String>>> flushes = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> ask(1, "redis", "FLUSHALL", "DBSIZE"), Thread::startVirtualThread))
+                .limit(4)
+                .toList();
+        assertThat(flushes).map(CompletableFuture::join).containsOnly(List.of("+OK", ":0"));
+        assertThat(deletions(1) - before).isEqualTo(keys);
+    }
+
+    private long deletions(int node) {
+        return admin.send(node, "GET", ":9600/metrics", "")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith("kvorum_requests_total{protocol=\"resp\",operation=\"delete\""))
+                .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
     }
 
     /** Sends the commands at once. Returns the lines of the replies, without the lengths of strings. */

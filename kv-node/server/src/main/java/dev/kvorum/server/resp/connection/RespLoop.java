@@ -38,7 +38,7 @@ public final class RespLoop {
     private final RequestMeter meter;
     private final InputBuffer.Shared shared = new InputBuffer.Shared();
     private final Set<RespConnection> connections = new LinkedHashSet<>();
-    private final Set<Object> walks = new LinkedHashSet<>();
+    private final Walks walks = new Walks(this);
     private List<RespConnection> toFlush = new ArrayList<>();
     private List<RespConnection> flushing = new ArrayList<>();
     private @Nullable Context context;
@@ -99,8 +99,7 @@ public final class RespLoop {
         return shared;
     }
 
-    /** The commands that are walking over a whole bucket, the oldest first. */
-    public Set<Object> walks() {
+    public Walks walks() {
         return walks;
     }
 

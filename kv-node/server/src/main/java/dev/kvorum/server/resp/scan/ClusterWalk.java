@@ -16,9 +16,9 @@ import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.RecheckShell;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.connection.Walks.Walk;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
-import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.value.Options;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -29,7 +29,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -47,7 +46,6 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
 
     private static final int NAME_OVERHEAD_BYTES = 32;
     private static final int DELETIONS_AT_ONCE = 128;
-    private static final int MAX_LONG_WALKS = 4;
     private static final ScanPosition START = ScanPosition.before(0);
 
     @Override
@@ -138,13 +136,20 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
                         : Future.succeededFuture(new Found(keys, List.of(), reached)));
     }
 
-    /** Deletes the keys page by page. After a failure, some of them may be gone. */
+    /**
+     * Deletes the keys page by page. After a failure, some of them may be gone. Commands for the same keys take turns,
+     * because side by side each would delete every key again.
+     */
     public Future<Void> clear() {
         var begun = new AtomicLong();
-        return each(START, visible.commonPrefix(), found -> {
-                    begun.addAndGet(found.keys().size());
-                    return delete(found.keys()).map(true);
-                })
+        Function<Found, Future<Boolean>> deleting = found -> {
+            begun.addAndGet(found.keys().size());
+            return delete(found.keys()).map(true);
+        };
+        return connection
+                .loop()
+                .walks()
+                .runInTurn(visible, walk -> each(walk, START, visible.commonPrefix(), deleting))
                 // BUSY would promise that nothing was applied.
                 .recover(failure -> Future.failedFuture(
                         begun.get() > 0 && failure instanceof Refusal refusal
@@ -175,30 +180,20 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
                         : Future.succeededFuture());
     }
 
-    /**
-     * Gives {@code goesOn} one page after another, until it says false or the keys end. Returns how far it came. Walks
-     * slow each other down, so only a loop's oldest may outlast the request timeout, and in a crowd only one.
-     */
+    /** Gives {@code goesOn} one page after another, until it says false or the keys end. Returns how far it came. */
     private Future<ScanPosition> each(ScanPosition from, byte[] prefix, Function<Found, Future<Boolean>> goesOn) {
-        Set<Object> walks = connection.loop().walks();
-        Object walk = new Object();
-        walks.add(walk);
-        long longFromMs = Clock.nowMs() + connection.loop().config().requestTimeoutMs();
-        var maxLong = new AtomicInteger(MAX_LONG_WALKS);
+        return connection.loop().walks().run(walk -> each(walk, from, prefix, goesOn));
+    }
+
+    private Future<ScanPosition> each(
+            Walk walk, ScanPosition from, byte[] prefix, Function<Found, Future<Boolean>> goesOn) {
         Promise<ScanPosition> ended = Promise.promise();
-        Function<Found, Future<Boolean>> limited = found -> {
-            if (walks.size() > 2 * MAX_LONG_WALKS) {
-                maxLong.set(1);
-            }
-            boolean mayGoOn = found.reached().isEnd()
-                    || Clock.nowMs() < longFromMs
-                    || walks.stream().limit(maxLong.get()).anyMatch(walk::equals);
-            return mayGoOn
-                    ? goesOn.apply(found)
-                    : Future.failedFuture(new Refusal("BUSY overloaded other commands walk over whole buckets"));
-        };
+        Function<Found, Future<Boolean>> limited =
+                found -> walk.mayGoOn() || found.reached().isEnd()
+                        ? goesOn.apply(found)
+                        : Future.failedFuture(new Refusal("BUSY overloaded other commands walk over whole buckets"));
         walkOn(from, prefix, limited, ended);
-        return ended.future().andThen(_ -> walks.remove(walk));
+        return ended.future();
     }
 
     /** One promise serves all pages, because a chain of futures would grow with the bucket. */
