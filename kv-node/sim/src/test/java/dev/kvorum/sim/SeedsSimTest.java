@@ -66,6 +66,7 @@ class SeedsSimTest {
             BACKUP, 19803, the judge wanted a write synced that had asked for the durability os
             SCALE, 45000075, the ring was changed before a home had begun to follow the log
             SCALE, 45000333, the same
+            SCALE, 668, a write was repeated at a former leader that had left the shard
             RING, 35100356, a home that had resigned sent an increment again under a newer epoch
             PARTITION, 270, two homes that both reached a third node gave one number to two increments
             PARTITION, 483, the same

@@ -174,7 +174,7 @@ final class Forwards {
             return;
         }
         tickets.onTerm(write, verdict.term());
-        if (!isLate && from.equals(write.target) && here.view().isLive(from)) {
+        if (!isLate && from.equals(write.target) && mayBeHome(from, write.shard)) {
             operations.remove(write.id);
             begin(write.redirected(here.nextId(), new Way(from, write.redirections, Detour.NONE)));
         } else {
@@ -230,14 +230,16 @@ final class Forwards {
             return;
         }
         here.trace(Event.FORWARDED_AGAIN, forward.shard);
-        boolean isReached = here.view().isLive(home)
-                && here.table().row(forward.shard).complete().contains(home);
         int redirections = forward.redirections + 1;
         begin(forward.redirected(
                 here.nextId(),
-                isReached
+                mayBeHome(home, forward.shard)
                         ? new Way(home, redirections, Detour.NONE)
                         : new Way(forward.target, redirections, Detour.ALLOWED)));
+    }
+
+    private boolean mayBeHome(NodeId node, int shard) {
+        return here.view().isLive(node) && here.table().row(shard).complete().contains(node);
     }
 
     /**
