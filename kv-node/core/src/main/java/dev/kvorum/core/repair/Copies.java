@@ -116,9 +116,7 @@ final class Copies {
      */
     void start() {
         List<Integer> busiest = missing.isEmpty() ? List.of() : here.table().busiest();
-        if (!busiest.isEmpty()) {
-            start(busiest, copy -> copy.kind() == Background.Kind.REBUILD);
-        }
+        start(busiest, copy -> copy.kind() == Background.Kind.REBUILD);
         start(busiest, copy -> true);
     }
 
