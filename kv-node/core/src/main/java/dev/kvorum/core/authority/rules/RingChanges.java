@@ -149,7 +149,9 @@ final class RingChanges {
     /** A report about an earlier change is ignored. One that comes out of order is corrected by its node. */
     static Answer pace(Draft draft, Command.PaceMoves report) {
         RingChange running = draft.history.running();
-        if (running != null && running.id().equals(report.change()) && draft.nodes.containsKey(report.node())) {
+        boolean isCurrent = draft.nodes.containsKey(report.node())
+                && draft.node(report.node()).isCurrent();
+        if (running != null && running.id().equals(report.change()) && isCurrent) {
             draft.history = draft.history.paced(report.node(), report.pace());
         }
         return draft.done();

@@ -86,6 +86,7 @@ final class Shards {
             return otherVolume(node, volume);
         }
         draft.put(node.with(NodeState.LOST));
+        draft.history = draft.history.withoutPaces(List.of(id));
         draft.removeVoter(id);
         for (ShardState shard : draft.shardsOf(id)) {
             ShardState without = withIncomplete(draft, shard, id);
@@ -175,6 +176,7 @@ final class Shards {
                     "node " + node.node().name() + " votes in the authority; ask again when another was chosen");
         }
         draft.put(node.with(NodeState.RETIRED));
+        draft.history = draft.history.withoutPaces(List.of(id));
         draft.nextEpoch();
         return draft.done();
     }

@@ -71,11 +71,15 @@ public record RingHistory(
         return new RingHistory(changes, target, splits, next, silent);
     }
 
-    /** Forgets the paces of these nodes, which would slow the others down until they are back. */
-    public RingHistory withSilent(List<NodeId> nodes) {
+    /** For nodes that cannot report, whose last pace would slow the others down until they are back. */
+    public RingHistory withoutPaces(List<NodeId> nodes) {
         TreeMap<NodeId, MovePace> heard = new TreeMap<>(paces);
         nodes.forEach(heard::remove);
-        return new RingHistory(changes, target, splits, heard, nodes);
+        return new RingHistory(changes, target, splits, heard, silent);
+    }
+
+    public RingHistory withSilent(List<NodeId> nodes) {
+        return new RingHistory(changes, target, splits, paces, nodes).withoutPaces(nodes);
     }
 
     /** The nodes whose clients slow the running ring change down. */

@@ -172,6 +172,19 @@ class SilentNodeMovesTest {
         assertThat(cluster.state.history().yielding()).containsExactly(id(0));
     }
 
+    @Test
+    void neitherDoesANodeThatIsLost() {
+        change(0, 1, 2, 3, 4);
+        var slow = new Command.PaceMoves(
+                cluster.state.history().changes().getLast().id(), MovePace.SIXTH, id(SILENT));
+        must(slow);
+        must(new Command.DeclareLost(id(SILENT), volume(102), Cause.PERSON));
+        assertThat(cluster.state.history().yielding()).isEmpty();
+
+        must(slow);
+        assertThat(cluster.state.history().yielding()).isEmpty();
+    }
+
     private void noteSilent(int... nodes) {
         must(new Command.NoteSilent(ids(nodes)));
     }
