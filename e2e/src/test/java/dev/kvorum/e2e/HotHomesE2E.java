@@ -36,7 +36,7 @@ class HotHomesE2E {
                 RespClient client = new RespClient(nodes.getFirst().address(), Duration.ofSeconds(30))) {
             Node hot = nodes.getLast();
             String hotId = admin.look(hot, "/admin/v1/node").required("id").asText();
-            Map<Integer, String> tags = tagsWithHome(hot, admin, client);
+            Map<Integer, String> tags = tagsWithHome(hot, hotId, admin, client);
             List<String> keys = tags.values().stream()
                     .flatMap(tag -> IntStream.range(0, KEYS_PER_SHARD).mapToObj(i -> tag + i))
                     .toList();
@@ -72,9 +72,10 @@ class HotHomesE2E {
     }
 
     /** A hash tag for each of the hot shards, by shard. The node's counts tell to which shard a write has gone. */
-    private static Map<Integer, String> tagsWithHome(Node node, AdminClient admin, RespClient client)
+    private static Map<Integer, String> tagsWithHome(Node node, String id, AdminClient admin, RespClient client)
             throws IOException {
         Map<Integer, String> tags = new HashMap<>();
+        JsonNode table = table(admin, node);
         for (int i = 0; tags.size() < HOT_SHARDS; i++) {
             assertThat(i)
                     .as("writes until the node was the home of enough shards")
@@ -83,7 +84,10 @@ class HotHomesE2E {
             JsonNode before = homeRequests(admin, node);
             client.call("SET", tag, "");
             homeRequests(admin, node).forEachEntry((shard, count) -> {
-                if (count.asLong() > before.path(shard).asLong()) {
+                // The node may stand in for another that is still warming up.
+                boolean isPreferred =
+                        preferredHome(table, Integer.parseInt(shard)).equals(id);
+                if (isPreferred && count.asLong() > before.path(shard).asLong()) {
                     tags.putIfAbsent(Integer.valueOf(shard), tag);
                 }
             });

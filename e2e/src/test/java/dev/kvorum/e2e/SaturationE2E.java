@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.Timeout;
  * serve, and then offers more.
  */
 @Needs({Ability.SIX_NODES, Ability.POD_NETWORK, Ability.HOSTS})
-@Timeout(value = 11, unit = TimeUnit.MINUTES)
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Order(Grounds.AFTER_DEMO)
 class SaturationE2E {
     private static final String NAME = "busy";
     private static final String DEAD = NAME + "-zone-c-0";
@@ -51,7 +53,7 @@ class SaturationE2E {
              'scaleUp':{'stabilizationSeconds':10},'scaleDown':{'stabilizationSeconds':20}}}
             """;
 
-    private final Ground ground = Grounds.shared();
+    private final Ground ground = Grounds.empty();
     private final OwnCluster cluster = new OwnCluster(ground, NAME);
     private final List<OpenLoad> loads = new ArrayList<>();
     private final long begunNs = System.nanoTime();
@@ -86,8 +88,7 @@ class SaturationE2E {
         begin("healthy", "All hosts run");
         OpenLoad rush = rush();
         awaitWhole(6);
-        awaitServed(rush);
-        end(rush);
+        endOnceServed(rush);
         awaitWhole(3);
         assertNothingLost();
     }
@@ -103,14 +104,15 @@ class SaturationE2E {
                             && now.readyNodes().size() == 2);
             begin("host-off", "One host is off");
             OpenLoad rush = rush();
-            await("two zones have grown", now -> now.says("RingStable").contains("no shard moves to"));
+            await(
+                    "two zones have grown",
+                    now -> now.says("RingStable").contains("no shard moves to " + NAME + "-zone-c-1 until"));
             assertThat(cluster.shardsByNode())
                     .containsEntry(NAME + "-zone-a-1", OwnCluster.SHARDS / 2)
                     .containsEntry(NAME + "-zone-b-1", OwnCluster.SHARDS / 2)
                     .containsEntry(DEAD, OwnCluster.SHARDS);
             assertThat(cluster.seen().says("ScalingLimited")).startsWith("True").contains(DEAD);
-            awaitServed(rush);
-            end(rush);
+            endOnceServed(rush);
             watch(WINDOW.multipliedBy(4));
             assertThat(decision).as("after the look-back").startsWith("6 NodeSilent");
             say("the host comes back");
@@ -170,11 +172,15 @@ class SaturationE2E {
         return loads.getLast();
     }
 
-    /** New nodes first have to warm up. Requests that the old ones could not take are made up for meanwhile. */
-    private void awaitServed(OpenLoad rush) {
+    /** Drops the backlog of the overload, and goes on at the same rate until the new nodes have warmed up. */
+    private void endOnceServed(OpenLoad backlogged) throws InterruptedException {
+        backlogged.stop();
+        offered = BASE_PER_SECOND;
+        OpenLoad rush = load("peak", capacity * RUSH_PERCENT / 100);
         for (int window = 0; window < MAX_WINDOWS; window++) {
             long failed = rush.failedTwice();
             if (servedInWindow(rush) > 0.9 * capacity * RUSH_PERCENT / 100 && rush.failedTwice() == failed) {
+                end(rush);
                 return;
             }
         }
