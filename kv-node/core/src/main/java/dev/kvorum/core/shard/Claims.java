@@ -103,8 +103,12 @@ public final class Claims {
         }
         open.remove(claim.shard);
         backing.onStopped(here.self, claim.shard);
+        resign(claim, claim.shard);
+    }
+
+    private void resign(Claim claim, int shard) {
         for (NodeId replica : claim.asked()) {
-            here.send(replica, new Yielded(claim.id, claim.shard));
+            here.send(replica, new Yielded(claim.id, shard));
         }
     }
 
@@ -291,11 +295,28 @@ public final class Claims {
 
     /**
      * Called after shards were split. The home of each half must ask the replicas anew to back it. Until it has,
-     * replicas keep backing the parent shard's home for both halves.
+     * replicas keep backing the parent shard's home for both halves. So a former home resigns from the new halves too:
+     * a replica that split before the first resignation arrived would otherwise wait for it in vain.
      */
     public void onSplit(int formerShards) {
         here.homes.endAllTenures();
         backing.onSplit(formerShards);
+        for (int shard = lane.number(); shard < here.ring().shards(); shard += lane.lanes()) {
+            if (shard >= formerShards && !here.homes.isSelf(shard)) {
+                resignFromHalf(shard, formerShards);
+            }
+        }
+    }
+
+    private void resignFromHalf(int half, int formerShards) {
+        Claim whole = null;
+        for (int shards = formerShards; whole == null && shards > 0; shards /= 2) {
+            whole = here.homes.claim(half % shards);
+        }
+        if (whole != null && !here.homes.isSelf(whole.shard)) {
+            claimOrStop(whole.shard);
+            resign(whole, half);
+        }
     }
 
     private void stopWithoutMajority(Claim claim) {
