@@ -18,11 +18,15 @@ import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.shard.Claims;
 import dev.kvorum.core.shard.Links;
 import dev.kvorum.core.shard.WarmUp;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -130,6 +134,20 @@ class ClaimsTest {
     }
 
     // ---- the home
+
+    @Test
+    void formerHomeResignsFromTheNewHalvesOfItsShard() {
+        leaveTheHomeToNode1();
+        Ring whole = OneOfThree.ring(1);
+        List<ShardEntry> halves = IntStream.range(0, 4)
+                .mapToObj(shard -> new ShardEntry(shard, 2, whole.entry(0).replicas()))
+                .toList();
+        node.step(new ReplicationInput.RingChanged(Ring.at("c", 2, 3, whole.nodes(), halves), node.buckets));
+        assertThat(node.sent(Yielded.class))
+                .filteredOn(sent -> sent.to().equals(id(2)))
+                .extracting(sent -> sent.message().shard())
+                .containsExactly(1, 2, 3);
+    }
 
     @Test
     void incrementIsNotAcknowledgedByAReplicaThatBacksAnotherHome() {
