@@ -302,20 +302,12 @@ public final class Claims {
         here.homes.endAllTenures();
         backing.onSplit(formerShards);
         for (int shard = lane.number(); shard < here.ring().shards(); shard += lane.lanes()) {
-            if (shard >= formerShards && !here.homes.isSelf(shard)) {
-                resignFromHalf(shard, formerShards);
+            Claim inherited = here.homes.claim(shard);
+            if (shard >= formerShards && inherited != null && !here.homes.isSelf(shard)) {
+                // This must precede the next claim to the other half, which stopping the inherited one would close.
+                claimOrStop(shard);
+                resign(inherited, shard);
             }
-        }
-    }
-
-    private void resignFromHalf(int half, int formerShards) {
-        Claim whole = null;
-        for (int shards = formerShards; whole == null && shards > 0; shards /= 2) {
-            whole = here.homes.claim(half % shards);
-        }
-        if (whole != null && !here.homes.isSelf(whole.shard)) {
-            claimOrStop(whole.shard);
-            resign(whole, half);
         }
     }
 

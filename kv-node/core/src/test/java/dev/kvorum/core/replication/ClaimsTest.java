@@ -18,6 +18,7 @@ import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.shard.Claims;
@@ -138,15 +139,36 @@ class ClaimsTest {
     @Test
     void formerHomeResignsFromTheNewHalvesOfItsShard() {
         leaveTheHomeToNode1();
-        Ring whole = OneOfThree.ring(1);
-        List<ShardEntry> halves = IntStream.range(0, 4)
-                .mapToObj(shard -> new ShardEntry(shard, 2, whole.entry(0).replicas()))
-                .toList();
-        node.step(new ReplicationInput.RingChanged(Ring.at("c", 2, 3, whole.nodes(), halves), node.buckets));
+        splitInto(4, OneOfThree.ring(1).entry(0).replicas());
         assertThat(node.sent(Yielded.class))
                 .filteredOn(sent -> sent.to().equals(id(2)))
                 .extracting(sent -> sent.message().shard())
                 .containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void homeThatKeepsOneHalfAsksToBeBackedThereAndResignsFromTheOther() {
+        node.peers = Pace.STEADY;
+        node.run(WarmUp.SHORTEST_MS);
+        node.effects.clear();
+        node.yielding = false;
+        splitInto(2, List.of(id(1), id(2), id(0)));
+        assertThat(node.sent(Yield.class))
+                .extracting(sent -> sent.message().shard())
+                .containsExactly(0, 0);
+        assertThat(node.sent(Yielded.class))
+                .extracting(sent -> sent.message().shard())
+                .contains(1);
+    }
+
+    /** Shard 0 keeps its replicas, and the new shards get these. */
+    private void splitInto(int shards, List<NodeId> replicas) {
+        Ring whole = OneOfThree.ring(1);
+        List<ShardEntry> halves = IntStream.range(0, shards)
+                .mapToObj(shard ->
+                        new ShardEntry(shard, 2, shard == 0 ? whole.entry(0).replicas() : replicas))
+                .toList();
+        node.step(new ReplicationInput.RingChanged(Ring.at("c", 2, 3, whole.nodes(), halves), node.buckets));
     }
 
     @Test
