@@ -32,7 +32,7 @@ public final class Walks {
 
     private final RespLoop loop;
     private final Set<Walk> oldestFirst = new LinkedHashSet<>();
-    private final Map<Object, Future<?>> lastOfKind = new HashMap<>();
+    private final Map<Object, Future<Void>> running = new HashMap<>();
 
     Walks(RespLoop loop) {
         this.loop = loop;
@@ -44,17 +44,25 @@ public final class Walks {
         return command.apply(walk).andThen(_ -> oldestFirst.remove(walk));
     }
 
-    /** Begins when the last command of an equal kind has ended, or when the request timeout has passed. */
-    public <T> Future<T> runInTurn(Object kind, Function<Walk, Future<T>> command) {
-        Promise<Void> turn = Promise.promise();
-        Future<T> ended = run(walk -> turn.future().compose(_ -> command.apply(walk)));
-        Future<?> earlier = lastOfKind.put(kind, ended);
+    /**
+     * Runs one command of a kind at a time. Those that arrive meanwhile share the next run, which begins after all of
+     * them were sent. If that fails, perhaps only because its connection has closed, each runs by itself.
+     */
+    public Future<Void> runShared(Object kind, Function<Walk, Future<Void>> command) {
+        Future<Void> earlier = running.get(kind);
         if (earlier == null) {
-            turn.complete();
-        } else {
-            earlier.onComplete(_ -> loop.onLoop(turn::tryComplete).run());
-            loop.after(loop.config().requestTimeoutMs(), turn::tryComplete);
+            return begin(kind, command);
         }
-        return ended.andThen(_ -> lastOfKind.remove(kind, ended));
+        return earlier.transform(_ -> {
+            Future<Void> next = running.get(kind);
+            return next == null ? begin(kind, command) : next.recover(_ -> run(command));
+        });
+    }
+
+    private Future<Void> begin(Object kind, Function<Walk, Future<Void>> command) {
+        Promise<Void> ended = Promise.promise();
+        running.put(kind, ended.future());
+        run(command).andThen(_ -> running.remove(kind)).onComplete(ended);
+        return ended.future();
     }
 }

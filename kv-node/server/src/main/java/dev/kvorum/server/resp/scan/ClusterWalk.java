@@ -137,7 +137,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
     }
 
     /**
-     * Deletes the keys page by page. After a failure, some of them may be gone. Commands for the same keys take turns,
+     * Deletes the keys page by page. After a failure, some of them may be gone. Commands for the same keys share walks,
      * because side by side each would delete every key again.
      */
     public Future<Void> clear() {
@@ -149,13 +149,15 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
         return connection
                 .loop()
                 .walks()
-                .runInTurn(visible, walk -> each(walk, START, visible.commonPrefix(), deleting))
+                .runShared(
+                        List.of(visible, connection.session().options().chosen()),
+                        walk -> each(walk, START, visible.commonPrefix(), deleting)
+                                .mapEmpty())
                 // BUSY would promise that nothing was applied.
                 .recover(failure -> Future.failedFuture(
                         begun.get() > 0 && failure instanceof Refusal refusal
                                 ? new Refusal(refusal.line().replaceFirst("^BUSY ", "ERR "))
-                                : failure))
-                .mapEmpty();
+                                : failure));
     }
 
     private Future<Void> delete(List<Key> keys) {
