@@ -60,6 +60,8 @@ class SeedsSimTest {
             BACKUP, 18224, the same while five became three
             SWARM, 8205, a learner was promoted just after it and a voter without shards had given up their volumes
             SWARM, 8738, a full replica freed an expired value of a shard that had stopped after a possible loss
+            SWARM, 3069, a roll call left out a replica whose registration the caller had not seen yet
+            SWARM, 16797, the same
             SWARM, 37017275, the judge missed a state that a later request of the same round had replaced
             SWARM, 37017387, a node that had missed the new volume of the leader rejected it for good
             BACKUP, 13929, the judge missed that a watcher may catch up with a state that its round replaces

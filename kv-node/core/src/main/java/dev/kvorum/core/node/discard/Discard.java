@@ -141,6 +141,9 @@ public final class Discard implements Machine<DiscardInput, DiscardEffect> {
                 begun.awaited().add(voter);
                 Ask ask = Ask.rollCall(begun.id(), row.epoch(), now.ring().firstSlot(row.shard()));
                 out.accept(new DiscardEffect.Send(voter, ask));
+            } else if (!others().hasRegistered(voter)) {
+                // Its build is unknown, so it can neither be asked nor be excused as too old to answer.
+                begun.awaited().add(voter);
             }
         });
         discardIfConfirmed(nowMs, begun, out);

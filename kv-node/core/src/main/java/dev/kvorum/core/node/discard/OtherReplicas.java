@@ -75,6 +75,11 @@ public record OtherReplicas(AuthorityState state, NodeId self, VolumeId volume) 
         return fellows;
     }
 
+    boolean hasRegistered(NodeId node) {
+        NodeEntry entry = state.node(node);
+        return entry != null && entry.registered() != null;
+    }
+
     /** A state from before this volume began may not show that the other replicas have lost theirs. */
     private boolean knowsVolume() {
         NodeEntry entry = state.node(self);
