@@ -10,6 +10,7 @@ import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Acceptance;
 import dev.kvorum.server.net.Tls;
+import dev.kvorum.server.resp.order.Walks;
 import dev.kvorum.server.resp.wire.InputBuffer;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -38,7 +39,7 @@ public final class RespLoop {
     private final RequestMeter meter;
     private final InputBuffer.Shared shared = new InputBuffer.Shared();
     private final Set<RespConnection> connections = new LinkedHashSet<>();
-    private final Walks walks = new Walks(this);
+    private final Walks walks = new Walks(() -> config().requestTimeoutMs());
     private List<RespConnection> toFlush = new ArrayList<>();
     private List<RespConnection> flushing = new ArrayList<>();
     private @Nullable Context context;

@@ -1,4 +1,4 @@
-/** Keeps the order of one connection's requests, and lets those that wait share a round trip. It knows no socket. */
+/** Keeps the order of requests, and lets those that wait share a round trip or a walk. It knows no socket. */
 @NullMarked
 package dev.kvorum.server.resp.order;
 

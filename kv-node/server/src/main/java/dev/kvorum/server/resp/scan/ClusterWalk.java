@@ -16,7 +16,7 @@ import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.RecheckShell;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.connection.RespConnection;
-import dev.kvorum.server.resp.connection.Walks.Walk;
+import dev.kvorum.server.resp.order.Walks.Walk;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.value.Options;

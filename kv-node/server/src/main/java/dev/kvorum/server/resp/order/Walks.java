@@ -1,5 +1,6 @@
-package dev.kvorum.server.resp.connection;
+package dev.kvorum.server.resp.order;
 
+import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
@@ -7,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /**
  * The commands of one event loop that walk over a whole bucket. They slow each other down, so only the oldest may
@@ -18,24 +20,24 @@ public final class Walks {
 
     /** One command's place among the others. */
     public final class Walk {
-        private final long longFromMs = loop.nowMs() + loop.config().requestTimeoutMs();
+        private final long longFromMs = Clock.nowMs() + timeoutMs.getAsInt();
         private int maxLong = MAX_LONG_WALKS;
 
         public boolean mayGoOn() {
             if (oldestFirst.size() > 2 * MAX_LONG_WALKS) {
                 maxLong = 1;
             }
-            return loop.nowMs() < longFromMs
+            return Clock.nowMs() < longFromMs
                     || oldestFirst.stream().limit(maxLong).anyMatch(this::equals);
         }
     }
 
-    private final RespLoop loop;
+    private final IntSupplier timeoutMs;
     private final Set<Walk> oldestFirst = new LinkedHashSet<>();
     private final Map<Object, Future<Void>> running = new HashMap<>();
 
-    Walks(RespLoop loop) {
-        this.loop = loop;
+    public Walks(IntSupplier timeoutMs) {
+        this.timeoutMs = timeoutMs;
     }
 
     public <T> Future<T> run(Function<Walk, Future<T>> command) {
