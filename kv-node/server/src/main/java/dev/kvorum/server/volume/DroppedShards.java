@@ -30,6 +30,9 @@ final class DroppedShards {
      */
     private static final long GATHER_MS = 60_000;
 
+    /** The same while the moves yield to clients. A compaction cannot yield, and would take more than all moves. */
+    private static final long YIELDING_GATHER_MS = 600_000;
+
     private final NodeStorage store;
     private final NodeView node;
     private List<ShardState> handled = List.of();
@@ -52,7 +55,9 @@ final class DroppedShards {
             handledMs = Clock.nowMs();
             return LOOK_MS;
         }
-        boolean gathers = founded.state().history().running() != null && Clock.nowMs() - handledMs < GATHER_MS;
+        var history = founded.state().history();
+        long gatherMs = history.yielding().isEmpty() ? GATHER_MS : YIELDING_GATHER_MS;
+        boolean gathers = history.running() != null && Clock.nowMs() - handledMs < gatherMs;
         return gathers && !store.full() ? LOOK_MS : reclaim(founded);
     }
 
