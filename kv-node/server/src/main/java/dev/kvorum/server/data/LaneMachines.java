@@ -19,6 +19,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Creates and starts the machine of each lane. */
@@ -26,6 +27,9 @@ public final class LaneMachines {
 
     /** Staged writes may take one part in so many of the volume. */
     private static final int STAGED_SHARE = 10;
+
+    /** Where nodes share a process, as in tests, a collection would stall those that already serve. */
+    private static final AtomicBoolean IS_FIRST_NODE = new AtomicBoolean(true);
 
     private LaneMachines() {}
 
@@ -65,14 +69,29 @@ public final class LaneMachines {
             List<Loop> loops, List<Replication> machines, NodeStorage store, long cacheBytes, CurrentRing first) {
         Lanes lanes = new Lanes(machines.size(), loops.size());
         long indexBytes = Memory.ofThisProcess().cacheIndexBytes() / loops.size();
+        var caches = Stream.generate(() -> new ObjectCache(cacheBytes / loops.size(), indexBytes))
+                .limit(loops.size())
+                .toList();
+        collectGarbage();
         List<Future<Void>> begun = new ArrayList<>();
         for (Loop loop : loops) {
+            ObjectCache cache = caches.get(begun.size());
             begun.add(Contexts.on(loop.context(), () -> {
-                loop.begin(lanes, machines::get, store, new ObjectCache(cacheBytes / loops.size(), indexBytes));
+                loop.begin(lanes, machines::get, store, cache);
                 loop.adopt(first);
                 return Future.succeededFuture();
             }));
         }
         return Future.join(begun);
+    }
+
+    /**
+     * Moves the new tables of lanes and caches to the old generation while the node serves nobody. Otherwise its first
+     * clients would wait for that, on a busy host for half a second.
+     */
+    private static void collectGarbage() {
+        if (IS_FIRST_NODE.getAndSet(false)) {
+            System.gc();
+        }
     }
 }
