@@ -14,16 +14,13 @@ public final class ClientMeter {
      */
     public record Sample(int answered, long waitedMs, long lagMs) {}
 
-    private final int tickMs;
     private long clockMs;
     private long tickedMs;
     private int unanswered;
     private int answered;
     private long waitedMs;
 
-    /** An idle loop ticks every {@code tickMs}. */
-    public ClientMeter(long nowMs, int tickMs) {
-        this.tickMs = tickMs;
+    public ClientMeter(long nowMs) {
         this.clockMs = nowMs;
         this.tickedMs = nowMs;
     }
@@ -44,7 +41,8 @@ public final class ClientMeter {
         return tickedMs;
     }
 
-    public Sample onTick(long nowMs) {
+    /** Takes a tick that was due {@code tickMs} after the last one. */
+    public Sample onTick(long nowMs, int tickMs) {
         advance(nowMs);
         var sample = new Sample(answered, waitedMs, Math.max(0, nowMs - tickedMs - tickMs));
         tickedMs = nowMs;

@@ -2,7 +2,7 @@ package dev.kvorum.core.shard;
 
 /**
  * Decides whether this node is steady: it has run without pauses for long enough to be preferred as a home. Pauses show
- * as gaps between the inputs of the lane, which normally gets a timer tick at least every 10 ms.
+ * as gaps between the inputs of the lane, which normally gets a timer tick every 10 to 40 ms.
  *
  * <p>A process that has just started still compiles its code and fills its caches, and on a busy computer it can pause
  * for longer than other nodes wait. As a home it would let one write after the other end as {@code unknown}, and a

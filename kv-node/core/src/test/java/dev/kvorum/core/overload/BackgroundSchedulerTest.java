@@ -148,14 +148,14 @@ class BackgroundSchedulerTest {
 
     @Test
     void theMeterAddsUpWaitsAcrossTicks() {
-        var meter = new ClientMeter(0, 10);
+        var meter = new ClientMeter(0);
         meter.onAsked(2);
         meter.onAsked(4);
         meter.onAnswered(7);
 
-        assertThat(meter.onTick(10)).isEqualTo(new ClientMeter.Sample(1, 11, 0));
+        assertThat(meter.onTick(10, 10)).isEqualTo(new ClientMeter.Sample(1, 11, 0));
         meter.onAnswered(25);
-        assertThat(meter.onTick(26)).isEqualTo(new ClientMeter.Sample(1, 15, 6));
+        assertThat(meter.onTick(26, 10)).isEqualTo(new ClientMeter.Sample(1, 15, 6));
     }
 
     /** Returns what part of a core each worker has got, per mille. */

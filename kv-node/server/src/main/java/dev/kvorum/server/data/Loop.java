@@ -14,7 +14,6 @@ import dev.kvorum.core.node.data.Lanes;
 import dev.kvorum.core.node.data.LoopInput;
 import dev.kvorum.core.node.data.Replication;
 import dev.kvorum.core.node.data.Rows;
-import dev.kvorum.core.overload.ClientMeter;
 import dev.kvorum.core.pubsub.BrokerInput;
 import dev.kvorum.core.pubsub.BrokerMessage;
 import dev.kvorum.core.request.ClientReply;
@@ -71,7 +70,6 @@ import org.slf4j.LoggerFactory;
 public final class Loop implements Requests, PeerLinks.Listener, CommitListener, LaneLoop.Shell, BrokerShell.Sender {
 
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
-    private static final int TICK_MS = 10;
 
     /** Published messages may fill a link only so far, which leaves the rest to replication. */
     private static final int PUBLISHED_MOST_BYTES = 4 << 20;
@@ -130,7 +128,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private final EnumMap<Event, long[]> events = new EnumMap<>(Event.class);
     private final OwnThread thread;
     private final Stalls stalls;
-    private final ClientMeter meter = new ClientMeter(Clock.nowMs(), TICK_MS);
+    private final Ticks ticks;
     private volatile @Nullable LaneLoop data;
     private @Nullable ReplicationInput adopted;
     private @Nullable StoreAccess store;
@@ -151,6 +149,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         this.node = node;
         this.thread = new OwnThread(node::onBug);
         this.stalls = new Stalls(number);
+        this.ticks = new Ticks(Clock.nowMs(), sample -> node.background().onClients(sample));
         this.outbox = new Outbox(context, this::syncedCommit, budget.peers());
         this.budget = budget;
         this.handed = new HandedInputs(budget.work());
@@ -226,7 +225,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         long id = ++lastRequestId;
         sinks.put(id, sink);
         long nowMs = Clock.nowMs();
-        meter.onAsked(nowMs);
+        ticks.meter.onAsked(nowMs);
         try {
             begun.ask(nowMs, id, request);
         } catch (Throwable bug) {
@@ -383,7 +382,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         if (sink == null) {
             return;
         }
-        meter.onAnswered(Clock.nowMs());
+        ticks.meter.onAnswered(Clock.nowMs());
         try {
             sink.reply(reply);
         } catch (Throwable bug) {
@@ -428,18 +427,10 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         store().cache().forgetSlots(slots.first(), slots.end());
     }
 
-    private void reportClients() {
-        long beforeMs = meter.tickedMs();
-        ClientMeter.Sample sample = meter.onTick(Clock.nowMs());
-        if (data != null && data.hasClients(beforeMs)) {
-            node.background().onClients(sample);
-        }
-    }
-
     private void onTick() {
+        int nextMs = ticks.onTick(Clock.nowMs(), Objects.requireNonNull(data)::hasClients, isCatchingUp());
         // A periodic timer would make up for every tick that it has missed, just when the loop has no time.
-        tickTimer = vertx.setTimer(TICK_MS, timer -> onTick());
-        reportClients();
+        tickTimer = vertx.setTimer(nextMs, timer -> onTick());
         step(new ReplicationInput.Tick(Clock.wallMs()));
         tellBroker(new BrokerInput.Tick());
         stalls.onTick(count(Event.STOOD_STILL));

@@ -66,7 +66,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         this.node = node;
         this.world = node.world();
         this.background = background;
-        this.meter = new ClientMeter(node.nowMs(), LONGEST_TICK_MS);
+        this.meter = new ClientMeter(node.nowMs());
         this.number = number;
         this.lanes = lanes;
         this.pins = new Pins(node, this);
@@ -124,7 +124,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     private void tick() {
         long beforeMs = meter.tickedMs();
-        ClientMeter.Sample sample = meter.onTick(node.nowMs());
+        ClientMeter.Sample sample = meter.onTick(node.nowMs(), LONGEST_TICK_MS);
         if (data.hasClients(beforeMs)) {
             background.onClients(node.nowMs(), sample);
         }
