@@ -230,7 +230,8 @@ final class AntiEntropy {
         Differences known = differences.computeIfAbsent(descent.peer, first -> new Differences());
         known.onCompared(descent.found, here.nowMs());
         known.doubt(here.nowMs(), slot -> rehashes.add(SlotRange.ofSlot(slot)));
-        BitSet due = known.due(here.nowMs());
+        // A new node lags behind the writes to a hot slot, and reading all of that slot would only slow it further.
+        BitSet due = known.due(here.nowMs(), here.table().hasMoves());
         exchange = null;
         if (here.disks.mayFetch()) {
             var work = new Fetch.Work(due, slot -> known.onFetched(slot, here.nowMs()));

@@ -56,8 +56,9 @@ final class Differences {
             }
         }
 
-        boolean isDue(long nowMs) {
-            return stage == Stage.LASTING || nowMs - waitsSinceMs >= waitMs;
+        boolean isDue(long nowMs, boolean skipsHotSlots) {
+            return stage == Stage.LASTING
+                    || (nowMs - waitsSinceMs >= waitMs && !(skipsHotSlots && stage == Stage.SEEN));
         }
     }
 
@@ -75,10 +76,12 @@ final class Differences {
     /**
      * The slots whose keys should now be fetched from the replica with which this node compares itself. A slot is due
      * if it differed in the same way twice in a row, or has kept differing for its whole back-off time.
+     *
+     * @param skipsHotSlots whether to leave out the slots that differ in another way each time
      */
-    BitSet due(long nowMs) {
+    BitSet due(long nowMs, boolean skipsHotSlots) {
         BitSet due = new BitSet();
-        bySlot.forEach((slot, difference) -> due.set(slot, difference.isDue(nowMs)));
+        bySlot.forEach((slot, difference) -> due.set(slot, difference.isDue(nowMs, skipsHotSlots)));
         return due;
     }
 

@@ -82,6 +82,11 @@ public final class Table {
         return rows.get(shard);
     }
 
+    /** Whether a replica of any shard is being moved. */
+    public boolean hasMoves() {
+        return rows.stream().anyMatch(row -> row.move() != null);
+    }
+
     /** Whether every node of the cluster understands the messages of this feature, so that it may be used. */
     public boolean has(Feature feature) {
         return features.contains(feature);

@@ -14,6 +14,7 @@ class DifferencesTest {
     private static final int SLOT = 7;
 
     private final Differences differences = new Differences();
+    private boolean skipsHotSlots;
 
     @Test
     void writeOnItsWayIsNeitherFetchedNorShown() {
@@ -48,9 +49,17 @@ class DifferencesTest {
         assertThat(seconds).containsExactly(10, 30, 70, 150);
     }
 
+    @Test
+    void hotSlotIsSkippedOnlyUntilItsDifferenceLasts() {
+        skipsHotSlots = true;
+
+        assertThat(List.of(fetches(1, 0), fetches(2, 60_000), fetches(2, 61_000)))
+                .containsExactly(false, false, true);
+    }
+
     private boolean fetches(long xor, long nowMs) {
         differences.onCompared(new TreeMap<>(Map.of(SLOT, xor)), nowMs);
-        boolean isDue = differences.due(nowMs).get(SLOT);
+        boolean isDue = differences.due(nowMs, skipsHotSlots).get(SLOT);
         if (isDue) {
             differences.onFetched(SLOT, nowMs);
         }
