@@ -81,6 +81,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private final ReportPace barrierPace = new ReportPace();
     private final ReportPace rebuiltPace = new ReportPace();
     private final ReportPace sharePace = new ReportPace();
+    private final ReportTurns turns = new ReportTurns();
     private final Map<Long, CommandId> proposals = new LinkedHashMap<>();
 
     private @Nullable NodeId leader;
@@ -191,9 +192,12 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         submissions.due().forEach(this::dispatch);
         proofs.expired(nowMs).forEach(this::propose);
         register();
+        if (turns.takeTurn(nowMs, keeper.durable().state(), self)) {
+            report(true);
+        }
         if (nowMs >= nextDutyMs) {
             nextDutyMs = nowMs + DUTY_MS;
-            report();
+            report(false);
             lead();
         }
     }
@@ -401,7 +405,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
             out.accept(new Installed(wanted.index(), wanted.term()));
         }
         adopt();
-        report();
+        report(false);
     }
 
     private void adopt() {
@@ -413,21 +417,21 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
 
     private void report(Runnable news) {
         news.run();
-        report();
+        report(false);
     }
 
     /** Tells the leader which shards this node has copied or deleted, which barriers it has passed, and its pace. */
-    private void report() {
+    private void report(boolean hasTurn) {
         AuthorityState known = keeper.durable().state();
         VolumeId volume = registration.start().volume().volume();
-        report(Purpose.MOVE_PACE, sharePace, () -> adoption.reportPace(nowMs, known, self, volume));
-        report(Purpose.BARRIER, barrierPace, () -> adoption.report(known, self, volume));
-        report(Purpose.REBUILT, rebuiltPace, () -> adoption.reportRebuilt(known, self, volume));
+        report(Purpose.MOVE_PACE, sharePace, hasTurn, () -> adoption.reportPace(nowMs, known, self, volume));
+        report(Purpose.BARRIER, barrierPace, hasTurn, () -> adoption.report(known, self, volume));
+        report(Purpose.REBUILT, rebuiltPace, hasTurn, () -> adoption.reportRebuilt(known, self, volume));
     }
 
-    private void report(Purpose purpose, ReportPace pace, Supplier<@Nullable Command> news) {
+    private void report(Purpose purpose, ReportPace pace, boolean hasTurn, Supplier<@Nullable Command> news) {
         Command report = submissions.has(purpose) ? null : news.get();
-        if (report != null && pace.allows(nowMs, report, keeper.durable())) {
+        if (report != null && pace.allows(nowMs, report, keeper.durable(), hasTurn)) {
             pace.onSent(nowMs);
             trace(new AuthorityTrace.Asked(report));
             ask(report, purpose);

@@ -16,12 +16,11 @@ import java.util.stream.Stream;
  * Decides when this node sends the next of its reports of one kind. Each report is an entry of the log that every node
  * stores, and most bring a new ring and with it further barriers. So a report waits for about two seconds, and then
  * names many shards, unless some node would meanwhile run out of shards to copy. While moves yield to clients it waits
- * even then, which also limits how often a shard changes its stage.
+ * even then, for the node's {@linkplain ReportTurns turn}, which also limits how often a shard changes its stage.
  */
 final class ReportPace {
 
     private static final int GATHER_MS = 2_000;
-    private static final int YIELDING_GATHER_MS = 2_500;
 
     private long answerIndex;
     private long sentMs = Long.MIN_VALUE / 2;
@@ -34,14 +33,14 @@ final class ReportPace {
         answerIndex = index;
     }
 
-    boolean allows(long nowMs, Command report, Snapshot durable) {
+    boolean allows(long nowMs, Command report, Snapshot durable, boolean hasTurn) {
         // Until the stored state shows the last report, the next one would repeat it.
         if (durable.index() < answerIndex) {
             return false;
         }
         return durable.state().history().yielding().isEmpty()
                 ? nowMs - sentMs >= GATHER_MS || isUrgent(report, durable.state())
-                : nowMs - sentMs >= YIELDING_GATHER_MS;
+                : hasTurn;
     }
 
     private static boolean isUrgent(Command report, AuthorityState state) {

@@ -72,8 +72,29 @@ class ReportPaceTest {
         String change = cluster.state.history().changes().getLast().id();
         cluster.apply(new Command.PaceMoves(change, MovePace.HALF, id(BYSTANDER)));
 
-        assertThat(allows(2_499, rebuilt(TARGET, 0, 1))).isFalse();
-        assertThat(allows(2_500, rebuilt(TARGET, 0, 1))).isTrue();
+        assertThat(allows(9_000, rebuilt(TARGET, 0, 1))).isFalse();
+        assertThat(pace.allows(1, rebuilt(TARGET, 0), new Snapshot(cluster.index(), 1, cluster.state), true))
+                .isTrue();
+    }
+
+    @Test
+    void nodesTakeStaggeredTurnsOnlyWhileMovesYieldToClients() {
+        assertThat(turnsOf(SOURCE)).isEmpty();
+
+        String change = cluster.state.history().changes().getLast().id();
+        cluster.apply(new Command.PaceMoves(change, MovePace.HALF, id(BYSTANDER)));
+
+        assertThat(turnsOf(SOURCE)).containsExactly(0, 2_700);
+        assertThat(turnsOf(BYSTANDER)).containsExactly(1_100, 3_800);
+        assertThat(turnsOf(TARGET)).containsExactly(400, 3_100);
+    }
+
+    private List<Integer> turnsOf(int node) {
+        var turns = new ReportTurns();
+        return IntStream.iterate(0, nowMs -> nowMs < 5_000, nowMs -> nowMs + Authority.TICK_MS)
+                .filter(nowMs -> turns.takeTurn(nowMs, cluster.state, id(node)))
+                .boxed()
+                .toList();
     }
 
     @Test
@@ -91,7 +112,7 @@ class ReportPaceTest {
     }
 
     private boolean allows(long nowMs, Command report) {
-        return pace.allows(nowMs, report, new Snapshot(cluster.index(), 1, cluster.state));
+        return pace.allows(nowMs, report, new Snapshot(cluster.index(), 1, cluster.state), false);
     }
 
     private Command rebuilt(int node, int... shards) {
