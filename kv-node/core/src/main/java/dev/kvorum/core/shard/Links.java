@@ -26,6 +26,9 @@ public final class Links {
 
     private static final int PROBE_EVERY_MS = 100;
 
+    /** A loop that is short of CPU time ticks less often. It must not spend half of its messages on probes either. */
+    private static final int PROBE_EVERY_TICKS = 5;
+
     /**
      * A longer gap between two timer ticks means that this node itself paused. Its peers are then not blamed for
      * unanswered probes.
@@ -53,6 +56,7 @@ public final class Links {
     private TreeSet<NodeId> alive = new TreeSet<>();
     private long lastProbeMs = Long.MIN_VALUE / 2;
     private long lastTickMs = Long.MIN_VALUE / 2;
+    private int ticksSinceProbe = PROBE_EVERY_TICKS;
     private Pace toldPace = Pace.WARMING_UP;
     private boolean changed;
 
@@ -131,7 +135,8 @@ public final class Links {
             peers.values().forEach(peer -> peer.waitingSinceMs = -1);
         }
         lastTickMs = nowMs;
-        if (nowMs - lastProbeMs >= PROBE_EVERY_MS) {
+        if (++ticksSinceProbe >= PROBE_EVERY_TICKS && nowMs - lastProbeMs >= PROBE_EVERY_MS) {
+            ticksSinceProbe = 0;
             lastProbeMs = nowMs;
             probeAll();
         }
