@@ -70,7 +70,7 @@ final class Moves {
             boolean rests = shard.row().move() == null && shard.isSettled();
             boolean isThere = shard.row().replicas().equals(wanted(shard.row()));
             isDone &= rests && isThere;
-            if (rests && !isThere) {
+            if (rests && !isThere && (needsNoCopy(shard.row()) || mayMove(shard.row()))) {
                 due.add(shard.row());
             }
         }
@@ -158,8 +158,12 @@ final class Moves {
                 .anyMatch(node -> move.involves(node) && draft.node(node).isCurrent());
     }
 
+    private boolean needsNoCopy(Row row) {
+        return wanted(row).containsAll(row.replicas());
+    }
+
     private void begin(Row row) {
-        if (wanted(row).containsAll(row.replicas())) {
+        if (needsNoCopy(row)) {
             draft.announce(row.orderedBy(wanted(row)));
         } else if (mayMove(row)) {
             target.nextMoves(row, node -> draft.node(node).node().zone(), limits.bytesPerSecond()).stream()
