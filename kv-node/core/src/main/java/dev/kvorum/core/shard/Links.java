@@ -29,6 +29,9 @@ public final class Links {
     /** A loop that is short of CPU time ticks less often. It must not spend half of its messages on probes either. */
     private static final int PROBE_EVERY_TICKS = 5;
 
+    /** However late the ticks are. What a probe tells, such as a full disk, is believed for only twice as long. */
+    private static final int MAX_PROBE_GAP_MS = SILENT_MS / 2;
+
     /**
      * A longer gap between two timer ticks means that this node itself paused. Its peers are then not blamed for
      * unanswered probes.
@@ -135,7 +138,8 @@ public final class Links {
             peers.values().forEach(peer -> peer.waitingSinceMs = -1);
         }
         lastTickMs = nowMs;
-        if (++ticksSinceProbe >= PROBE_EVERY_TICKS && nowMs - lastProbeMs >= PROBE_EVERY_MS) {
+        int gapMs = ++ticksSinceProbe >= PROBE_EVERY_TICKS ? PROBE_EVERY_MS : MAX_PROBE_GAP_MS;
+        if (nowMs - lastProbeMs >= gapMs) {
             ticksSinceProbe = 0;
             lastProbeMs = nowMs;
             probeAll();
