@@ -56,9 +56,9 @@ final class Differences {
             }
         }
 
-        boolean isDue(long nowMs, boolean skipsHotSlots) {
-            return stage == Stage.LASTING
-                    || (nowMs - waitsSinceMs >= waitMs && !(skipsHotSlots && stage == Stage.SEEN));
+        boolean isDue(long nowMs, boolean delaysHotSlots) {
+            int dueMs = delaysHotSlots && stage == Stage.SEEN ? MOST_WAIT_MS : waitMs;
+            return stage == Stage.LASTING || nowMs - waitsSinceMs >= dueMs;
         }
     }
 
@@ -77,11 +77,11 @@ final class Differences {
      * The slots whose keys should now be fetched from the replica with which this node compares itself. A slot is due
      * if it differed in the same way twice in a row, or has kept differing for its whole back-off time.
      *
-     * @param skipsHotSlots whether to leave out the slots that differ in another way each time
+     * @param delaysHotSlots whether slots that differ in another way each time get the longest back-off at once
      */
-    BitSet due(long nowMs, boolean skipsHotSlots) {
+    BitSet due(long nowMs, boolean delaysHotSlots) {
         BitSet due = new BitSet();
-        bySlot.forEach((slot, difference) -> due.set(slot, difference.isDue(nowMs, skipsHotSlots)));
+        bySlot.forEach((slot, difference) -> due.set(slot, difference.isDue(nowMs, delaysHotSlots)));
         return due;
     }
 

@@ -14,7 +14,7 @@ class DifferencesTest {
     private static final int SLOT = 7;
 
     private final Differences differences = new Differences();
-    private boolean skipsHotSlots;
+    private boolean delaysHotSlots;
 
     @Test
     void writeOnItsWayIsNeitherFetchedNorShown() {
@@ -50,16 +50,17 @@ class DifferencesTest {
     }
 
     @Test
-    void hotSlotIsSkippedOnlyUntilItsDifferenceLasts() {
-        skipsHotSlots = true;
+    void hotSlotIsDelayedOnlyUntilItsDifferenceLastsOrForTenMinutes() {
+        delaysHotSlots = true;
 
         assertThat(List.of(fetches(1, 0), fetches(2, 60_000), fetches(2, 61_000)))
                 .containsExactly(false, false, true);
+        assertThat(List.of(fetches(3, 660_999), fetches(4, 661_000))).containsExactly(false, true);
     }
 
     private boolean fetches(long xor, long nowMs) {
         differences.onCompared(new TreeMap<>(Map.of(SLOT, xor)), nowMs);
-        boolean isDue = differences.due(nowMs, skipsHotSlots).get(SLOT);
+        boolean isDue = differences.due(nowMs, delaysHotSlots).get(SLOT);
         if (isDue) {
             differences.onFetched(SLOT, nowMs);
         }
