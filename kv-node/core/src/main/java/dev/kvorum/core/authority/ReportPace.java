@@ -2,7 +2,9 @@ package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.BarrierPassed;
+import dev.kvorum.core.authority.command.Command.PaceMoves;
 import dev.kvorum.core.authority.command.Command.Rebuilt;
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.ShardState;
@@ -40,7 +42,12 @@ final class ReportPace {
         }
         return durable.state().history().yielding().isEmpty()
                 ? nowMs - sentMs >= GATHER_MS || isUrgent(report, durable.state())
-                : hasTurn;
+                : hasTurn || slowsDown(report, durable.state());
+    }
+
+    private static boolean slowsDown(Command report, AuthorityState state) {
+        return report instanceof PaceMoves paced
+                && paced.pace().compareTo(state.history().paces().getOrDefault(paced.node(), MovePace.SIXTH)) < 0;
     }
 
     private static boolean isUrgent(Command report, AuthorityState state) {

@@ -68,10 +68,14 @@ class ReportPaceTest {
     }
 
     @Test
-    void nothingIsUrgentWhileMovesYieldToClients() {
+    void onlyASlowerPaceIsUrgentWhileMovesYieldToClients() {
         String change = cluster.state.history().changes().getLast().id();
         cluster.apply(new Command.PaceMoves(change, MovePace.HALF, id(BYSTANDER)));
 
+        assertThat(allows(1, new Command.PaceMoves(change, MovePace.SIXTH, id(BYSTANDER))))
+                .isTrue();
+        assertThat(allows(9_000, new Command.PaceMoves(change, MovePace.FULL, id(BYSTANDER))))
+                .isFalse();
         assertThat(allows(9_000, rebuilt(TARGET, 0, 1))).isFalse();
         assertThat(pace.allows(1, rebuilt(TARGET, 0), new Snapshot(cluster.index(), 1, cluster.state), true))
                 .isTrue();
