@@ -30,7 +30,7 @@ final class DroppedShards {
      */
     private static final long GATHER_MS = 60_000;
 
-    /** The same while the moves yield to clients. A compaction cannot yield, and would take more than all moves. */
+    /** The same while moves yield to clients. A compaction cannot yield, and takes more CPU time than the moves. */
     private static final long YIELDING_GATHER_MS = 600_000;
 
     private final NodeStorage store;
@@ -56,9 +56,15 @@ final class DroppedShards {
             return LOOK_MS;
         }
         var history = founded.state().history();
-        long gatherMs = history.yielding().isEmpty() ? GATHER_MS : YIELDING_GATHER_MS;
+        long gatherMs = history.yielding().isEmpty() || !hasAmpleRoom() ? GATHER_MS : YIELDING_GATHER_MS;
         boolean gathers = history.running() != null && Clock.nowMs() - handledMs < gatherMs;
         return gathers && !store.full() ? LOOK_MS : reclaim(founded);
+    }
+
+    /** On a fuller volume, the dead shards could fill it, or make the operator enlarge it for good. */
+    private boolean hasAmpleRoom() {
+        var metrics = store.metrics();
+        return metrics.freeBytes() > metrics.volumeBytes() / 2;
     }
 
     private long reclaim(CurrentRing founded) {
