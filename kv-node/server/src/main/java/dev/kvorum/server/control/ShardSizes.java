@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardSizes {
     private static final int SAMPLES = 16;
-    private static final PageLimits SAMPLE = new PageLimits(1_000, 256 << 10);
+    private static final PageLimits SAMPLE = new PageLimits(1_000, 1 << 20);
     private static final int FRESH_MS = 10_000;
 
     private final Vertx vertx;
