@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ReplicationInput {
 
     /**
-     * A timer tick, which the lane gets every 5 to 10 ms.
+     * A timer tick, which the lane gets every 10 to 40 ms.
      *
      * @param wallMs the wall clock, which may jump, in milliseconds since 1970
      */

@@ -19,6 +19,9 @@ final class Ticks {
 
     private static final int TIMES_LATENESS = 10;
 
+    /** One pause must not thin the ticks out, or the scheduler would take its share of them for saturation. */
+    private static final int MAX_COUNTED_LAG_MS = 16;
+
     /** Without clients, ticks take nobody's time, and copies and repairs go on faster with more of them. */
     private static final int CLIENTS_MS = 1_000;
 
@@ -43,7 +46,7 @@ final class Ticks {
     int onTick(long nowMs, LongPredicate hasClients, boolean isCatchingUp) {
         boolean hadClients = hasClients.test(meter.tickedMs());
         ClientMeter.Sample sample = meter.onTick(nowMs, intervalMs);
-        meanLagMs += (Math.min(sample.lagMs(), LONGEST_MS) - meanLagMs) / 8;
+        meanLagMs += (Math.min(sample.lagMs(), MAX_COUNTED_LAG_MS) - meanLagMs) / 8;
         if (hadClients) {
             clientsUntilMs = nowMs + CLIENTS_MS;
             scheduler.accept(sample);

@@ -22,6 +22,11 @@ class TicksTest {
     }
 
     @Test
+    void onePauseAtMostDoublesTheInterval() {
+        assertThat(ticks.onTick(300, _ -> true, false)).isEqualTo(2 * Ticks.SHORTEST_MS);
+    }
+
+    @Test
     void theSchedulerDoesNotTakeALongerIntervalForLateness() {
         run(6, true);
 
