@@ -92,7 +92,7 @@ public final class KvorumCluster implements Servers {
     private static KvorumCluster start(Shape shape, String subnet, UnaryOperator<KvorumCluster> founder) {
         if (!Files.isRegularFile(shape.jar())) {
             throw new IllegalArgumentException(
-                    "no server to start at " + shape.jar() + ": build it first, or give --server");
+                    "no server to start at " + shape.jar() + ": build it first, or give --jar");
         }
         return OwnProcesses.startAs("kvorum", processes -> founder.apply(new KvorumCluster(processes, shape, subnet)));
     }
