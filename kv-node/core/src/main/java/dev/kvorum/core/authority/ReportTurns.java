@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority;
 
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.ring.NodeId;
@@ -10,7 +11,7 @@ import dev.kvorum.core.ring.NodeId;
  */
 final class ReportTurns {
 
-    static final int INTERVAL_MS = 2_700;
+    private static final int INTERVAL_MS = MovePace.REPORT_EVERY_MS;
 
     /** The golden section of the interval, whose multiples lie far apart for any run of nodes. */
     private static final int STAGGER_MS = 1_031;

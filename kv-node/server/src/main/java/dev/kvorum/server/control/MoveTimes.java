@@ -1,6 +1,7 @@
 package dev.kvorum.server.control;
 
 import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.rules.MoveLimits;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.Feature;
@@ -8,6 +9,7 @@ import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.server.control.MoveSpeed.Conditions;
 import dev.kvorum.server.door.MoveCost;
 import io.vertx.core.Future;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -23,6 +25,9 @@ final class MoveTimes {
 
     /** To count the moves that are left takes a look at every shard, and a change brings many states a second. */
     private static final int COUNT_EVERY_MS = 500;
+
+    /** While moves yield to clients, a round of them takes two turns to report, however small the shards are. */
+    private static final long YIELDING_ROUND_US = 2_000L * MovePace.REPORT_EVERY_MS;
 
     /** A ring change, for as long as its conditions stay the same, and it yields to clients or does not. */
     private record Stretch(String change, Conditions conditions, boolean yields, MoveClock clock) {}
@@ -40,7 +45,7 @@ final class MoveTimes {
     }
 
     Future<MoveCost> cost(AuthorityState state) {
-        return shardBytes.apply(state).map(bytes -> new MoveCost(bytes, micros(bytes, conditions(state))));
+        return shardBytes.apply(state).map(bytes -> new MoveCost(bytes, micros(bytes, state)));
     }
 
     /** Called with each state that the node adopts. */
@@ -86,9 +91,19 @@ final class MoveTimes {
         speeds.put(ended.conditions().streams(), speedOf(ended, bytes));
     }
 
-    private synchronized long micros(long bytes, Conditions conditions) {
+    private synchronized long micros(long bytes, AuthorityState state) {
         Stretch stretch = running;
-        return (stretch == null ? known(conditions) : speedOf(stretch, bytes)).microsPerMove(bytes, conditions);
+        Conditions conditions = conditions(state);
+        long micros = (stretch == null ? known(conditions) : speedOf(stretch, bytes)).microsPerMove(bytes, conditions);
+        if (stretch == null
+                || !stretch.yields()
+                || stretch.clock().microsPerMove().isPresent()) {
+            return micros;
+        }
+        MovePace slowest = state.history().paces().values().stream()
+                .min(Comparator.naturalOrder())
+                .orElse(MovePace.FULL);
+        return Math.max(micros, YIELDING_ROUND_US / slowest.of(conditions.mostCopying()));
     }
 
     private MoveSpeed speedOf(Stretch stretch, long bytes) {

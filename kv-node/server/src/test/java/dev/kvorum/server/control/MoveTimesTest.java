@@ -128,6 +128,18 @@ class MoveTimesTest {
     }
 
     @Test
+    void movesThatYieldToClientsAreAssumedToBeSlowUntilOneIsDone() {
+        shardBytes = 0;
+        apply(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
+        begin();
+        assertThat(msPerMove()).isEqualTo(50);
+
+        String change = state.history().changes().getLast().id();
+        apply(new Command.PaceMoves(change, MovePace.SIXTH, NODES.getFirst().id()));
+        assertThat(msPerMove()).isEqualTo(5_400 / 8);
+    }
+
+    @Test
     void aStandstillDoesNotCount() {
         begin();
         move(8, 1_000);

@@ -10,6 +10,9 @@ public enum MovePace {
     HALF(2),
     FULL(1);
 
+    /** Below the full pace, a node reports its progress only this often. */
+    public static final int REPORT_EVERY_MS = 2_700;
+
     private final int divisor;
 
     MovePace(int divisor) {
