@@ -9,8 +9,8 @@ package dev.kvorum.server.config;
  *     may use as much again. The node slows down further by itself while clients keep it busy. Fetching writes
  *     lost in a host crash is not limited, because reads may have to wait for it.
  * @param minBackgroundPercent the least share of a node's CPU for moves, rebuilds, repair and backups, however much
- *     that slows the clients. Each of them also has a guaranteed part. Raise it on all nodes to finish a move sooner;
- *     at 100 nothing yields to clients.
+ *     that slows the clients. Each of them also has a guaranteed part. Raise it on all nodes before a change that must
+ *     finish sooner; at 100 nothing yields to clients.
  * @param hintBytes the most disk space for hints; 0 keeps none. Anti-entropy delivers the writes that did not fit.
  * @param hintMs how long a node keeps a hint.
  * @param removeAfterMs the least time for which a deleted or expired key stays on disk. It is removed only when all its
