@@ -61,10 +61,10 @@ final class DroppedShards {
         return gathers && !store.full() ? LOOK_MS : reclaim(founded);
     }
 
-    /** On a fuller volume, the dead shards could fill it, or make the operator enlarge it for good. */
+    /** With less, the dead shards could fill the volume, or make the operator enlarge it for good. */
     private boolean hasAmpleRoom() {
         var metrics = store.metrics();
-        return metrics.freeBytes() > metrics.volumeBytes() / 2;
+        return metrics.freeBytes() - metrics.reserveBytes() > metrics.tableBytes();
     }
 
     private long reclaim(CurrentRing founded) {
