@@ -65,7 +65,7 @@ final class MoveTimes {
                         conditions(state),
                         yields(state),
                         new MoveClock(nowMs, countMovesLeft(nowMs, state)));
-        if (former != null) {
+        if (former != null && former.clock().microsPerMove().isPresent()) {
             shardBytes.apply(state).onSuccess(bytes -> learn(former, bytes));
         }
     }
