@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 class SaturationE2E {
     private static final String NAME = "busy";
     private static final String DEAD = NAME + "-zone-c-0";
-    private static final int MILLICORES = Integer.getInteger("kvorum.e2e.millicores", 200);
+    private static final int MILLICORES = Integer.getInteger("kvorum.e2e.millicores", 150);
     private static final int RUSH_PERCENT = Integer.getInteger("kvorum.e2e.rushPercent", 130);
     private static final int BASE_PER_SECOND = 15;
 
@@ -132,7 +132,7 @@ class SaturationE2E {
         int nodes = 3 - down;
         recording = new SizeRecording(
                 name,
-                "%s: %d nodes of %d millicores serve at most %d requests a second"
+                "%s: %d nodes of %d millicores serve %d requests a second"
                         .formatted(title, nodes, MILLICORES, capacity),
                 (double) capacity / nodes);
         load("base", BASE_PER_SECOND);
@@ -147,18 +147,17 @@ class SaturationE2E {
     /** The requests that the nodes serve in a second, once that has stopped rising as they warm up. */
     private int measureCapacity() throws InterruptedException {
         OpenLoad flood = load("flood", 100_000);
-        double most = 0;
-        for (int window = 0; window < MAX_WINDOWS; window++) {
-            double before = most;
-            most = Math.max(most, servedInWindow(flood));
-            if (most < 1.05 * before) {
-                break;
-            }
+        double before = 0;
+        double latest = servedInWindow(flood);
+        for (int window = 1; window < MAX_WINDOWS && latest >= 1.05 * before; window++) {
+            before = latest;
+            latest = servedInWindow(flood);
         }
+        double mean = (before + latest) / 2;
         flood.stop();
         offered = 0;
-        assertThat(most).as("requests a second").isGreaterThan(10.0 * BASE_PER_SECOND);
-        return (int) most;
+        assertThat(mean).as("requests a second").isGreaterThan(10.0 * BASE_PER_SECOND);
+        return (int) mean;
     }
 
     private OpenLoad rush() {
