@@ -248,8 +248,8 @@ final class Subject {
             return KvorumCluster.startSecond(shape(home()));
         }
         int size = Objects.requireNonNullElse(nodes, LEAST_NODES);
-        return KvorumCluster.startSecond(
-                new KvorumCluster.Shape(Objects.requireNonNull(against), size, loops, read, hasDefaultJit));
+        var other = new KvorumCluster.Shape(Objects.requireNonNull(against), size, loops, read, hasDefaultJit);
+        return isLeader ? KvorumCluster.startSecondLed(other) : KvorumCluster.startSecond(other);
     }
 
     String otherName() {

@@ -89,6 +89,11 @@ public final class KvorumCluster implements Servers {
         return start(shape, "127.8.4.", KvorumCluster::found);
     }
 
+    /** Like {@link #startSecond}, but the default bucket is a leader bucket. */
+    public static KvorumCluster startSecondLed(Shape shape) {
+        return start(shape, "127.8.4.", cluster -> cluster.foundIn("leader"));
+    }
+
     private static KvorumCluster start(Shape shape, String subnet, UnaryOperator<KvorumCluster> founder) {
         if (!Files.isRegularFile(shape.jar())) {
             throw new IllegalArgumentException(
