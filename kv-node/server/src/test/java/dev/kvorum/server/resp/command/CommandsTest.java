@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandsTest {
 
-    private static final Path PAGE = Path.of("../../docs/redis.md");
+    private static final Path PAGE = Path.of("../../docs/reference/redis-commands.md");
     private static final String HEAD = "| command | group | needs | does |\n|---|---|---|---|\n";
 
     @Test
