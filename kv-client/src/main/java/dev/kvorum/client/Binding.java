@@ -22,7 +22,7 @@ record Binding(Path directory) {
         String host = required("host");
         String port = required("port");
         if (!port.matches("\\d{1,5}")) {
-            throw wrong("port", "holds no number");
+            throw wrong("port", "does not hold a number");
         }
         // The single endpoint hides the homes. The same Service also has the port that shows them.
         int number = Integer.parseInt(port);

@@ -109,7 +109,7 @@ public final class Bucket {
     }
 
     /**
-     * Reports the keys' present values, and then their changes. Only for leader buckets.
+     * Reports the keys' current values, and then their changes. Only for leader buckets.
      *
      * @param listener runs on the caller's Vert.x context, or else on the client's event loop, where it must not block
      */

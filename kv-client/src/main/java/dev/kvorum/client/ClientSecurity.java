@@ -23,7 +23,7 @@ public final class ClientSecurity {
         return new ClientSecurity(Access.OPEN);
     }
 
-    /** Logs in as the user who has this password. */
+    /** Authenticates as the user who has this password. */
     public ClientSecurity withPassword(String password) {
         return withPassword(Login.ANY_USER, password);
     }
@@ -39,7 +39,7 @@ public final class ClientSecurity {
     }
 
     /**
-     * Shows a client certificate, which logs in the user whose {@code certificateName} it holds.
+     * Presents a client certificate, which authenticates the user whose {@code certificateName} it holds.
      *
      * @param chainPem the certificate, and then any intermediate CAs
      * @param keyPem its unencrypted key, in the form PKCS#1, PKCS#8 or EC
@@ -48,7 +48,7 @@ public final class ClientSecurity {
         return with(new Access(false, null, null, new ClientCertificate(chainPem, keyPem), null));
     }
 
-    /** Chooses another TLS than the JDK's, such as Vert.x's {@code OpenSSLEngineOptions} for BoringSSL. */
+    /** Replaces the JDK's TLS engine, for example with Vert.x's {@code OpenSSLEngineOptions} for BoringSSL. */
     public ClientSecurity withEngine(SSLEngineOptions engine) {
         return with(new Access(false, null, null, null, engine.copy()));
     }

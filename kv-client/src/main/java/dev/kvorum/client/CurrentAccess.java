@@ -36,7 +36,7 @@ final class CurrentAccess {
             rebase(binding.access(given));
             lastProblem = "";
         } catch (IllegalArgumentException unusable) {
-            String problem = "the client keeps its former binding: " + unusable.getMessage();
+            String problem = "the binding is invalid, so the client keeps the previous one: " + unusable.getMessage();
             if (!problem.equals(lastProblem)) {
                 LOG.log(System.Logger.Level.WARNING, problem);
             }

@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Objects;
 import java.util.Optional;
 
-/** A running {@link Bucket#watch}. It outlasts the failure of nodes. Any thread may use it. */
+/** A running {@link Bucket#watch}. It survives node failures. Any thread may use it. */
 public final class Watch implements AutoCloseable {
 
     private final Subscription subscription;
@@ -20,7 +20,7 @@ public final class Watch implements AutoCloseable {
 
     /**
      * Succeeds when the watch or its client is closed. Fails if the watch cannot begin within the timeout, if the
-     * cluster refuses it for good, or with what the listener has thrown.
+     * cluster refuses it permanently, or with what the listener has thrown.
      */
     public Future<Void> ended() {
         return subscription.ended();

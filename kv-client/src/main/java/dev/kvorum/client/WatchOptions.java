@@ -28,7 +28,7 @@ public final class WatchOptions {
         return new WatchOptions("prefix=" + prefix.segment(), "");
     }
 
-    /** Goes on after a {@link WatchEvent.Progress} of an earlier watch of the same keys, without a listing. */
+    /** Resumes after a {@link WatchEvent.Progress} of an earlier watch of the same keys, without a listing. */
     public WatchOptions withCursor(String cursor) {
         return new WatchOptions(query, Checks.header("a cursor", cursor, 4_096));
     }

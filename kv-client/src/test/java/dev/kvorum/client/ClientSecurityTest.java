@@ -91,7 +91,7 @@ class ClientSecurityTest {
                 .hasMessageContaining("does not fit");
         assertThatThrownBy(() -> access.update(NONE.withCertificate(CA.keyPem(), CA.chainPem())))
                 .hasMessageContaining("client certificate");
-        assertThatThrownBy(() -> access.update(NONE.withTrustedCa("ca.crt"))).hasMessageContaining("no PEM text");
+        assertThatThrownBy(() -> access.update(NONE.withTrustedCa("ca.crt"))).hasMessageContaining("not PEM text");
         access.update(NONE);
         assertThat(access.get()).isEqualTo(TLS);
     }

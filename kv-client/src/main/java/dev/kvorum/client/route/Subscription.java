@@ -94,7 +94,7 @@ public final class Subscription {
             stream = opened.stream();
             pull(opened.stream());
         } else if (!(reply instanceof Reply.Failed failed)) {
-            fail(KvorumException.notApplied(ErrorCode.UNEXPECTED, "the answer is no stream of events"));
+            fail(KvorumException.notApplied(ErrorCode.UNEXPECTED, "the answer is not an event stream"));
         } else if (hasBegun && isTemporary(failed.failure())) {
             waitMs = Math.max(REOPEN_MS, failed.failure().retryAfterMs());
         } else {

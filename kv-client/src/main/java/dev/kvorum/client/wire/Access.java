@@ -47,7 +47,7 @@ public record Access(
             }
         } catch (Exception unreadable) {
             throw new IllegalArgumentException(
-                    "the trusted CA is no PEM text with certificates: " + unreadable.getMessage(), unreadable);
+                    "the trusted CA is not PEM text with certificates: " + unreadable.getMessage(), unreadable);
         }
     }
 

@@ -39,7 +39,7 @@ public record ClusterUri(List<Address> seeds, Access access) {
         Matcher form = ADDRESS.matcher(text);
         if (!form.matches()) {
             throw new IllegalArgumentException(
-                    "host " + number + " of the URI is no address; use HOST, HOST:PORT or [IPV6]:PORT");
+                    "host " + number + " of the URI is not a valid address; use HOST, HOST:PORT or [IPV6]:PORT");
         }
         String port = form.group(3);
         return new Address(

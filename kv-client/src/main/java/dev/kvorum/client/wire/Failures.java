@@ -96,7 +96,7 @@ final class Failures {
                     problem.getInteger("retryAfterMs", 0));
         } catch (RuntimeException foreign) {
             return KvorumException.unknown(
-                    ErrorCode.UNEXPECTED, "HTTP status " + status + " from something else than a node");
+                    ErrorCode.UNEXPECTED, "HTTP status " + status + " from a server that is not a Kvorum node");
         }
     }
 }

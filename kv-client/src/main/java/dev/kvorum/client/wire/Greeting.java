@@ -132,7 +132,7 @@ final class Greeting {
         if (user.equals(Login.ANY_USER)) {
             throw KvorumException.notApplied(
                     ErrorCode.UNAUTHENTICATED,
-                    "the client certificate logs in no user; check clientCaSecret and the user's certificateName");
+                    "the client certificate matches no user; check clientCaSecret and the user's certificateName");
         }
         ask(INFO);
     }

@@ -197,7 +197,7 @@ final class Meter {
         sampledNs += Math.min(processorNs - lastProcessorNs, Math.max(SAMPLE_NS, System.nanoTime() - timedSinceNs));
         lastProcessorNs = processorNs;
         if (sampledNs / instructionNs > allowed) {
-            stop(new LimitPassed("the script needs more processor time than 1,000,000 instructions may take"));
+            stop(new LimitPassed("the script needs more CPU time than 1,000,000 instructions may take"));
         }
         sampleLater();
     }

@@ -89,7 +89,7 @@ public final class Main {
      */
     private static void stop(NodeServer server, Future<Void> started, long limitMs) {
         if (!started.isComplete()) {
-            LOG.info("asked to stop while starting");
+            LOG.info("received a stop signal during start-up");
             Runtime.getRuntime().halt(STOPPED);
         }
         CountDownLatch stopped = new CountDownLatch(1);
@@ -102,7 +102,7 @@ public final class Main {
                 LOG.warn("the node did not stop within {} ms", limitMs);
             }
         } catch (InterruptedException interrupted) {
-            LOG.warn("the stop of the node was interrupted");
+            LOG.warn("the shutdown of the node was interrupted");
         }
         Runtime.getRuntime().halt(code);
     }

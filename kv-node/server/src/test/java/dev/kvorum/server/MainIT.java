@@ -52,7 +52,7 @@ class MainIT {
         try {
             assertThat(node.waitFor(WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(node.exitValue()).isEqualTo(2);
-            assertThat(output()).contains("closed cluster, but KV_NODE_KEYS is not set");
+            assertThat(output()).contains("requires TLS or authentication, but KV_NODE_KEYS is not set");
         } finally {
             node.destroyForcibly();
         }

@@ -74,7 +74,8 @@ final class Opening {
     Recovery openAsNewNode(Identity retired) throws IOException {
         return locked(lock -> {
             if (!readOwners().told(config.name()).equals(Optional.of(retired))) {
-                return new Recovery.Refused("the data directory " + files.dataDir() + " has changed; start again");
+                return new Recovery.Refused(
+                        "the data directory " + files.dataDir() + " has changed while it was opened; restart the node");
             }
             Identity identity = Identity.mint(config.name());
             new Renewal(files, making, passage).replaceBy(making.make(identity, Optional.empty()));
@@ -172,7 +173,7 @@ final class Opening {
         Optional<Identity> told = readOwners().told(config.name());
         if (!DurableFiles.exists(files.store()) || !told.equals(verdict.identity())) {
             return new Recovery.Refused("the data directory " + files.dataDir()
-                    + " is not the one any more that could not be believed (" + verdict.damage() + "); start again");
+                    + " has changed since it was found damaged (" + verdict.damage() + "); restart the node");
         }
         new Renewal(files, making, passage).renew(config.name(), told);
         return openMade(lock, IdentityFile.read(files.identity()).orElseThrow());

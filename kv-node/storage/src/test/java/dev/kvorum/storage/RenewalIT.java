@@ -157,7 +157,7 @@ class RenewalIT {
                 .isInstanceOfSatisfying(
                         Recovery.Refused.class,
                         refused -> assertThat(refused.why())
-                                .contains(volume.dataDir().toString(), "start again"));
+                                .contains(volume.dataDir().toString(), "restart the node"));
         try (NodeStorage storage = volume.open()) {
             assertThat(storage.start().boot()).isEqualTo(2);
         }

@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "busy",
         mixinStandardHelpOptions = true,
-        description = "Measures what clients that saturate a cluster notice of scaling, a rebuild, a backup and a"
-                + " rolling restart.")
+        description = "Measures how scaling, a rebuild, a backup and a rolling"
+                + " restart affect clients that saturate the cluster.")
 final class Busy implements Callable<Integer> {
 
     @Mixin
@@ -29,7 +29,7 @@ final class Busy implements Callable<Integer> {
             split = ",",
             paramLabel = "SCENE",
             defaultValue = "grow,shrink,rebuild,backup,restart",
-            description = "in this order, on one cluster (default: ${DEFAULT-VALUE})")
+            description = "scenarios to run, in this order, on one cluster (default: ${DEFAULT-VALUE})")
     private List<String> scenes = List.of();
 
     @Option(names = "--keys", showDefaultValue = Visibility.ALWAYS, description = "values in each of three buckets")
@@ -38,16 +38,22 @@ final class Busy implements Callable<Integer> {
     @Option(names = "--value", showDefaultValue = Visibility.ALWAYS, description = "bytes of each value")
     private int value = 1_000;
 
-    @Option(names = "--clients", showDefaultValue = Visibility.ALWAYS, description = "each has one request in flight")
+    @Option(
+            names = "--clients",
+            showDefaultValue = Visibility.ALWAYS,
+            description = "clients, each with one request in flight")
     private int clients = 24;
 
     @Option(names = "--warm-up", showDefaultValue = Visibility.ALWAYS, description = "seconds of load at the start")
     private int warmUp = 20;
 
-    @Option(names = "--settle", showDefaultValue = Visibility.ALWAYS, description = "seconds of load after a scene")
+    @Option(names = "--settle", showDefaultValue = Visibility.ALWAYS, description = "seconds of load after a scenario")
     private int settle = 20;
 
-    @Option(names = "--seconds", showDefaultValue = Visibility.ALWAYS, description = "of the baseline before a scene")
+    @Option(
+            names = "--seconds",
+            showDefaultValue = Visibility.ALWAYS,
+            description = "seconds of baseline before a scenario")
     private int seconds = 10;
 
     @Option(

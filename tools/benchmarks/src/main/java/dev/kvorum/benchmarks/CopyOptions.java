@@ -31,7 +31,7 @@ final class CopyOptions {
             names = "--backup",
             arity = "0..1",
             paramLabel = "KEYS",
-            description = "after --copy move, measures a backup, an increment and a restore: in a temporary"
+            description = "after --copy move, measures a full backup, an incremental one and a restore: in a temporary"
                     + " directory, or in the store that this keys directory names")
     private @Nullable String backupKeys;
 

@@ -43,7 +43,7 @@ final class LookUpCost implements Callable<Integer> {
     /** A node that uses less processor time in a second has no compaction running. */
     private static final int QUIET_CPU_MS = 150;
 
-    @Option(names = "--keys", description = "their indexes and filters take about 2 bytes each")
+    @Option(names = "--keys", description = "keys to write; indexes and filters take about 2 bytes a key")
     private int keys = 20_000_000;
 
     @Option(names = "--value", description = "bytes of each value")
@@ -58,7 +58,7 @@ final class LookUpCost implements Callable<Integer> {
     @Option(names = "--warm-up", description = "seconds per row before recording")
     private int warmUp = 15;
 
-    @Option(names = "--seconds", description = "of recording per row")
+    @Option(names = "--seconds", description = "seconds recorded for each row")
     private int seconds = 10;
 
     /** A client of a node that has all keys already. */

@@ -38,8 +38,8 @@ import picocli.CommandLine.Option;
         name = "bench",
         mixinStandardHelpOptions = true,
         subcommands = {Busy.class, ScaleOut.class, LookUpCost.class, Demo.class},
-        description =
-                "Measures rates, percentiles and cost. Without --server it starts servers of its own and removes them.")
+        description = "Measures throughput, latency and cost. Without --server, it"
+                + " starts its own servers and removes them afterwards.")
 public final class Main implements Callable<Integer> {
 
     private static final int FAILED = 1;
@@ -65,7 +65,7 @@ public final class Main implements Callable<Integer> {
             description = "put, get, mixed, or hot: reads, half of them of one key")
     private List<String> operations = List.of();
 
-    @Option(names = "--outstanding", split = ",", defaultValue = "256", description = "requests on their way at once")
+    @Option(names = "--outstanding", split = ",", defaultValue = "256", description = "requests in flight")
     private List<Integer> outstanding = List.of();
 
     @Option(names = "--value", split = ",", defaultValue = "100", description = "bytes of each value, at most 10224")
@@ -74,11 +74,14 @@ public final class Main implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             defaultValue = "15",
-            description = "seconds per row before recording; on two cores a new node's compilers work for so long"
+            description = "seconds of load before each row is recorded, so that the JIT compilers can finish"
                     + " (default: ${DEFAULT-VALUE})")
     private int warmUp = 15;
 
-    @Option(names = "--seconds", defaultValue = "10", description = "of recording per row (default: ${DEFAULT-VALUE})")
+    @Option(
+            names = "--seconds",
+            defaultValue = "10",
+            description = "seconds recorded for each row (default: ${DEFAULT-VALUE})")
     private int seconds = 10;
 
     @Option(
@@ -90,12 +93,12 @@ public final class Main implements Callable<Integer> {
     @Option(
             names = "--rate",
             defaultValue = "0",
-            description = "requests per second whatever the answers; 0: closed loop")
+            description = "requests per second in an open loop; 0 runs a closed loop")
     private int rate;
 
     @Option(
             names = "--overload",
-            description = "finds the peak rate of writes, then offers this multiple of it for --seconds")
+            description = "finds the peak write throughput, then offers this multiple of it for --seconds")
     private @Nullable Integer overload;
 
     @Option(
@@ -113,8 +116,8 @@ public final class Main implements Callable<Integer> {
     @Option(
             names = "--failing-logins",
             paramLabel = "CONNECTIONS",
-            description = "measures --closed in turn with and without so many connections that keep failing to log in,"
-                    + " and prints the ratios")
+            description = "measures --closed in turn with and without this many connections"
+                    + " that keep failing to authenticate, and prints the ratios")
     private @Nullable Integer failingLogins;
 
     private boolean isClean = true;

@@ -65,7 +65,7 @@ final class ScaleOut implements Callable<Integer> {
     @Option(
             names = "--cpu-limit",
             showDefaultValue = Visibility.ALWAYS,
-            description = "of each node, in cores or millicores")
+            description = "CPU quota of each node, in cores or millicores")
     private String cpuLimit = "200m";
 
     @Option(names = "--keys", showDefaultValue = Visibility.ALWAYS, description = "values in each of three buckets")
@@ -80,7 +80,7 @@ final class ScaleOut implements Callable<Integer> {
     @Option(names = "--settle", showDefaultValue = Visibility.ALWAYS, description = "seconds per row before recording")
     private int settle = 10;
 
-    @Option(names = "--seconds", showDefaultValue = Visibility.ALWAYS, description = "of recording per row")
+    @Option(names = "--seconds", showDefaultValue = Visibility.ALWAYS, description = "seconds recorded for each row")
     private int seconds = 10;
 
     private final Map<Kind, Row> firstRows = new HashMap<>();

@@ -47,26 +47,28 @@ final class Subject {
             arity = "0..1",
             fallbackValue = "1",
             paramLabel = "CONNECTIONS",
-            description = "sends the load to the homes through the Java client, with this many connections to each node"
-                    + " (${FALLBACK-VALUE} if left out)")
+            description = "sends each request to its key's coordinator (home) through the"
+                    + " Java client, with this many connections to each node (${FALLBACK-VALUE} if left out)")
     private @Nullable Integer client;
 
     @Option(
             names = "--library",
-            description = "sends the load to the homes through a client of Redis Cluster: vertx-redis,"
+            description = "sends the load through a Redis Cluster client: vertx-redis,"
                     + " jedis (a thread for each outstanding request) or jedis-pipeline (a thread for each 64)")
     private @Nullable String library;
 
-    @Option(names = "--http", description = "sends the load to Kvorum's HTTP door, one request on each connection")
+    @Option(names = "--http", description = "sends the load to Kvorum's HTTP API, one request on each connection")
     private boolean isHttp;
 
     @Option(
             names = "--cold",
             description = "restarts the nodes with caches that hold a tenth of the --keys (default: 2000000), and"
-                    + " breaks their processor time down; uses --client unless another client is given")
+                    + " breaks down their CPU time; uses --client unless another client is given")
     private boolean isCold;
 
-    @Option(names = "--closed", description = "uses TLS between the nodes, and requires TLS and a user at the doors")
+    @Option(
+            names = "--closed",
+            description = "uses TLS between the nodes, and requires TLS and authentication of clients")
     private boolean isClosed;
 
     @Option(names = "--leader", description = "sends the load to a leader bucket")
@@ -96,7 +98,7 @@ final class Subject {
 
     @Option(
             names = "--default-jit",
-            description = "starts the nodes without huge pages and limits of inlining, as d0d75e2 does;"
+            description = "starts the nodes without huge pages and inlining limits;"
                     + " with --against, only those of the other build")
     private boolean hasDefaultJit;
 

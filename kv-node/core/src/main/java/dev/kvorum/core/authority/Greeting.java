@@ -89,13 +89,13 @@ public record Greeting(
                     other + " belongs to cluster " + other.clusterId + ", this one to " + clusterId);
         }
         if (node.equals(other.node)) {
-            return refuse(RefusalCode.IDENTITY_TAKEN, other + " claims to be this very node");
+            return refuse(RefusalCode.IDENTITY_TAKEN, other + " has the same id as this node");
         }
         if (other.generation < generation) {
             return refuse(
                     RefusalCode.FOREIGN_GENERATION,
-                    other + " is of generation " + other.generation + ", which a recovery to generation " + generation
-                            + " has ended; it adopts the present state first");
+                    other + " is of generation " + other.generation + ", but a forced recovery began generation "
+                            + generation + "; it must adopt that first");
         }
         return other.generation > generation ? new Superseded(other.generation) : judgeMember(other, known);
     }
@@ -124,17 +124,20 @@ public record Greeting(
             return new Welcome();
         }
         if (!entry.isCurrent() || entry.former().contains(other.volume.volume())) {
-            return refuse(RefusalCode.VOLUME_LOST, other + " is on a volume that was given up");
+            return refuse(RefusalCode.VOLUME_LOST, other + " is on a volume that was declared lost");
         }
         if (!entry.isOn(other.volume.volume())) {
             return refuse(RefusalCode.IDENTITY_TAKEN, other + " lives on volume " + last.volume() + " as registered");
         }
         if (other.volume.boot() < last.boot()) {
-            return refuse(RefusalCode.OLD_COPY, other + " counts an earlier start than " + last.boot());
+            return refuse(
+                    RefusalCode.OLD_COPY, other + " is an older copy: start " + last.boot() + " is already registered");
         }
         boolean copied = other.volume.boot() == last.boot() && other.volume.nonce() != last.nonce();
         return copied
-                ? refuse(RefusalCode.IDENTITY_TAKEN, other + " counts a start that another process registered")
+                ? refuse(
+                        RefusalCode.IDENTITY_TAKEN,
+                        other + " may be a copy: another process has registered the same start")
                 : new Welcome();
     }
 

@@ -150,7 +150,8 @@ final class KeyLoad implements LocalObjects.Task {
         if (!hasEnded) {
             end();
             for (Job job : waiting) {
-                job.call.answer(Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "the local read of the leader failed"));
+                job.call.answer(Failed.notApplied(
+                        ErrorCode.QUORUM_UNAVAILABLE, "the shard's leader could not read the key from its disk"));
                 leader.keys.release(job);
             }
         }

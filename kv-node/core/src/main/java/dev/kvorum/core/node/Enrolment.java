@@ -91,7 +91,8 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
             case EnrolmentInput.Retired(NodeId node) -> onRetired(node, out);
             case Forgotten(String what) -> end(what, new Forsake(what), out);
             case WordOfOthers(GreetingVerdict verdict) -> onWordOfOthers(verdict, out);
-            case Recovered(long next) -> end("becomes the first of generation " + next, new Supersede(next), out);
+            case Recovered(long next) ->
+                end("restarts to lead generation " + next + " after a forced recovery", new Supersede(next), out);
         }
     }
 
@@ -125,7 +126,7 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
             out.accept(new EnrolmentEffect.ForgetPast());
             return false;
         }
-        String why = "the recovery has forgotten moves: this node holds "
+        String why = "the forced recovery lost track of shard moves: this node holds "
                 + leftovers.strays().size() + " shards that are not its own, and lacks "
                 + leftovers.gaps().size();
         end(why, new EnrolmentEffect.KeepLeftovers(leftovers, why), out);

@@ -28,7 +28,7 @@ public record ForcedRecovery(String clusterId, long generation) {
                 .durable()
                 .state()
                 .isCurrent(self.node().id(), self.volume().volume())) {
-            return "what this node has applied does not know its volume; recover at another node";
+            return "this node's copy of the cluster metadata does not list its volume; recover on another node";
         }
         if (generation != self.generation() + 1) {
             return "this node is of generation " + self.generation() + "; recover to " + (self.generation() + 1)
@@ -36,7 +36,8 @@ public record ForcedRecovery(String clusterId, long generation) {
         }
         return authority.leader() == null
                 ? null
-                : "the authority has a leader, " + authority.leader() + "; there is nothing to recover";
+                : "the metadata group (authority) has a leader, " + authority.leader()
+                        + "; there is nothing to recover";
     }
 
     /** The records with which the new generation begins: all that the survivor has applied, and no other voter. */

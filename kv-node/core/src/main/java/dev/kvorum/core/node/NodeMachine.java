@@ -147,7 +147,7 @@ public final class NodeMachine implements Machine<NodeInput, NodeEffect> {
         }
         if (data == Standing.MERGING) {
             return NodeStanding.because(
-                    State.RECOVERING, "merges other replicas after a restart of the kernel or a recovery");
+                    State.RECOVERING, "catches up with the other replicas after a host restart or a forced recovery");
         }
         return rebuilds
                 ? NodeStanding.because(State.RECOVERING, "lost its volume, and copies the data from other nodes")

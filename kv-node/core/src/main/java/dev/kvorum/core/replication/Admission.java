@@ -134,7 +134,7 @@ final class Admission {
         return Failed.notApplied(
                 ErrorCode.QUORUM_UNAVAILABLE,
                 "node " + here.self.shortName()
-                        + " has met too few replicas, or they did not agree on the home in time");
+                        + " reached too few replicas, or they did not agree on a coordinator (home) in time");
     }
 
     private boolean meetsEnough(ClientRequest request) {
@@ -168,10 +168,11 @@ final class Admission {
         int inFlight = operations.size() + waiting();
         if (inFlight >= here.config.maxOperations()) {
             here.trace(Event.REFUSED_OVERLOAD, -1);
-            return Failed.notApplied(ErrorCode.OVERLOADED, inFlight + " operations are in flight here");
+            return Failed.notApplied(
+                    ErrorCode.OVERLOADED, inFlight + " operations are in flight on this node; try again later");
         }
         return request.timeoutMs() <= 0
-                ? Failed.notApplied(ErrorCode.TIMEOUT, "the deadline had passed on arrival")
+                ? Failed.notApplied(ErrorCode.TIMEOUT, "the request timed out before it reached its coordinator")
                 : null;
     }
 }

@@ -129,7 +129,7 @@ public final class Coordinator implements Settling.Requests {
             origin.answer(
                     here,
                     Failed.notApplied(
-                            ErrorCode.OVERLOADED, "other requests take the memory of node " + here.self.shortName()));
+                            ErrorCode.OVERLOADED, "too little memory is free on node " + here.self.shortName()));
         }
     }
 

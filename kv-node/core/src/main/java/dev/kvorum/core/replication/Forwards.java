@@ -251,7 +251,7 @@ final class Forwards {
     void onViewChanged(ForwardOperation forward) {
         if (forward.isRead() && !here.view().isLive(forward.target)) {
             forward.refusers.add(forward.target);
-            again(forward, "node " + forward.target.shortName() + " is gone");
+            again(forward, "node " + forward.target.shortName() + " is unreachable");
         } else if (isHopeless(forward) && forward.givenUpAtMs == ForwardOperation.NEVER) {
             hold(forward);
         }
@@ -317,7 +317,8 @@ final class Forwards {
     private static Failed gone(ForwardOperation forward) {
         return Failed.unknown(
                 ErrorCode.QUORUM_UNAVAILABLE,
-                "node " + forward.target.shortName() + ", home of shard " + forward.shard + ", is gone");
+                "node " + forward.target.shortName() + ", the coordinator (home) of shard " + forward.shard
+                        + ", became unreachable");
     }
 
     void onDeadline(ForwardOperation forward) {
@@ -351,7 +352,8 @@ final class Forwards {
             end(
                     forward,
                     Failed.notApplied(
-                            ErrorCode.QUORUM_UNAVAILABLE, "nobody coordinates shard " + forward.shard + ": " + why));
+                            ErrorCode.QUORUM_UNAVAILABLE,
+                            "no node can coordinate shard " + forward.shard + ": " + why));
         } else {
             forward.target = next;
             forward.givenUpAtMs = ForwardOperation.NEVER;

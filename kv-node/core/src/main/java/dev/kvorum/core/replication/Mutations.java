@@ -65,7 +65,7 @@ final class Mutations {
     Result apply(WriteOperation write) {
         if (here.remainingMs(write.deadlineMs) == 0) {
             // The deadline timer may fire late, and an expired write could replace a newer one from the same client.
-            return refused(ErrorCode.TIMEOUT, "the deadline passed before the write's turn");
+            return refused(ErrorCode.TIMEOUT, "the write timed out while it was queued");
         }
         if (hasUnknownTime(here, write)) {
             return refused(

@@ -88,7 +88,8 @@ final class Reads {
                 behind
                         ? Failed.notApplied(
                                 ErrorCode.SESSION_BEHIND,
-                                "no reachable replica of shard " + read.shard + " covers the context sent")
+                                "no reachable replica of shard " + read.shard
+                                        + " has all writes of the context that was sent")
                         : Failed.notApplied(
                                 ErrorCode.QUORUM_UNAVAILABLE,
                                 "fewer than " + gather.need + " replicas of shard " + read.shard + " can be read"));

@@ -96,7 +96,7 @@ final class Writes {
 
     void onTurn(WriteOperation write, KvObject object) {
         if (!here.serves()) {
-            String why = "node " + here.self + " was fenced before the write's turn";
+            String why = "node " + here.self + " was fenced while the write was queued";
             end(write, Failed.notApplied(ErrorCode.FENCED, why));
         }
         if (isTooLate(write, object)) {
@@ -136,7 +136,10 @@ final class Writes {
     }
 
     void onTurnFailed(WriteOperation write) {
-        end(write, Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "the local read of the home failed"));
+        end(
+                write,
+                Failed.notApplied(
+                        ErrorCode.QUORUM_UNAVAILABLE, "the key's coordinator (home) could not read it from its disk"));
         objects.finish(write.key());
     }
 
@@ -353,7 +356,10 @@ final class Writes {
     }
 
     void onConditionUnseen(WriteOperation write) {
-        end(write, Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "the local read of the home failed"));
+        end(
+                write,
+                Failed.notApplied(
+                        ErrorCode.QUORUM_UNAVAILABLE, "the key's coordinator (home) could not read it from its disk"));
     }
 
     void onSelfStored(WriteOperation write) {
@@ -368,7 +374,7 @@ final class Writes {
      */
     void onSelfNotStored(WriteOperation lead) {
         for (WriteOperation write = lead; lead.isDependent && write != null; write = write.next) {
-            abandon(write, ErrorCode.QUORUM_UNAVAILABLE, "the disk of the home refused the write");
+            abandon(write, ErrorCode.QUORUM_UNAVAILABLE, "the key's coordinator (home) could not write it to its disk");
         }
     }
 
@@ -417,7 +423,10 @@ final class Writes {
         } else if (!here.mayCoordinate(write.shard)) {
             abandon(write, ErrorCode.QUORUM_UNAVAILABLE, here.incomplete(write.shard));
         } else if (!write.mayBeSentAgain()) {
-            abandon(write, ErrorCode.QUORUM_UNAVAILABLE, "home and replicas of shard " + write.shard + " have changed");
+            abandon(
+                    write,
+                    ErrorCode.QUORUM_UNAVAILABLE,
+                    "the coordinator (home) and replicas of shard " + write.shard + " changed during the write");
         } else if (write.isSent()) {
             write.acked.clear();
             if (write.isHeldHere && !write.acked.contains(here.self)) {

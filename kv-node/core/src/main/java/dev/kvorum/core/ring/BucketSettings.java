@@ -111,7 +111,8 @@ public record BucketSettings(
         Checks.require(mode == Mode.LEADER || !traits.oneSlot(), "oneSlot of bucket " + name, true, "use mode leader");
         if (mode == Mode.LEADER) {
             String of = " of leader bucket " + name;
-            Checks.require(conflict != Conflict.LWW, "conflict" + of, conflict, "use siblings, none will arise");
+            Checks.require(
+                    conflict != Conflict.LWW, "conflict" + of, conflict, "use siblings; a leader bucket never has any");
             Checks.require(!sloppy, "sloppy" + of, sloppy, "use false, only replicas can decide a write");
             Checks.require(read.equals(Level.QUORUM), "read" + of, read, "use quorum");
             Checks.require(write.equals(Level.QUORUM), "write" + of, write, "use quorum");

@@ -21,7 +21,7 @@ public final class Deferrals {
 
     public static final Failed TOO_BUSY = Failed.notApplied(
             ErrorCode.OVERLOADED,
-            "other commands take this node's CPU time: send fewer at once, or raise requestTimeoutMs");
+            "this node's CPU is busy with other commands: send fewer at once, or raise requestTimeoutMs");
 
     private record Waiting(long untilMs, Runnable run, Consumer<Failed> refuse) {}
 

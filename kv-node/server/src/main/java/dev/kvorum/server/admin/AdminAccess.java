@@ -86,7 +86,8 @@ record AdminAccess(AdminToken token, DoorSettings config) {
         Verdict verdict = entrance.logIn();
 
         if (verdict == Verdict.LOGIN_NEEDED) {
-            throw entrance.loginNeeded("log in as a user with an admin role, or start this node with adminTokenFile");
+            throw entrance.loginNeeded(
+                    "authenticate as a user with an admin role, or start this node with adminTokenFile");
         }
         // A node knows no users before it is founded, and a script that founds it may send a token anyway.
         return entrance.admitOrPresume(verdict);

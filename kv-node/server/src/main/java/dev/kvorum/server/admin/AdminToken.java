@@ -54,11 +54,12 @@ final class AdminToken {
     /** Why a request is refused that has shown neither the token nor the credentials of a user. */
     String whyNot(HttpServerRequest request) {
         if (digest == null) {
-            return "the file of adminTokenFile cannot be read or is empty; until it can, only users are let in";
+            return "adminTokenFile is empty or cannot be read; until you fix it, only users can authenticate";
         }
         return bearer(request) != null
-                ? "the token is not the one in the file of adminTokenFile, nor the password of a user"
-                : "send the header Authorization: Bearer with the token of adminTokenFile, or a user's right password";
+                ? "the token matches neither adminTokenFile nor the password of a user"
+                : "send the header Authorization: Bearer with the token from"
+                        + " adminTokenFile, or with a user's valid password";
     }
 
     /** The digest of the token in the file; null if there is none. The file is read again only if it has changed. */

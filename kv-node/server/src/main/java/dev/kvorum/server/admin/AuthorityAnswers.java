@@ -39,7 +39,8 @@ final class AuthorityAnswers {
                 new Problem(
                         503,
                         ErrorCode.STARTING.word(),
-                        "this node has no part in the authority now: " + failure.getMessage() + "; ask another node",
+                        "this node cannot take metadata (authority) requests now: " + failure.getMessage()
+                                + "; try another node",
                         Outcome.NOT_APPLIED,
                         RETRY_MS));
     }
@@ -99,16 +100,17 @@ final class AuthorityAnswers {
                 new Problem(
                         503,
                         ErrorCode.TIMEOUT.word(),
-                        "nobody who leads the authority was reached in time; see leader and voters in"
-                                + " GET /admin/v1/ring of each node, then ask again"
-                                + (outcome == Outcome.UNKNOWN ? ": the same request does no harm twice" : ""),
+                        "timed out reaching the metadata leader (authority); check leader and"
+                                + " voters in GET /admin/v1/ring on each node, then try again"
+                                + (outcome == Outcome.UNKNOWN ? ": the request is safe to repeat" : ""),
                         outcome,
                         RETRY_MS);
             case OVERLOADED ->
                 new Problem(
                         503,
                         ErrorCode.OVERLOADED.word(),
-                        "too many commands for the authority wait at this node; ask again, or another node",
+                        "too many metadata (authority) requests are queued on"
+                                + " this node; try again, or try another node",
                         outcome,
                         RETRY_MS);
         };

@@ -93,11 +93,16 @@ record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
     private static Future<Void> raiseFor(Command command, Feature needed, AuthorityView now, Decisions decisions) {
         if (command instanceof Command.DeclareLost) {
             throw new Refused(Problem.of(
-                    409, "nodes_too_old", "onlyIfSafe needs feature level 10, an hour after all nodes were updated"));
+                    409,
+                    "nodes_too_old",
+                    "onlyIfSafe needs feature level 10, which begins an hour after all nodes were upgraded"));
         }
         if (command instanceof Command.MoveHome) {
             throw new Refused(Problem.of(
-                    409, "nodes_too_old", "homes move from feature level 9, an hour after all nodes were updated"));
+                    409,
+                    "nodes_too_old",
+                    "moving a shard's home (coordinating replica) needs feature level"
+                            + " 9, which begins an hour after all nodes were upgraded"));
         }
         Draft raised = new Draft(now.state());
         raised.featureLevel = needed.level();
@@ -113,7 +118,7 @@ record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
         String number = String.join(", ", sent);
         if (!number.matches("[1-9][0-9]{0,17}")) {
             throw Refused.badRequest("header " + SESSION + " is \"" + number
-                    + "\"; send once the number that POST /admin/v1/operator/sessions answered");
+                    + "\"; send it once, with the number that POST /admin/v1/operator/sessions returned");
         }
         return Long.parseLong(number);
     }

@@ -79,7 +79,7 @@ record Decisions(Vertx vertx, AuthorityControl authority, long session) {
             throw new Refused(new Problem(
                     503,
                     ErrorCode.TIMEOUT.word(),
-                    "this node lags behind the authority; ask another",
+                    "this node's copy of the cluster metadata (authority) is out of date; try another node",
                     Outcome.UNKNOWN,
                     0));
         }

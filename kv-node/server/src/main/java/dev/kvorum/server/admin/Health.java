@@ -31,7 +31,7 @@ record Health(NodeView node, long stuckLoopMs, BooleanSupplier awaitsDoors) {
      */
     void live(HttpServerRequest request) {
         long stillForMs = node.stillForMs();
-        answer(request, stillForMs < stuckLoopMs ? null : "an event loop has stood still for " + stillForMs + " ms");
+        answer(request, stillForMs < stuckLoopMs ? null : "an event loop has been stalled for " + stillForMs + " ms");
     }
 
     /**

@@ -45,7 +45,7 @@ final class Isolation {
                         isUnlinked(node, member) || (isAlive(member) && node.unlinkedMs(member.id()) == NodeView.NEVER))
                 .toList();
         return !missing.isEmpty() && barMostShards(founded, missing)
-                ? "cannot replicate with " + names(missing) + ": alive, but no link opens on the peer port"
+                ? "cannot replicate with " + names(missing) + ": alive, but unreachable on the peer port"
                 : null;
     }
 

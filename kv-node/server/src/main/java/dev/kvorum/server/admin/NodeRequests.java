@@ -46,8 +46,8 @@ record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocu
                 DOCUMENT_MOST_BYTES,
                 body -> control.found(BootstrapJson.read(body))
                         .onSuccess(new Guard(request).handler(founding -> answer(request, founding)))
-                        .onFailure(
-                                failure -> failed(request, "storage_failed", "the document was not kept: " + failure)));
+                        .onFailure(failure -> failed(
+                                request, "storage_failed", "the bootstrap document could not be stored: " + failure)));
     }
 
     void search(HttpServerRequest request) {
@@ -73,7 +73,11 @@ record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocu
                     NodeDocuments.restore(empty.status(), new JsonText()).toBytes());
         } else if (authority.authority().state().isFounded()) {
             Answers.problem(
-                    request, Problem.of(409, "cluster_conflict", "this node belongs to a cluster, and keeps its data"));
+                    request,
+                    Problem.of(
+                            409,
+                            "cluster_conflict",
+                            "this node already belongs to a cluster; only an empty node can load a backup"));
         } else {
             Answers.problem(
                     request, StatusRequests.starting("this node is starting; only an empty one loads a backup"));
@@ -107,7 +111,8 @@ record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocu
             CommandJson.Recover asked = CommandJson.recover(body);
             control.recover(asked.clusterId(), asked.generation())
                     .onSuccess(new Guard(request).handler(recovery -> answer(request, recovery)))
-                    .onFailure(failure -> failed(request, "storage_failed", "it was not kept: " + failure));
+                    .onFailure(failure ->
+                            failed(request, "storage_failed", "the recovery could not be stored: " + failure));
         });
     }
 

@@ -50,7 +50,7 @@ record RingOrder(Vertx vertx, Decisions decisions) {
                 throw stale("change " + id + " is " + change.state().word());
             }
             if (change.from().equals(change.to())) {
-                throw stale("change " + id + " leads back to the former nodes already");
+                throw stale("change " + id + " already moves the shards back to the previous nodes");
             }
             return changeTo(now, change.from(), id);
         });

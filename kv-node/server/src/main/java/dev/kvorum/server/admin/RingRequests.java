@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 record RingRequests(Vertx vertx, AuthorityControl authority) {
     private static final Logger LOG = LoggerFactory.getLogger(RingRequests.class);
     private static final int BODY_MOST_BYTES = 2 << 20;
-    private static final String NO_MEMBER = "it is no member of a cluster";
+    private static final String NO_MEMBER = "it is not a member of a cluster";
 
     void invitation(HttpServerRequest request) {
         Invitation invitation = authority.invitation();

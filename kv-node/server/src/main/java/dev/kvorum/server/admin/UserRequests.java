@@ -69,7 +69,7 @@ record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
     }
 
     static Refused starting(String what) {
-        String detail = "this node does not know the cluster's " + what + " yet; ask again, or another node";
+        String detail = "this node does not know the cluster's " + what + " yet; try again, or try another node";
         return new Refused(Problem.of(ClientReply.Failed.notApplied(ErrorCode.STARTING, detail)));
     }
 }

@@ -123,7 +123,7 @@ public final class JobShell implements BackupView {
                 machine.step(Clock.nowMs(), input, this::perform);
             }
         } catch (RuntimeException bug) {
-            LOG.error("this node takes no part in backups until it restarts", bug);
+            LOG.error("internal error: this node runs no backup or restore jobs until you restart it", bug);
             machine = null;
         }
     }
@@ -153,7 +153,7 @@ public final class JobShell implements BackupView {
         List<Reading> readings = new ArrayList<>(threads.readings());
         readings.add(Reading.of(
                 "backup_jobs",
-                "Jobs of the cluster that wait or run.",
+                "Backup, rehearsal, restore and deletion jobs that are waiting or running.",
                 jobs.unended().size()));
         readings.add(Reading.of(
                 "backup_completed_timestamp_seconds",

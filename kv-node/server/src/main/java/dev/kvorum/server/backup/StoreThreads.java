@@ -161,17 +161,14 @@ final class StoreThreads {
 
     private BackupFailure counted(Throwable thrown) {
         if (!(thrown instanceof BackupFailure failure)) {
-            LOG.error("work with the backup store has hit a bug", thrown);
+            LOG.error("internal error in a backup store operation", thrown);
             return new BackupFailure(
                     Code.STORE_UNAVAILABLE,
                     "the node's log shows a " + thrown.getClass().getName());
         }
         if (failure.code() != Code.CANCELLED) {
             failures.incrementAndGet();
-            LOG.warn(
-                    "work with the backup store has failed, {}: {}",
-                    failure.code().word(),
-                    failure.message());
+            LOG.warn("a backup store operation failed, {}: {}", failure.code().word(), failure.message());
         }
         return failure;
     }
@@ -190,11 +187,11 @@ final class StoreThreads {
     /** For any thread. */
     List<Reading> readings() {
         return List.of(
-                Reading.of("backup_bytes_total", "Uncompressed bytes that this node has read for jobs.", bytes.get()),
                 Reading.of(
-                        "backup_store_failures_total",
-                        "Tasks with the backup store that have failed.",
-                        failures.get()));
+                        "backup_bytes_total",
+                        "Uncompressed bytes that this node has read for backup and restore jobs.",
+                        bytes.get()),
+                Reading.of("backup_store_failures_total", "Failed operations on the backup store.", failures.get()));
     }
 
     /** Abandons all tasks. A thread that hangs in the store is left behind. */

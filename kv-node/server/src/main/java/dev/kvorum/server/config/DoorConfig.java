@@ -12,61 +12,54 @@ import org.jspecify.annotations.Nullable;
  * image is a quarter of the memory limit.
  *
  * @param requestTimeoutMs how long a request may take unless it sets its own timeout. A shorter time frees memory
- *     sooner when replicas do not answer. A failed home is replaced after 500 ms; a shorter timeout turns each such
- *     failover into errors.
- * @param idleTimeoutMs a connection without a request for this long is closed. A shorter time frees file descriptors; a
- *     longer one saves clients with connection pools a reconnect. 0 means what the clients of each protocol expect: 10
- *     minutes for HTTP, and never for RESP, as in Redis. TCP keep-alive then detects RESP clients that have vanished.
- * @param halfRequestTimeoutMs a request that is not complete this long after its first byte gets an error, and its
- *     connection is closed. A longer time tolerates bad networks, but holds memory longer.
- * @param clientMemoryBytes the heap that all clients may take together, on all event loops: 4 KiB for each connection,
- *     requests that are still arriving, pipelines that were sent ahead, commands on several keys, and replies that
- *     wait. One command may take two thirds of it. Beyond it, clients get {@code overloaded}, and those that do not
- *     read their replies are disconnected. At most half of the heap.
- * @param halfRequestBytes the most bytes that the arguments of incomplete RESP commands have together on one event
- *     loop, within {@code clientMemoryBytes}. A command that would exceed it is skipped and gets an error. It must hold
- *     the largest commands of all clients that you expect to send at once.
- * @param httpHeaderBytes the most bytes of an HTTP request's header lines, and of its first line. A smaller limit
- *     refuses valid requests: a percent-encoded key takes up to 3,072 bytes, and a {@code Kvorum-Context} header up to
- *     4,096.
- * @param httpSpreadMs when a node has joined or restarted, the others ask each busy HTTP client within this time to
- *     reconnect once, so that a load balancer can send it there. A longer time spreads the handshakes out, and
- *     relieves the other nodes later. 0 turns it off.
- * @param respArrayElements the most elements of a RESP command, its name included, such as the keys of one {@code
- *     MGET}. More elements take more memory, within {@code halfRequestBytes}.
- * @param respPipelineDepth the most commands of one connection that wait for their reply; further ones stay in the
- *     socket. Deeper pipelines help distant clients, but let one client hold more memory.
- * @param outputBufferBytes the most bytes of replies that one RESP connection keeps for a client that does not read
- *     them; its next commands wait. A larger buffer helps with large values, and costs memory when many clients
- *     are slow.
- * @param connections the most client connections for each event loop and protocol. A further one gets an error and is
- *     closed. Over HTTP that happens at its first request, or after {@code halfRequestTimeoutMs}. Each idle connection
- *     costs 4 KiB of {@code clientMemoryBytes} and a file descriptor.
+ *     sooner when replicas do not answer, but failovers take 500 ms and then cause errors.
+ * @param idleTimeoutMs how long a connection may be idle before it is closed. 0 means 10 minutes for HTTP, and no limit
+ *     for RESP, where TCP keep-alive detects dead clients.
+ * @param halfRequestTimeoutMs how long a client may take to send a request, from its first byte. After that it gets an
+ *     error, and its connection is closed.
+ * @param clientMemoryBytes the heap that all clients may use together: 4 KiB per connection, incomplete requests,
+ *     pipelined commands and pending replies. One command may use two thirds of it. Beyond it, clients get
+ *     {@code overloaded}, and those that do not read their replies are disconnected. It can be at most half of the
+ *     heap.
+ * @param halfRequestBytes the maximum size of all incomplete RESP commands on one event loop, within
+ *     {@code clientMemoryBytes}. A command that would exceed it gets an error. Allow for the largest commands that your
+ *     clients send concurrently.
+ * @param httpHeaderBytes the maximum size of an HTTP request's headers, and of its request line. A percent-encoded key
+ *     takes up to 3,072 bytes, and a {@code Kvorum-Context} header up to 4,096.
+ * @param httpSpreadMs after a node has joined or restarted, the others ask each busy HTTP client to reconnect once
+ *     within this time, so that a load balancer can send it there. 0 disables this.
+ * @param respArrayElements the maximum number of elements in a RESP command, including its name.
+ * @param respPipelineDepth the maximum number of unanswered commands on one connection, counted once per key; further
+ *     ones stay in the socket. Deeper pipelines help distant clients, but use more memory.
+ * @param outputBufferBytes the maximum size of unread replies on one RESP connection; its next commands wait. A larger
+ *     buffer helps with large values, but costs memory for slow clients.
+ * @param connections the maximum number of client connections per event loop and protocol. Further ones get an error
+ *     and are closed; over HTTP, at their first request or after {@code halfRequestTimeoutMs}.
  * @param overloadClients how many clients must be waiting on one event loop before it can count as overloaded. A client
  *     is an HTTP request, or a RESP connection with its whole pipeline. Raise it if more connections should wait rather
  *     than be refused; each can hold one command in memory beyond {@code requestQueueBytes}.
  * @param requestQueueBytes the size at which one event loop's queue of unanswered requests is full. A request counts
  *     with its key, its value and 1 KiB. Pipelines are slowed down once the queue is a quarter full. A larger queue
  *     absorbs longer bursts, and needs more heap.
- * @param durability when a replica may acknowledge a write, unless the request chooses: {@code fsync} once it is on
- *     disk, {@code os} once the operating system has it. {@code os} answers faster, but loses acknowledged writes when
- *     all hosts of a write quorum lose power at once.
- * @param scanScope what {@code SCAN} lists on {@code respPort}. With {@code cluster}, a client that walks all nodes
- *     gets each key once from every node. With {@code node}, it gets each key once, but can miss keys while homes move,
- *     and a plain client sees only one node's keys. The single endpoint and buckets with {@code oneSlot} always list
- *     the cluster.
+ * @param durability when a replica acknowledges a write, unless the request chooses: {@code fsync} once it is on disk,
+ *     {@code os} once the operating system has it. {@code os} is faster, but loses acknowledged writes if all hosts of
+ *     a write quorum lose power at once.
+ * @param scanScope what {@code SCAN} lists on {@code respPort}. With {@code cluster}, a client that scans all nodes
+ *     gets each key once per node. With {@code node}, it gets each key once, but can miss keys while homes move, and a
+ *     plain client sees only one node's keys. The single endpoint and buckets with {@code oneSlot} always list the
+ *     cluster.
  * @param allowedOrigins the web origins whose pages may send a {@code POST} that is not JSON, separated by commas, such
  *     as {@code https://shop.example}. This covers the admin port too. With {@code *}, any page can write to a node
  *     that its visitor's browser reaches. No CORS headers are sent, so the page cannot read the answer.
- * @param whileUsersUnknown what a restarted node of a cluster without users does, until it has reached the authority,
- *     with an HTTP request whose effect depends on its {@code Authorization} header. With {@code refuse} it answers
- *     503, because the first user may have been added while it was down. With {@code anonymous} it ignores the header
- *     if anonymous requests are allowed, which suits a gateway that passes its own tokens on. Set it back before you
- *     add a user, or that user's writes below {@code /api/v1} can go to the bucket {@code default}.
- * @param respUnknownOutcome what a RESP client gets if a write has timed out or lost its home, and the node cannot find
- *     out whether it took effect. With {@code error} it gets {@code -TIMEOUT} or {@code -NOQUORUM}, at which Celery and
- *     RQ workers exit. With {@code close} the connection is closed, as when Redis fails. Libraries then reconnect, and
- *     many send the command again, so it can count twice. Commands behind a {@code KV.*} prefix always get the error.
+ * @param whileUsersUnknown how a restarted node of a cluster without users treats an HTTP request that depends on its
+ *     {@code Authorization} header, until the node has reached the authority. {@code refuse} returns 503, because the
+ *     first user may have been added meanwhile. {@code anonymous} ignores the header if anonymous requests are allowed,
+ *     which suits a gateway that forwards its own tokens. Change it back before you add a user, or that user's writes
+ *     below {@code /api/v1} can go to the bucket {@code default}.
+ * @param respUnknownOutcome what a RESP client gets when the node cannot tell whether a failed write took effect.
+ *     {@code error} returns {@code -TIMEOUT} or {@code -NOQUORUM}, which makes Celery and RQ workers exit.
+ *     {@code close} closes the connection, as when Redis fails. Many libraries then resend the command, so it can be
+ *     applied twice. Commands with a {@code KV.*} prefix always get the error.
  */
 public record DoorConfig(
         @Setting(byDefault = "2000", unit = "ms", least = 1, most = 600_000, live = true)
@@ -112,7 +105,7 @@ public record DoorConfig(
                 most = 1L << 32)
         long requestQueueBytes,
 
-        @Setting(otherwise = "what the cluster was founded with", live = true) @Nullable
+        @Setting(otherwise = "the value in the bootstrap document", live = true) @Nullable
         String durability,
 
         @Setting(byDefault = "cluster") String scanScope,

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The single endpoint: a second port for the Redis protocol, at which the whole cluster looks like one node.
  *
- * @param endpointPort the port, under the same policy as the other doors. 0 means 6380, opened once the node belongs to
- *     a cluster. It then stays closed, with a warning in the log, if it is in use or a node of the ring has 6380 as
- *     another of its ports. Nodes that share an address need a port each.
+ * @param endpointPort the port, under the same policy as the other client ports. 0 means 6380, opened once the node
+ *     belongs to a cluster. If 6380 is in use, or any node uses it for another listener, the node logs a warning and
+ *     goes without. Nodes that share an address need a port each.
  * @param endpointAddress where cluster clients are told to connect, as {@code host} or {@code host:port}. Set it if
  *     they come through a load balancer or a proxy. Plain clients do not need it.
  */

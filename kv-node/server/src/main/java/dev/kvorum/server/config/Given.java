@@ -201,7 +201,7 @@ final class Given {
             String hint = nearest == null
                     ? "; docs/reference/configuration.md lists all of them"
                     : "; did you mean " + nearest + " (" + SettingTable.variableOf(nearest) + ")?";
-            throw new InvalidConfiguration(key + " in " + place + " is no setting of a node" + hint);
+            throw new InvalidConfiguration(key + " in " + place + " is not a known setting" + hint);
         }
     }
 

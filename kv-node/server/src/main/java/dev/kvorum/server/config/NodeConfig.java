@@ -5,22 +5,19 @@ import java.nio.file.Path;
 /**
  * The identity of this node, its data directory, its addresses and its threads.
  *
- * @param name the name by which people and Kubernetes know the node, unique in its cluster. It is stored in the data
- *     directory. A node refuses to start on a directory with another name, so a volume mounted at the wrong pod does no
- *     harm.
+ * @param name the node's name, unique in its cluster. It is stored in the data directory, and the node refuses to start
+ *     on a directory with another name.
  * @param zone the node's failure domain. The replicas of a shard are placed in distinct zones whenever there are as
  *     many zones as replicas. If all nodes are in one zone, a single failure may destroy every copy.
- * @param dataDir the directory of the store. It must be on a disk that survives the process. A node that has lost it
- *     needs a rebuild.
- * @param bindHost the address on which all ports listen. The default is all interfaces.
- * @param advertiseHost the name or address under which other nodes and cluster-aware clients reach this node. A name is
+ * @param dataDir the data directory, which must be on a persistent disk.
+ * @param bindHost the address on which all ports listen.
+ * @param advertiseHost the name or address at which other nodes and cluster-aware clients reach this node. A name is
  *     resolved again when they reconnect.
- * @param loops the number of event loops, each with its own thread, sockets and shards. More loops use more cores, but
- *     a request for a shard of another loop is handed from thread to thread once. Nodes may have different numbers;
- *     loops beyond the eighth only serve connections. 0 chooses by the cores: 1 below 4 cores, else cores − 1, at most
- *     8.
- * @param stopGraceMs how long a stopping node waits for the requests in flight before it closes their connections. A
- *     longer time lets slow requests finish, but the stop must end before Kubernetes kills the process.
+ * @param loops the number of event loops, each with its own thread. More loops use more cores, but hand requests
+ *     between threads. Nodes may have different numbers; loops beyond the eighth only serve connections. 0 means 1
+ *     below 4 cores, and otherwise cores − 1, at most 8.
+ * @param stopGraceMs how long a stopping node waits for requests in flight before it closes their connections. The
+ *     shutdown must finish before Kubernetes kills the process.
  */
 public record NodeConfig(
         @Setting(otherwise = "the host's name") String name,

@@ -3,9 +3,10 @@ package dev.kvorum.server.config;
 import java.util.List;
 
 /**
- * The ports on which a node listens. All five must differ. If one is in use, the node names it and does not start.
+ * The ports on which a node listens. All five must differ, and the node does not start if one is in use.
  *
- * @param httpPort HTTP for clients. It is open to anyone unless the policy in the keys directory closes it.
+ * @param httpPort the HTTP API. It is open to anyone unless the policy in the keys directory requires TLS or
+ *     authentication.
  * @param respPort the Redis protocol for clients, under the same policy.
  * @param peerPort replication between nodes. Only nodes of the cluster should reach it.
  * @param membershipPort gossip and Raft between nodes, over UDP and TCP. Only nodes of the cluster should reach it.
@@ -34,7 +35,7 @@ public record PortConfig(
             for (int j = 0; j < i; j++) {
                 if (ports[i] == ports[j]) {
                     throw new InvalidConfiguration(names[i] + " is " + ports[i] + ", which is also " + names[j]
-                            + "; give each door its own port");
+                            + "; give each listener its own port");
                 }
             }
         }
@@ -42,7 +43,8 @@ public record PortConfig(
 
     void requireOther(String name, int port) {
         if (List.of(httpPort, respPort, peerPort, membershipPort, adminPort).contains(port)) {
-            throw new InvalidConfiguration(name + " is " + port + ", which another door has; give each its own port");
+            throw new InvalidConfiguration(
+                    name + " is " + port + ", which another listener uses; give each its own port");
         }
     }
 }

@@ -4,20 +4,17 @@ package dev.kvorum.server.config;
  * The settings of a node's background work: anti-entropy, hinted handoff, removal of tombstones, and checks of its
  * files.
  *
- * @param repairBytesPerSecond the rate limit for a node's background work. It covers copying shards to an empty disk,
- *     anti-entropy, delivering hints, and reading data to check them or to remove tombstones. The streams of a rebuild
- *     may use as much again. The node slows down further by itself while clients keep it busy. Fetching writes
- *     lost in a host crash is not limited, because reads may have to wait for it.
- * @param minBackgroundPercent the least share of a node's CPU for moves, rebuilds, repair and backups, however much
- *     that slows the clients. Each of them also has a guaranteed part. Raise it on all nodes before a change that must
- *     finish sooner; at 100 nothing yields to clients.
- * @param hintBytes the most disk space for hints; 0 keeps none. Anti-entropy delivers the writes that did not fit.
+ * @param repairBytesPerSecond the rate limit for background work: copying shards to an empty disk, anti-entropy, hint
+ *     delivery, file checks and tombstone removal. The streams of a rebuild may use as much again. Fetching writes lost
+ *     in a host crash is not limited, because reads may wait for it.
+ * @param minBackgroundPercent the minimum share of a node's CPU for moves, rebuilds, repair and backups, each of which
+ *     has a guaranteed part. Raise it on all nodes to finish a change sooner; at 100 nothing yields to clients.
+ * @param hintBytes the maximum disk space for hints; 0 keeps none. Anti-entropy delivers the writes that did not fit.
  * @param hintMs how long a node keeps a hint.
- * @param removeAfterMs the least time for which a deleted or expired key stays on disk. It is removed only when all its
- *     replicas are reachable, so a short time cannot bring deleted values back. It only makes the nodes scan their
- *     shards more often.
- * @param fileCheckIntervalMs in this time a node reads all its table files once, to find damage in data that nobody
- *     asks for. It takes longer where it would exceed {@code repairBytesPerSecond}. 0 switches the check off.
+ * @param removeAfterMs the minimum time for which a deleted or expired key stays on disk. It is removed only when all
+ *     its replicas are reachable, so a short time cannot bring deleted values back, but causes more frequent scans.
+ * @param fileCheckIntervalMs how often a node reads all its table files to detect corruption, within
+ *     {@code repairBytesPerSecond}. 0 disables the check.
  */
 public record RepairConfig(
         @Setting(byDefault = "104857600", unit = "bytes", least = 1L << 16, most = 1L << 40)

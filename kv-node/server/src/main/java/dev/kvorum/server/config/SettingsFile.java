@@ -53,9 +53,9 @@ final class SettingsFile {
             String line = e.getProblemMark()
                     .map(mark -> " line " + (mark.getLine() + 1))
                     .orElse("");
-            throw new InvalidConfiguration(file + line + " is no YAML: " + e.getProblem());
+            throw new InvalidConfiguration(file + line + " is not valid YAML: " + e.getProblem());
         } catch (YamlEngineException e) {
-            throw new InvalidConfiguration(file + " is no YAML: " + firstLine(String.valueOf(e.getMessage())));
+            throw new InvalidConfiguration(file + " is not valid YAML: " + firstLine(String.valueOf(e.getMessage())));
         }
     }
 

@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A single node for development and tests, which needs neither an operator nor a bootstrap document.
  *
- * @param standalone whether the node founds a cluster of itself. Its {@code name} then defaults to {@code standalone},
- *     and its {@code advertiseHost} to 127.0.0.1 in place of the host's name. It refuses the volume of any other
- *     cluster.
+ * @param standalone whether the node bootstraps a single-node cluster. Its {@code name} then defaults to
+ *     {@code standalone}, and its {@code advertiseHost} to 127.0.0.1. It refuses the volume of any other cluster.
  * @param buckets the names of further quorum buckets of a standalone node, separated by commas. Each start adds those
  *     that are missing, and removes none.
  */

@@ -31,7 +31,7 @@ public record StoreConfig(
     private static void requireFormulaOrEnough(String key, long bytes) {
         if (bytes > 0 && bytes < LEAST_BYTES) {
             throw new InvalidConfiguration(
-                    key + " is " + bytes + "; use " + LEAST_BYTES + " bytes or more, or 0 for the formula");
+                    key + " is " + bytes + "; use " + LEAST_BYTES + " bytes or more, or 0 for the default");
         }
     }
 }

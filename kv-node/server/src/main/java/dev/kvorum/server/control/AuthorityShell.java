@@ -190,7 +190,7 @@ final class AuthorityShell implements CommitListener {
             }
             view = look();
         } catch (RuntimeException bug) {
-            LOG.error("the authority stopped at {}: the process ends and restarts", input, bug);
+            LOG.error("internal error in the metadata group (authority) at {}: exiting to restart", input, bug);
             ended = true;
             node.onBug();
         } finally {
@@ -234,7 +234,7 @@ final class AuthorityShell implements CommitListener {
      */
     private void require(Submitted submitted) {
         if (submitted != Submitted.ACCEPTED) {
-            LOG.warn("the store took no record of the authority: {}", submitted);
+            LOG.warn("the local store refused a write of cluster metadata (authority): {}", submitted);
             ended = true;
         }
     }
@@ -242,7 +242,7 @@ final class AuthorityShell implements CommitListener {
     private void onRole(Role now, long term) {
         leaderChanges++;
         if (now != role) {
-            LOG.info("{} of the authority in term {}", now, term);
+            LOG.info("{} of the metadata group (authority) in term {}", now, term);
         }
         role = now;
         if (now == Role.LEADER) {
@@ -315,7 +315,8 @@ final class AuthorityShell implements CommitListener {
     @Override
     public void failed(long[] opIds, int count, Throwable cause) {
         context.runOnContext(here -> {
-            LOG.error("the outcome of a write of the authority is unknown: the process ends", cause);
+            LOG.error(
+                    "a write of cluster metadata (authority) may not have reached the disk: exiting to restart", cause);
             ended = true;
             node.onBug();
         });

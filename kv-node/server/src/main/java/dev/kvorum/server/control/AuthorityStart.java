@@ -166,7 +166,8 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
         Submitted submitted =
                 GroupWrites.submit(store.group((int) next), new GroupRecords.Order(0, new Awaited(synced)), write);
         if (submitted != Submitted.ACCEPTED) {
-            synced.completeExceptionally(new IOException("the store took no new group: " + submitted));
+            synced.completeExceptionally(
+                    new IOException("the local store refused the initial cluster metadata: " + submitted));
         }
         return synced;
     }

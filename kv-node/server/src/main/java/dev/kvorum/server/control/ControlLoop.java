@@ -179,7 +179,7 @@ public final class ControlLoop {
         try {
             machine.step(Clock.nowMs(), input, this::perform);
         } catch (RuntimeException bug) {
-            LOG.error("the membership stopped at {}: the process ends and restarts", input, bug);
+            LOG.error("internal error in the membership protocol at {}: exiting to restart", input, bug);
             onBug.accept(bug);
         }
     }
@@ -194,7 +194,7 @@ public final class ControlLoop {
             }
             case MembershipEffect.SelfRefuted ignored -> tell(effect);
             case MembershipEffect.LoopGap(long gapMs) -> {
-                LOG.warn("this node stood still for {} ms", gapMs);
+                LOG.warn("this node stalled for {} ms", gapMs);
                 tell(effect);
             }
             case MembershipEffect.Trace(var event) -> LOG.debug("{}", event);
@@ -252,7 +252,8 @@ public final class ControlLoop {
                 .verified(datagram.data().getBytes())
                 .ifPresentOrElse(
                         packet -> receive(Transport.UDP, datagram.sender(), packet),
-                        () -> keyring.peerFailures().add(datagram.sender(), "no accepted key has signed its datagram"));
+                        () -> keyring.peerFailures()
+                                .add(datagram.sender(), "its gossip packet is not signed with an accepted peer key"));
     }
 
     private void onStream(NetSocket socket) {

@@ -125,7 +125,8 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     }
 
     void begin(GroupWrites.Found found) {
-        node.take(new NodeInput.Waits(State.STARTING, "waits until the authority knows its volume"));
+        node.take(new NodeInput.Waits(
+                State.STARTING, "waits for the metadata leader (authority) to register its volume"));
         step(new EnrolmentInput.Found(past));
         shell.begin(found);
         context.owner().setPeriodic(POLICY_LOOK_MS, timer -> raiseIfClosed());
@@ -177,13 +178,14 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
         List<Reading> readings = new ArrayList<>();
         readings.add(Reading.of(
                 "authority_leader_changes_total",
-                "How often this node heard of another leader, or of none.",
+                "Times that this node saw the metadata leader change or disappear.",
                 shell.leaderChanges()));
-        readings.add(Reading.of("authority_links_open", "Open links for the authority's messages.", links.open()));
+        readings.add(
+                Reading.of("authority_links_open", "Open connections for the authority's messages.", links.open()));
         for (RefusalCode code : REFUSALS) {
             readings.add(Reading.of(
                     "greetings_refused_total",
-                    "Greetings of other nodes that this node refused.",
+                    "Handshakes of other nodes that this node refused.",
                     "code",
                     code.word(),
                     links.refused(code)));
@@ -219,7 +221,9 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
             case EnrolmentEffect.KeepLeftovers(Leftovers leftovers, String why) ->
                 processEnd.endAfter(() -> new FormerGenerations(start).replaceBy(leftovers, past), why);
             case EnrolmentEffect.Rename(NodeId id) -> processEnd.rename(id);
-            case EnrolmentEffect.Stay() -> LOG.error("this node stays out of the cluster until a person helps");
+            case EnrolmentEffect.Stay() ->
+                LOG.error("this node cannot rejoin the cluster by itself; fix the"
+                        + " cause for which it is fenced, and restart it");
             case EnrolmentEffect.FallSilent() -> {
                 retired = true;
                 node.fallSilent();
@@ -236,9 +240,9 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     }
 
     private void proposeRecovery(long generation) {
-        LOG.warn("this node leads generation {}, to which the cluster is recovered", generation);
+        LOG.warn("forced recovery: this node leads generation {} of the cluster", generation);
         shell.decide(0, new Command.Recover(generation, List.of(start.id())))
-                .onSuccess(decision -> LOG.info("the recovery came to {}", decision));
+                .onSuccess(decision -> LOG.info("result of the forced recovery: {}", decision));
     }
 
     /**

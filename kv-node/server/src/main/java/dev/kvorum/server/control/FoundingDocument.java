@@ -116,7 +116,7 @@ final class FoundingDocument {
             boolean founds = byId && storage.arrival() instanceof Arrival.Kept;
             return keep(new Kept(document, founds, null), Objects.requireNonNull(loader));
         } catch (IOException failed) {
-            return new Refused("the document could not be kept: " + failed.getMessage());
+            return new Refused("the bootstrap document could not be stored: " + failed.getMessage());
         } finally {
             lock.unlock();
         }
@@ -234,7 +234,8 @@ final class FoundingDocument {
 
     private static String difference(Bootstrap held, Bootstrap sent) {
         if (!held.clusterId().equals(sent.clusterId())) {
-            return "this node belongs to cluster " + held.clusterId() + ", the document founds " + sent.clusterId();
+            return "this node belongs to cluster " + held.clusterId() + ", but the document bootstraps "
+                    + sent.clusterId();
         }
         return "this node accepted another document of cluster " + held.clusterId() + " before; "
                 + whatDiffers(held, sent);

@@ -49,13 +49,15 @@ public final class ProcessEnd {
      * node begins with an empty store.
      */
     public void forsake(String why) {
-        endAfter(() -> store.get().forsake(why), "the next start begins on a new volume, since " + why);
+        endAfter(
+                () -> store.get().forsake(why),
+                "the node restarts with an empty store and a new volume id, because " + why);
     }
 
     /** Ends the process after a disk failure. Nothing is recorded; the next process checks what is on the disk. */
     public void leave(String why) {
         if (decided.compareAndSet(false, true)) {
-            LOG.error("the process ends, and the next start looks at what is on the disk, since {}", why);
+            LOG.error("exiting to restart and check the data on disk, because {}", why);
             halt.run();
         }
     }
@@ -67,7 +69,7 @@ public final class ProcessEnd {
     void supersede(long generation) {
         endAfter(
                 () -> AuthorityStart.keepGeneration(store.get(), generation),
-                "the next start adopts generation " + generation + ", to which the cluster was recovered");
+                "the node restarts in generation " + generation + " after a forced recovery");
     }
 
     /**
@@ -75,7 +77,7 @@ public final class ProcessEnd {
      * uses that id.
      */
     void rename(NodeId id) {
-        endAfter(() -> store.get().becomeNode(id), Level.INFO, "the next start is that of node " + id);
+        endAfter(() -> store.get().becomeNode(id), Level.INFO, "the node restarts under the id " + id);
     }
 
     /**
@@ -101,7 +103,7 @@ public final class ProcessEnd {
 
     /** Records that the node is retired, and ends the process. After the restart, it begins as a new, empty node. */
     void startOver() {
-        endAfter(() -> Retirement.mark(store.get()), "the node is retired; the next start is that of a new one");
+        endAfter(() -> Retirement.mark(store.get()), "the node was retired, and restarts as a new, empty node");
     }
 
     /** Ends the process at once, because nothing in it can be trusted. */
@@ -122,7 +124,7 @@ public final class ProcessEnd {
             return;
         }
         write(task, () -> {
-            LOG.atLevel(level).log("the process ends: {}", next);
+            LOG.atLevel(level).log("exiting: {}", next);
             halt.run();
         });
     }
@@ -138,7 +140,7 @@ public final class ProcessEnd {
                 })
                 .onSuccess(kept -> then.run())
                 .onFailure(failure -> {
-                    LOG.error("what must be kept could not be: the process ends", failure);
+                    LOG.error("cannot write the node's state to disk: exiting", failure);
                     halt.run();
                 });
     }

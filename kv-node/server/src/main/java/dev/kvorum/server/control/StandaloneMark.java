@@ -23,8 +23,9 @@ public record StandaloneMark(Path dataDir) {
             return;
         }
         if (Files.exists(new StoreFiles(dataDir).store())) {
-            throw new SetUpException("the data directory " + dataDir + " is that of a cluster's node, and is left as it"
-                    + " is; give a standalone node an empty volume, or start without KVORUM_STANDALONE");
+            throw new SetUpException(
+                    "the data directory " + dataDir + " belongs to a node of a cluster, and was not changed; give a"
+                            + " standalone node an empty volume, or start without KVORUM_STANDALONE");
         }
         try {
             Files.createDirectories(dataDir);

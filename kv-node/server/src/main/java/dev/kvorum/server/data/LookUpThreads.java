@@ -58,7 +58,7 @@ final class LookUpThreads implements LookUps.Store {
 
     private static Answers unanswered(List<Miss> batch, Throwable failure) {
         if (!(failure instanceof RejectedExecutionException)) {
-            LOG.error("{} look-ups failed", batch.size(), failure);
+            LOG.error("{} reads from the local store failed", batch.size(), failure);
         }
         return new Answers(Collections.nCopies(batch.size(), new Read.Closed()), 0);
     }

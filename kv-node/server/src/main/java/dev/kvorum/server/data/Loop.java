@@ -328,7 +328,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
      * corrupt data.
      */
     private void onBug(Object input, Throwable bug) {
-        LOG.error("a replication machine stopped at {}: the process ends and restarts", input, bug);
+        LOG.error("internal error in replication at {}: exiting to restart", input, bug);
         node.onBug(bug);
     }
 

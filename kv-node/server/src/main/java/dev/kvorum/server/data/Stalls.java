@@ -37,8 +37,8 @@ final class Stalls {
         }
         if (stallsNow != stalls) {
             LOG.warn(
-                    "loop {} stood still for {} ms, with {} ms of its own CPU time and {} ms of garbage collection:"
-                            + " it leaves its shards to steady replicas for a while",
+                    "event loop {} stalled for {} ms, with {} ms of its own CPU time and {} ms of"
+                            + " garbage collection: other replicas coordinate its shards for a while",
                     loop,
                     nowMs - tickedMs,
                     cpuNowMs - cpuMs,

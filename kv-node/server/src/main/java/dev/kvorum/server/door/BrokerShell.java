@@ -192,8 +192,11 @@ public final class BrokerShell implements Audience {
                 Reading.of("blocked_clients", "Connections that wait in a blocking command.", blockedUsers.size()),
                 Reading.of("pubsub_topic_bytes", "Memory for subscriptions and blocked clients.", topics.usedBytes()),
                 Reading.of("pubsub_delivered_total", "Messages handed to this node's subscribers.", delivered),
-                Reading.of("pubsub_dropped_total", "Messages that found no room or no time.", dropped),
-                Reading.of("pubsub_disconnects_total", "Subscribers closed because they fell behind.", disconnected));
+                Reading.of("pubsub_dropped_total", "Messages dropped for lack of memory or time.", dropped),
+                Reading.of(
+                        "pubsub_disconnects_total",
+                        "Subscribers disconnected because they fell behind.",
+                        disconnected));
     }
 
     // ---- for the lanes

@@ -18,7 +18,7 @@ public final class DoorBugs {
     /** Logs one line without a whole stack trace, because a client can repeat the request as often as it likes. */
     public static void log(String client, Throwable bug) {
         LOG.warn(
-                "a door has failed to serve {}: {} at {}",
+                "internal error while serving {}: {} at {}",
                 client,
                 bug.toString(),
                 Arrays.stream(bug.getStackTrace()).limit(FRAMES).toList());

@@ -37,7 +37,7 @@ final class BatchExchange {
     private static final ClientReply TOO_MUCH = ClientReply.Failed.notApplied(
             ErrorCode.VALUE_TOO_LARGE, "a batch reads at most " + READ_MOST_BYTES + " bytes; ask for this key again");
     private static final ClientReply TOO_LATE =
-            ClientReply.Failed.notApplied(ErrorCode.TIMEOUT, "earlier operations of this batch took all the time");
+            ClientReply.Failed.notApplied(ErrorCode.TIMEOUT, "the batch timed out before this operation began");
 
     private final HttpServerRequest request;
     private final Batches door;

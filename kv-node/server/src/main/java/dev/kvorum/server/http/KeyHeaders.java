@@ -91,7 +91,7 @@ record KeyHeaders(
     static String contentType(HttpServerRequest request) {
         String encoding = request.getHeader("Content-Encoding");
         if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
-            throw Refused.badRequest("Content-Encoding is \"" + encoding + "\"; send the value as it is to be kept");
+            throw Refused.badRequest("Content-Encoding is \"" + encoding + "\"; send the value without an encoding");
         }
         return ContentTypes.toStore(request.headers().getAll("Content-Type"));
     }

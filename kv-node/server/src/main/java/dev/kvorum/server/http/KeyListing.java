@@ -70,7 +70,8 @@ record KeyListing(HttpServerRequest request, Permit permit, Requests requests, C
                 ? 0
                 : Collections.binarySearch(part.prefixes(), cursor.prefix(), Arrays::compareUnsigned);
         if (at < 0) {
-            throw Refused.badRequest("parameter cursor is invalid under the present rights; begin again");
+            throw Refused.badRequest(
+                    "parameter cursor is invalid with the user's current permissions; start again without it");
         }
         Turn turn = new Turn(part, at, permit.allows(Access.READ, prefix));
         ask(turn, new ScanMessage.Wanted(part.bucket().keyNumber(), turn.prefix(), cursor.position(), limit));

@@ -32,7 +32,7 @@ record ListCursor(ScanPosition position, byte[] prefix) {
             }
             return cursor;
         } catch (IllegalArgumentException | MalformedException invalid) {
-            throw Refused.badRequest("parameter cursor is invalid; send what the last page has answered");
+            throw Refused.badRequest("parameter cursor is invalid; send the cursor of the previous page");
         }
     }
 

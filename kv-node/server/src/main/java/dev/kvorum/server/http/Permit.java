@@ -93,7 +93,7 @@ record Permit(Principal principal, HttpRoute route, CurrentRing founded, String 
             throw new Refused(Problem.of(
                     404,
                     ErrorCode.BUCKET_UNKNOWN.word(),
-                    "there is no bucket \"" + bucketName + "\"; GET /v1/buckets names all"));
+                    "there is no bucket \"" + bucketName + "\"; GET /v1/buckets lists them"));
         }
         return bucket;
     }

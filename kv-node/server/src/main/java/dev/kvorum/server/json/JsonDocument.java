@@ -71,11 +71,11 @@ public final class JsonDocument {
             String text = encoding.newDecoder().decode(ByteBuffer.wrap(json)).toString();
             // Jackson would take a zero byte for a sign of yet another encoding.
             if (text.indexOf(0) >= 0) {
-                throw new InvalidJson("the body is no JSON: it holds the character U+0000; write it as \\u0000");
+                throw new InvalidJson("the body is not valid JSON: it holds the character U+0000; write it as \\u0000");
             }
             return withoutMark(whole(text));
         } catch (CharacterCodingException broken) {
-            throw new InvalidJson("the body is no JSON: it is not valid " + encoding);
+            throw new InvalidJson("the body is not valid JSON: it is not valid " + encoding);
         }
     }
 
@@ -141,7 +141,7 @@ public final class JsonDocument {
         try (JsonParser parser = FACTORY.createParser(json)) {
             JsonToken first = parser.nextToken();
             if (first != JsonToken.START_OBJECT) {
-                throw new InvalidJson(first == null ? "the body is empty" : "the body is no JSON object");
+                throw new InvalidJson(first == null ? "the body is empty" : "the body is not a JSON object");
             }
             while (parser.nextToken() != JsonToken.END_OBJECT) {
                 String name = parser.currentName();
@@ -259,8 +259,8 @@ public final class JsonDocument {
             JsonLocation at = json.getLocation();
             String where = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
             String what = PARSER_NAMES.matcher(json.getOriginalMessage()).replaceAll("");
-            return new InvalidJson("the body is no JSON" + where + ": " + what);
+            return new InvalidJson("the body is not valid JSON" + where + ": " + what);
         }
-        return new InvalidJson("the body is no JSON: " + e.getMessage());
+        return new InvalidJson("the body is not valid JSON: " + e.getMessage());
     }
 }

@@ -124,7 +124,7 @@ final class JsonFields {
 
     void end() {
         if (!left.isEmpty()) {
-            throw new InvalidJson(path + left.keySet().iterator().next() + " is no field of this document");
+            throw new InvalidJson(path + left.keySet().iterator().next() + " is not a known field");
         }
     }
 

@@ -36,7 +36,7 @@ public final class RestoreJson {
         Named<Bootstrap> load = CommandJson.read(
                 json, fields -> new Named<>(name(fields), BootstrapJson.document(fields.object("founding"))));
         if (load.request.origin() == null) {
-            throw new InvalidJson("founding.origin is missing; a search gives it");
+            throw new InvalidJson("founding.origin is missing; POST /admin/v1/cluster/search returns it");
         }
         return load;
     }

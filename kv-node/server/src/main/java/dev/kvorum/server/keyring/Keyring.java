@@ -130,7 +130,7 @@ public final class Keyring {
         } catch (RuntimeException invalid) {
             String why = invalid instanceof InvalidKeys ? String.valueOf(invalid.getMessage()) : invalid.toString();
             if (!why.equals(problem)) {
-                LOG.warn("the files in {} are refused, and the former keys stay in force: {}", directory, why);
+                LOG.warn("the files in {} are invalid, so the previous keys stay in use: {}", directory, why);
             }
             problem = why;
         }
@@ -171,7 +171,7 @@ public final class Keyring {
         // First the policy, because whoever sees the new hash takes the doors to be closed.
         enforce(keys.policy());
         now = next;
-        LOG.info("the keys {} are in force: {}", hash, keys.policy().text().strip());
+        LOG.info("loaded the keys {}: {}", hash, keys.policy().text().strip());
     }
 
     private void checkDates(@Nullable Credential next) {

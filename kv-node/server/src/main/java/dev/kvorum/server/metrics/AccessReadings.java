@@ -19,9 +19,12 @@ public final class AccessReadings {
                         "clients_anonymous",
                         "Client connections without a user, open or closed within 10 s.",
                         keeper.anonymousClients()),
-                Reading.of("logins_total", "Logins that gave a connection a user.", keeper.logins()),
-                Reading.of("logins_failed_total", "Logins with wrong credentials.", keeper.failedLogins()),
-                Reading.of("access_refused_total", "Refusals in the audit log, with repeats.", keeper.refusals()),
+                Reading.of("logins_total", "Successful authentications.", keeper.logins()),
+                Reading.of("logins_failed_total", "Failed authentications.", keeper.failedLogins()),
+                Reading.of(
+                        "access_refused_total",
+                        "Refused requests in the audit log, including repeated ones.",
+                        keeper.refusals()),
                 Reading.of(
                         "rate_limited_total",
                         "Times that a user's rate limit delayed or refused a request.",

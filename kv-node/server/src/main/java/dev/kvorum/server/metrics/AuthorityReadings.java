@@ -17,11 +17,9 @@ public final class AuthorityReadings {
     public static List<Reading> of(AuthorityView view) {
         List<Reading> readings = new ArrayList<>();
         readings.add(Reading.of(
-                "authority_leading", "1 where this node leads the authority.", view.role() == Role.LEADER ? 1 : 0));
+                "authority_leading", "1 if this node is the metadata leader.", view.role() == Role.LEADER ? 1 : 0));
         readings.add(Reading.of(
-                "authority_leader_known",
-                "1 where this node knows who leads the authority.",
-                view.leader() == null ? 0 : 1));
+                "authority_leader_known", "1 if this node knows the metadata leader.", view.leader() == null ? 0 : 1));
         readings.add(Reading.of(
                 "authority_voters",
                 "How many nodes vote in the authority.",
@@ -33,8 +31,8 @@ public final class AuthorityReadings {
     }
 
     private static void log(AuthorityView view, List<Reading> readings) {
-        readings.add(
-                Reading.of("authority_term", "The term of the authority's log: grows with elections.", view.term()));
+        readings.add(Reading.of(
+                "authority_term", "The authority's Raft term, which grows with each election.", view.term()));
         readings.add(Reading.of(
                 "authority_committed_index",
                 "The last committed entry of the authority's log that this node knows.",
@@ -58,7 +56,8 @@ public final class AuthorityReadings {
     }
 
     private static void shards(AuthorityState state, List<Reading> readings) {
-        String help = "Shards that await their barrier, lack a complete replica, or may have lost writes.";
+        String help = "Shards that wait for nodes to confirm a change, lack"
+                + " a complete replica, or may have lost writes.";
         long awaited =
                 state.shards().stream().filter(shard -> !shard.isSettled()).count();
         long incomplete = state.shards().stream()

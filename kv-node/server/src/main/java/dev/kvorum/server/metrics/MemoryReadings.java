@@ -11,7 +11,7 @@ public final class MemoryReadings {
     private static final String LIMIT_HELP =
             "The size of a part of the memory budget: clients, work, replies or peers.";
     private static final String USED = "memory_used_bytes";
-    private static final String USED_HELP = "What is taken of a part of the memory budget.";
+    private static final String USED_HELP = "Bytes in use of a part of the memory budget.";
 
     private MemoryReadings() {}
 

@@ -35,8 +35,8 @@ public final class OverloadReadings {
                 Reading.of("queue_bytes", QUEUE_HELP, "queue", "requests", sum(Gate::queuedBytes)),
                 Reading.of("queue_bytes", QUEUE_HELP, "queue", "resp_input", inputBytes),
                 Reading.of("admission_clients", "Clients that wait for answers.", sum(Gate::clients)),
-                Reading.of("admission_shedding_loops", "Data loops that are overloaded and shed load.", shedding),
-                Reading.of("admission_limit_bytes", "The present limit of the queue of requests.", limit),
+                Reading.of("admission_shedding_loops", "Event loops that are overloaded and shed load.", shedding),
+                Reading.of("admission_limit_bytes", "The current limit of the request queue.", limit),
                 Reading.of("admission_refused_total", "Requests and commands that were shed.", sum(Gate::refused)));
     }
 

@@ -78,9 +78,9 @@ final class PrometheusText implements AutoCloseable {
                 add("requests_total", help, operation.add("outcome", end.word()), count);
             }
         }
-        String refused = "Requests that a door refused before they reached the node.";
+        String refused = "Requests that the HTTP or RESP listener refused without running them.";
         add("requests_refused_total", refused, door, sum(loops, RequestMeter::refusals));
-        String bytes = "Bytes of values that clients wrote and were shown.";
+        String bytes = "Bytes of values that clients wrote and read.";
         add("value_bytes_total", bytes, door.add("direction", "written"), sum(loops, RequestMeter::bytesWritten));
         add("value_bytes_total", bytes, door.add("direction", "read"), sum(loops, RequestMeter::bytesRead));
         add("connections", "Open client connections.", door, sum(loops, RequestMeter::connections));
@@ -95,7 +95,7 @@ final class PrometheusText implements AutoCloseable {
             buckets.bucket(bound, sum(loops, loop -> loop.bucket(verb, bucket)));
         }
         double seconds = sum(loops, loop -> loop.sumNs(verb)) / 1e9;
-        String help = "From the door's reading of a request to its answer.";
+        String help = "Time from reading a request to answering it.";
         var histogram =
                 (HistogramSnapshot.Builder) metric("request_duration_seconds", help, HistogramSnapshot.builder());
         histogram.dataPoint(new HistogramDataPointSnapshot(buckets.build(), seconds, labels, Exemplars.EMPTY, 0));

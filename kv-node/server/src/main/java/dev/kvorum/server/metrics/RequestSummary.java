@@ -25,7 +25,7 @@ final class RequestSummary {
             }
             String name = "request_" + verb.word() + "_p99_us";
             readings.add(
-                    Reading.of(name, "99 of 100 requests since the start took at most so long.", p99Us(meters, verb)));
+                    Reading.of(name, "The 99th percentile of request latency since the start.", p99Us(meters, verb)));
         }
         return readings;
     }

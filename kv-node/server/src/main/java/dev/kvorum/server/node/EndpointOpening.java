@@ -39,7 +39,8 @@ record EndpointOpening(Vertx vertx, NodeView node, IntFunction<Future<Void>> lis
             return Future.succeededFuture();
         }
         Future<Void> opened = founded.ring().nodes().stream().anyMatch(EndpointOpening::hasUsualPort)
-                ? Future.failedFuture("a node of the ring has port " + EndpointConfig.USUAL_PORT + " for another door")
+                ? Future.failedFuture(
+                        "a node of the cluster uses port " + EndpointConfig.USUAL_PORT + " for another listener")
                 : listen.apply(EndpointConfig.USUAL_PORT);
         return opened.recover(failure -> {
             LOG.warn("this node has no single endpoint; set endpointPort to a free port: {}", failure.getMessage());

@@ -238,7 +238,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
                 })
                 .onSuccess(durable -> {
                     tell(new NodeInput.MergeKept());
-                    LOG.info("all shards are merged: this node votes again");
+                    LOG.info("all shards have caught up: this node counts towards quorums again");
                 });
     }
 

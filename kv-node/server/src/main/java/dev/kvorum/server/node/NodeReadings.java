@@ -40,7 +40,7 @@ final class NodeReadings {
         NodeReadings all = new NodeReadings();
         all.add(
                 "ring_epoch",
-                "The epoch of the ring in force; 0 without one.",
+                "The epoch of the current ring; 0 without one.",
                 founded == null ? 0 : founded.ring().epoch());
         all.addReplication(loops);
         all.addLeaders(loops);
@@ -60,7 +60,7 @@ final class NodeReadings {
     static Reading certificateEnd(Instant end) {
         return Reading.of(
                 "certificate_end_timestamp_seconds",
-                "When the doors' certificate ends; absent without one.",
+                "When the server certificate expires; absent without one.",
                 end.getEpochSecond());
     }
 
@@ -68,13 +68,13 @@ final class NodeReadings {
         for (Event event : Event.values()) {
             readings.add(Reading.of(
                     "replica_events_total",
-                    "Steps of the lanes, such as forwarding, take-overs, repairs and agreement by slot hash.",
+                    "Replication events, such as forwarded requests, failovers and repairs.",
                     "event",
                     event.name().toLowerCase(Locale.ROOT),
                     sum(loops, loop -> loop.count(event))));
         }
-        add("loops_steady", "Data loops that have warmed up.", sum(loops, loop -> loop.isSteady() ? 1 : 0));
-        add("operations_in_flight", "Client requests on their way in this node.", sum(loops, Loop::operationsInFlight));
+        add("loops_steady", "Event loops that have warmed up.", sum(loops, loop -> loop.isSteady() ? 1 : 0));
+        add("operations_in_flight", "Client requests in flight on this node.", sum(loops, Loop::operationsInFlight));
         add(
                 "replica_hints",
                 "Writes that this node keeps for replicas that missed them.",
@@ -88,15 +88,15 @@ final class NodeReadings {
     private void addLeaders(List<Loop> loops) {
         add(
                 "leader_elections_total",
-                "Terms that this node has won, in all shards.",
+                "Shard leader elections that this node has won.",
                 sum(loops, loop -> loop.count(Event.TERM_STARTED)));
         add(
                 "leader_shards",
-                "Shards that this node leads or stands for; 0 without a leader bucket.",
+                "Shards of which this node is the leader or a candidate; 0 without a leader bucket.",
                 sum(loops, loop -> loop.sum(machine -> machine.leaders().shards())));
         add(
                 "leader_journal_bytes",
-                "Size of the objects that this node's leaders have yet to publish.",
+                "Size of the journaled writes that this node's shard leaders have yet to store.",
                 loops.stream()
                         .flatMap(loop -> loop.machines().stream())
                         .mapToLong(machine -> machine.leaders().journalBytes())
@@ -115,13 +115,13 @@ final class NodeReadings {
 
     private void addRepair(RepairProgress progress) {
         RepairProgress.Comparing comparing = progress.comparing();
-        add("repair_comparisons_total", "Comparisons of a lane's hashes with another node's.", comparing.comparisons());
+        add("repair_comparisons_total", "Anti-entropy comparisons with other nodes.", comparing.comparisons());
         add("repair_differing_slots", "Slots that keep differing from another replica.", comparing.differingSlots());
         add(
                 "repair_oldest_difference_ms",
                 "Age of the oldest lasting difference from another replica.",
                 comparing.oldestMs());
-        add("repair_unchecked_slots", "Slots that a check has yet to read.", comparing.uncheckedSlots());
+        add("repair_unchecked_slots", "Slots that a full repair check has yet to read.", comparing.uncheckedSlots());
         RepairProgress.Copying copying = progress.copying();
         add("copy_shards_left", "Shards that this node has yet to copy from other replicas.", copying.shardsLeft());
         add("copy_keys_total", "Objects received for copies of whole shards.", copying.keys());
@@ -146,12 +146,12 @@ final class NodeReadings {
         }
         add(
                 "removal_oldest_dead_seconds",
-                "For how long the oldest deleted or expired key that this node should remove has been dead.",
+                "Age of the oldest deleted or expired key that this node has yet to remove.",
                 machines.stream().mapToLong(Replication::oldestDeadMs).max().orElse(0) / 1_000);
     }
 
     private void addLinks(PeerLinks links) {
-        add("peer_links_open", "Open links to other nodes.", links.open());
+        add("peer_links_open", "Open replication connections to other nodes.", links.open());
         readings.add(Reading.of("queue_bytes", QUEUE_HELP, "queue", "peers", links.waitingBytes()));
         add("peer_messages_dropped_total", "Messages dropped because a peer did not read.", links.dropped());
     }
@@ -165,11 +165,8 @@ final class NodeReadings {
         add("storage_block_cache_bytes", "Bytes in use of the block cache.", metrics.blockCacheBytes());
         add("storage_live_data_bytes", "Estimated size of the live data.", metrics.liveDataBytes());
         CommitStats commits = metrics.commits();
-        add("storage_commits_total", "Batches that the committer has written.", commits.commits());
-        add(
-                "storage_committed_bytes_total",
-                "Bytes of keys and values that the committer has written.",
-                commits.bytes());
+        add("storage_commits_total", "Batches written to the store.", commits.commits());
+        add("storage_committed_bytes_total", "Bytes of keys and values written to the store.", commits.bytes());
         add("storage_syncs_total", "Batches that were synced to the disk.", commits.syncs());
         add(
                 "storage_sync_us_total",
@@ -180,13 +177,13 @@ final class NodeReadings {
     private void addCaches(List<Loop> loops) {
         add(
                 "reads_shared_total",
-                "Reads that shared another's work in their event loop.",
+                "Reads answered together with a concurrent read of the same key.",
                 sum(loops, Loop::sharedReads));
         add("storage_object_cache_bytes", "Memory taken by the object caches.", sum(loops, Loop::cacheBytes));
         add("storage_object_cache_hits_total", "Look-ups that an object cache answered.", sum(loops, Loop::cacheHits));
         add(
                 "storage_object_cache_misses_total",
-                "Look-ups that had to ask the store's files.",
+                "Look-ups that missed the object cache.",
                 sum(loops, Loop::cacheMisses));
     }
 

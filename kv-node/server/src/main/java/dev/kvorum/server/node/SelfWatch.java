@@ -103,7 +103,7 @@ final class SelfWatch {
         for (Watched loop : loops) {
             readings.add(Reading.of(
                     "loop_lag_ms",
-                    "By how much an event loop was late at most in the last 5 to 10 seconds.",
+                    "The longest delay of an event loop in the last 5 to 10 seconds.",
                     "loop",
                     loop.pulse().name(),
                     loop.pulse().lagMs(nowMs)));
@@ -116,8 +116,7 @@ final class SelfWatch {
                     loop.pulse().name(),
                     pending(loop)));
         }
-        readings.add(Reading.of(
-                "node_score_percent", "How well this node works by its own judgement; 100 is healthy.", score));
+        readings.add(Reading.of("node_score_percent", "This node's own health score; 100 is healthy.", score));
         return readings;
     }
 

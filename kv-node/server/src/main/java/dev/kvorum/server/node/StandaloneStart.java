@@ -53,7 +53,7 @@ record StandaloneStart(Vertx vertx, ServerConfig config, NodeProcess process) {
         return process.found(document())
                 .compose(answer -> answer instanceof Founding.Accepted
                         ? Future.succeededFuture()
-                        : Future.failedFuture("its cluster was not founded: " + answer));
+                        : Future.failedFuture("its cluster could not be bootstrapped: " + answer));
     }
 
     /** There is one shard, so that one read shows that all keys have their leader. */

@@ -285,7 +285,7 @@ public final class ControlLinks {
             switch (message) {
                 case ControlMessage.Hello(Greeting greeting) -> open(greeting);
                 case ControlMessage.TurnedAway(String why) ->
-                    LOG.warn("turned away by {}: {}", socket.remoteAddress(), why);
+                    LOG.warn("the node at {} refused this node: {}", socket.remoteAddress(), why);
                 case ControlMessage.LogPacket(ConsensusPacket packet) -> onPacket(packet);
                 case ControlMessage.Scan(var scan) -> ifTrusted(from -> listener.onScan(from, scan));
                 case ControlMessage.Load(var load) -> ifTrusted(from -> listener.onLoad(from, load));

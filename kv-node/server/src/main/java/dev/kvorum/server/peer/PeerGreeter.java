@@ -197,7 +197,7 @@ final class PeerGreeter {
                 return;
             }
             if (!refusal.equals(refusals.put(greeting.node(), refusal))) {
-                LOG.warn("link with {} refused, until it changes: {}", socket.remoteAddress(), refusal);
+                LOG.warn("refused the link with {} (logged once for each reason): {}", socket.remoteAddress(), refusal);
             }
             socket.close();
         }

@@ -194,8 +194,8 @@ public final class Loader implements RestoreControl {
         try {
             StoreSettings store = keyring.backupFiles()
                     .restore()
-                    .orElseThrow(
-                            () -> new BackupFailure(Code.STORE_MISCONFIGURED, "the keys directory names no store"));
+                    .orElseThrow(() ->
+                            new BackupFailure(Code.STORE_MISCONFIGURED, "the keys directory names no backup store"));
             return Archive.open(store, System.getenv(), storage.transfers());
         } catch (InvalidKeys invalid) {
             throw new BackupFailure(Code.STORE_MISCONFIGURED, String.valueOf(invalid.getMessage()));

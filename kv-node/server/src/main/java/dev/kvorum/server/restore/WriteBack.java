@@ -61,7 +61,8 @@ public final class WriteBack {
             }
             return window.finish();
         } catch (IOException | UncheckedIOException | MalformedException failed) {
-            throw new BackupFailure(Code.NODE_DISK, "the keys could not wait on this node's disk: " + failed);
+            throw new BackupFailure(
+                    Code.NODE_DISK, "the restored keys could not be staged on this node's disk: " + failed);
         }
     }
 

@@ -52,7 +52,7 @@ public final class HomeScan implements HomeKeys {
 
     private static final int MAX_PATIENT_WALKS = 4;
     private static final Answer TOO_LATE =
-            refused(ErrorCode.OVERLOADED, "other walks over the keys keep this node busy: ask again later");
+            refused(ErrorCode.OVERLOADED, "this node is busy with other key scans; try again later");
 
     /** How often a scan looks whether a node that has just started knows the cluster's time. */
     private static final int DOUBT_STEP_MS = 20;
@@ -177,7 +177,7 @@ public final class HomeScan implements HomeKeys {
         if (place > WAITING_MOST) {
             waiting.decrementAndGet();
             return Future.succeededFuture(refused(
-                    ErrorCode.OVERLOADED, WAITING_MOST + " walks over the keys wait on this node: ask again later"));
+                    ErrorCode.OVERLOADED, WAITING_MOST + " key scans are queued on this node; try again later"));
         }
         long untilMs = place > MAX_PATIENT_WALKS ? Clock.nowMs() + MAX_WAIT_MS : Long.MAX_VALUE;
         return worker.executeBlocking(() -> Clock.nowMs() < untilMs ? answer(reading) : TOO_LATE, false)

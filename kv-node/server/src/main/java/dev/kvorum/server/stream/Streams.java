@@ -230,7 +230,7 @@ public final class Streams {
         Cause cause = StreamFailure.causeOf(failure);
         traffic.onFailed(cause);
         if (!(failure instanceof IOException)) {
-            LOG.error("the stream of {} has hit a bug", stream, failure);
+            LOG.error("internal error in the stream of {}", stream, failure);
         } else if (cause == Cause.BROKEN && !closed) {
             LOG.warn("the stream of {} has failed: {}", stream, failure.getMessage());
         }

@@ -72,17 +72,17 @@ final class Traffic {
     List<Reading> readings() {
         List<Reading> readings = new ArrayList<>();
         for (Direction way : List.of(in, out)) {
-            String help = "Bytes that streams have brought in or sent out.";
+            String help = "Bytes that shard streams have received or sent.";
             readings.add(Reading.of("stream_bytes_total", help, "direction", way.word, way.bytes.get()));
         }
         for (Direction way : List.of(in, out)) {
-            String help = "Streams that have their turn.";
+            String help = "Shard streams that are running.";
             readings.add(Reading.of("streams_running", help, "direction", way.word, way.turns.running()));
         }
         for (Cause cause : Cause.values()) {
             String word = cause.name().toLowerCase(Locale.ROOT);
             long count = failures.getOrDefault(cause, 0L);
-            readings.add(Reading.of("stream_failures_total", "Streams that have failed.", "cause", word, count));
+            readings.add(Reading.of("stream_failures_total", "Shard streams that have failed.", "cause", word, count));
         }
         readings.add(Reading.of(
                 "stream_limit_bytes_per_second",

@@ -42,7 +42,7 @@ public final class OwnThread {
         }
         IllegalStateException bug =
                 new IllegalStateException("a step on " + now + " of a machine that is stepped on " + first);
-        LOG.error("two threads in one machine: the process ends and restarts", bug);
+        LOG.error("internal error, two threads ran one state machine: exiting to restart", bug);
         onBug.accept(bug);
         return false;
     }

@@ -145,7 +145,7 @@ public final class TurnBudget {
         try {
             task.work.run();
         } catch (Throwable bug) {
-            LOG.error("work that had waited for its turn failed", bug);
+            LOG.error("internal error in a deferred task", bug);
         }
         running = null;
         untilNs = turnEndsNs;

@@ -27,8 +27,9 @@ public final class ClosedMark {
     /** Throws {@link SetUpException} if the volume is marked. For a node without a keys directory. */
     public void requireAbsent() {
         if (Files.exists(file())) {
-            throw new SetUpException("the data in " + dataDir + " are those of a closed cluster, but KV_NODE_KEYS is"
-                    + " not set; set it, or delete " + file() + " to open them to everybody");
+            throw new SetUpException("the data in " + dataDir
+                    + " belong to a cluster that requires TLS or authentication,"
+                    + " but KV_NODE_KEYS is not set; set it, or delete " + file() + " to let anybody access them");
         }
     }
 

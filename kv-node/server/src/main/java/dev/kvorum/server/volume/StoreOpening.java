@@ -83,7 +83,8 @@ public final class StoreOpening {
                 unlessRetired(opened, Standing.MERGING);
             case Recovery.Amnesia amnesia -> {
                 LOG.error(
-                        "{}: this volume is not to be believed; it is set aside, and the node comes back on a new one",
+                        "{}: the data on this volume cannot be trusted; they are set aside, and"
+                                + " the node rebuilds from other replicas under a new volume id",
                         amnesia.damage());
                 yield Workers.call(vertx, () -> NodeStorage.openAnew(store, amnesia))
                         .compose(this::judge);

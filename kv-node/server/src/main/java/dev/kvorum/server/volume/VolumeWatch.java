@@ -147,8 +147,8 @@ public final class VolumeWatch {
         try {
             upkeep.verify(table).ifPresent(damage -> {
                 LOG.error(
-                        "the file check found damage in {}; the volume is given up once"
-                                + " all other replicas are alive and hold all its data",
+                        "the file check found damage in {}; the node discards its data and"
+                                + " rebuilds once all other replicas are alive and complete",
                         damage);
                 discard.onDamage(damage);
             });

@@ -28,7 +28,7 @@ final class EventStream {
     private static final int SHARD_BYTES = 512;
 
     private static final Problem REVOKED =
-            Problem.of(403, "forbidden", "the credentials or rights of this watch no longer hold");
+            Problem.of(403, "forbidden", "the credentials or permissions of this watch are no longer valid");
 
     private final Watches all;
     private final HttpServerRequest request;

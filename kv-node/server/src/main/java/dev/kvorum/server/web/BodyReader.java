@@ -20,8 +20,8 @@ public final class BodyReader {
 
     private static final int THROWN_AWAY_MOST_BYTES = 1_048_576;
     private static final byte[] NOTHING = {};
-    public static final Problem NO_ROOM = Problem.of(
-            ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, "other requests take this node's memory; try again"));
+    public static final Problem NO_ROOM =
+            Problem.of(ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, "this node is short of memory; try again"));
 
     private final HttpServerRequest request;
     private final int mostBytes;

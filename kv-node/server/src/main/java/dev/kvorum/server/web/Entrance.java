@@ -48,7 +48,8 @@ public record Entrance(HttpServerRequest request, Visitor visitor, String action
             case ADMITTED -> withinRate();
             case NO_USERS -> admit(visitor.withoutPassword());
             case LOGIN_NEEDED ->
-                throw loginNeeded("send a user's password as Authorization: Basic or Bearer, or show its certificate");
+                throw loginNeeded("send a user's password as Authorization: Basic or"
+                        + " Bearer, or present its client certificate");
             case WRONG -> throw failedLogin("the user or the password is wrong");
             case STARTING -> throw starting();
         };
@@ -93,7 +94,7 @@ public record Entrance(HttpServerRequest request, Visitor visitor, String action
     private Principal withinRate() {
         int waitMs = Math.toIntExact(visitor.takeToken());
         if (waitMs > 0) {
-            String detail = "user " + visitor.name() + " has used up its requestsPerSecondPerNode";
+            String detail = "user " + visitor.name() + " has exceeded its requestsPerSecondPerNode";
             throw audited(new Problem(429, "rate_limited", detail, Outcome.NOT_APPLIED, waitMs));
         }
         return new Principal(visitor, visitor.name(), visitor.user(), action, false);

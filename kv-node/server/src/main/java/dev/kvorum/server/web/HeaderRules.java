@@ -46,7 +46,7 @@ final class HeaderRules {
 
     private static void checkHost(List<String> hosts) {
         if (hosts.isEmpty()) {
-            throw Refused.badRequest("the header Host is missing, without which there is no HTTP/1.1");
+            throw Refused.badRequest("header Host is missing; HTTP/1.1 requires it");
         }
         for (String host : hosts) {
             if (!host.equalsIgnoreCase(hosts.getFirst())) {

@@ -51,7 +51,7 @@ public final class Percent {
         int low = at + 2 < text.length() ? Character.digit(text.charAt(at + 2), 16) : -1;
         if (high < 0 || low < 0) {
             String wrong = text.substring(at, Math.min(at + 3, text.length()));
-            throw Refused.badRequest(what + " holds \"" + wrong + "\", which is no escape of the form %41");
+            throw Refused.badRequest(what + " holds \"" + wrong + "\", which is not an escape of the form %41");
         }
         return high << 4 | low;
     }

@@ -60,6 +60,6 @@ public final class Query {
 
     /** Refuses the request if it has any parameter; for paths that take none. */
     public void end() {
-        end("there is none here");
+        end("this request takes no parameters");
     }
 }

@@ -268,7 +268,8 @@ public final class WebServer {
                 Problem.of(414, ErrorCode.BAD_REQUEST.word(), "the request line has more than " + most + " bytes");
             case "TooLongHttpHeaderException" ->
                 Problem.of(431, ErrorCode.BAD_REQUEST.word(), "the headers have more than " + most + " bytes");
-            default -> Problem.badRequest("the request is no HTTP: " + (cause == null ? "" : cause.getMessage()));
+            default ->
+                Problem.badRequest("the request is not valid HTTP: " + (cause == null ? "" : cause.getMessage()));
         };
         request.response().putHeader("Connection", "close");
         meter.refused();

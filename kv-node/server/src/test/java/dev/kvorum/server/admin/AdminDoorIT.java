@@ -161,7 +161,7 @@ class AdminDoorIT {
         HttpResponse<String> stuck = get("/health/live");
         assertThat(stuck.statusCode()).isEqualTo(503);
         assertThat(stuck.body())
-                .isEqualTo("{\"status\":\"unready\",\"reason\":\"an event loop has stood still for 60000 ms\"}");
+                .isEqualTo("{\"status\":\"unready\",\"reason\":\"an event loop has been stalled for 60000 ms\"}");
         port = opened(Map.of("KVORUM_STUCK_LOOP_MS", "70000"));
         assertThat(get("/health/live").statusCode()).isEqualTo(200);
     }
@@ -282,7 +282,7 @@ class AdminDoorIT {
                 post("/admin/v1/cluster", DOCUMENT),
                 500,
                 "storage_failed",
-                "the document was not kept: java.io.IOException: disk");
+                "the bootstrap document could not be stored: java.io.IOException: disk");
         assertProblem(
                 post("/admin/v1/cluster", "x".repeat(1_048_577)), 413, "value_too_large", "a body of 1048577 bytes");
     }
@@ -314,7 +314,7 @@ class AdminDoorIT {
                 patch("{\"requestTimeout\":1}"),
                 400,
                 "bad_request",
-                "requestTimeout in the request is no setting of a node; did you mean requestTimeoutMs");
+                "requestTimeout in the request is not a known setting; did you mean requestTimeoutMs");
         assertProblem(patch("{\"durability\":\"disk\"}"), 400, "bad_request", "durability is \\\"disk\\\"");
         assertThat(get("/admin/v1/settings").body()).contains("\"durability\":null");
     }
@@ -365,12 +365,11 @@ class AdminDoorIT {
         assertThat(get("/health/live").statusCode()).isEqualTo(200);
         assertThat(get("/metrics").statusCode()).isEqualTo(200);
         HttpResponse<String> without = get("/admin/v1/node");
-        String howTo = "send the header Authorization: Bearer with the token of adminTokenFile";
+        String howTo = "send the header Authorization: Bearer with the token from adminTokenFile";
         assertProblem(without, 401, "unauthenticated", howTo);
         assertThat(without.headers().firstValue("WWW-Authenticate")).contains("Bearer realm=\"kvorum-admin\"");
         assertProblem(get("/admin/v1/nothing"), 401, "unauthenticated", howTo);
-        assertProblem(
-                bearing("s3cret2"), 401, "unauthenticated", "the token is not the one in the file of adminTokenFile");
+        assertProblem(bearing("s3cret2"), 401, "unauthenticated", "the token matches neither adminTokenFile");
         assertThat(bearing("s3cret").statusCode()).isEqualTo(200);
         assertThat(get("/admin/v1/node", "Authorization", "bearer s3cret").statusCode())
                 .isEqualTo(200);
@@ -408,8 +407,7 @@ class AdminDoorIT {
         assertThat(bearing("s3cret").statusCode()).isEqualTo(401);
         assertThat(bearing("other").statusCode()).isEqualTo(200);
         Files.delete(file);
-        assertProblem(
-                bearing("other"), 401, "unauthenticated", "the file of adminTokenFile cannot be read or is empty");
+        assertProblem(bearing("other"), 401, "unauthenticated", "adminTokenFile is empty or cannot be read");
     }
 
     private Path tokenFile(String token) throws IOException {

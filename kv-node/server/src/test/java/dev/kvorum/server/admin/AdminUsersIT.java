@@ -144,7 +144,7 @@ class AdminUsersIT {
         assertThat(send("PUT", "/admin/v1/users/default", body("one").encode()).statusCode())
                 .isEqualTo(400);
         assertThat(send("PUT", SHOP, "{\"password\":secret}").body())
-                .contains("no JSON")
+                .contains("not valid JSON")
                 .doesNotContain("secret");
         assertThat(state().featureLevel()).isZero();
     }

@@ -111,7 +111,7 @@ class AuthorityDoorIT {
                     send("POST", "/admin/v1/buckets", BUCKET, session),
                     400,
                     "bad_request",
-                    "header Kvorum-Operator-Session is \\\"" + session + "\\\"; send once the number");
+                    "header Kvorum-Operator-Session is \\\"" + session + "\\\"; send it once");
         }
     }
 
@@ -145,7 +145,7 @@ class AuthorityDoorIT {
                 send("POST", "/admin/v1/buckets", BUCKET.replace("}", ",\"ttl\":1}")),
                 400,
                 "bad_request",
-                "ttl is no field of this document");
+                "ttl is not a known field");
         assertProblem(
                 send("POST", "/admin/v1/buckets", "x".repeat(65_537)), 413, "value_too_large", "a body of 65537 bytes");
         HttpResponse<String> wrong = send("GET", "/admin/v1/buckets", "");
@@ -245,13 +245,13 @@ class AuthorityDoorIT {
     void aCommandWithoutAnAnswerSaysWhetherItMayTakeEffect() {
         authority.fallSilent(Trouble.TIMEOUT, Outcome.NOT_APPLIED);
         HttpResponse<String> nobody = openSession("operator-a");
-        assertProblem(nobody, 503, "timeout", "nobody who leads the authority was reached in time");
+        assertProblem(nobody, 503, "timeout", "timed out reaching the metadata leader");
         assertThat(nobody.body()).contains("\"outcome\":\"not_applied\",\"retryAfterMs\":1000");
 
         authority.fallSilent(Trouble.TIMEOUT, Outcome.UNKNOWN);
         assertThat(openSession("operator-a").body()).contains("\"outcome\":\"unknown\"");
         authority.fallSilent(Trouble.OVERLOADED, Outcome.NOT_APPLIED);
-        assertProblem(openSession("operator-a"), 503, "overloaded", "too many commands for the authority wait");
+        assertProblem(openSession("operator-a"), 503, "overloaded", "too many metadata (authority) requests");
     }
 
     @Test
@@ -261,7 +261,7 @@ class AuthorityDoorIT {
                 openSession("operator-a"),
                 503,
                 "starting",
-                "this node has no part in the authority now: its store is not open; ask another node");
+                "this node cannot take metadata (authority) requests now: its store is not open; try another node");
         assertThat(get("/admin/v1/ring")).contains("\"replicas\":[").contains("\"incomplete\":[],\"awaited\":[]");
         assertThat(get("/admin/v1/members")).contains("\"authority\":null,\"volumeId\":null,\"boot\":0");
     }

@@ -16,11 +16,10 @@ final class ConfigurationPage {
     private static final String HEAD = """
             # Configuration of a node
 
-            A node reads `kv-node.yaml`, flat lines of `key: value`, from `--config` or the variable
-            `KVORUM_CONFIG`. The variable beside each key overrides the file. A key that is unknown or out of
-            range stops the start with one sentence and exit code 2. Some settings can
-            [change without a restart](admin-api.md#settings-without-a-restart). This page is generated from the
-            configuration records.
+            A node reads flat `key: value` lines from the YAML file that `--config` or `KVORUM_CONFIG` names. The
+            environment variable beside each key overrides the file. An unknown key or invalid value stops the node
+            with exit code 2. Some settings can [change without a restart](admin-api.md#settings-without-a-restart).
+            The [glossary](../glossary.md) explains *home* and *authority*. This page is generated from the code.
 
             ## Keys
 
@@ -31,8 +30,8 @@ final class ConfigurationPage {
             | `KV_NODE_KEYS` | the [keys directory](../operating/security.md). Without it, nothing uses TLS |
             | `KV_NODE_TLS` | `boringssl` or the slower `jdk`, which is the fallback, and the default with a client CA |
 
-            The directory is read every second. Files that cannot be used stop a start; later they leave the former
-            keys in force. A node starts with an expired `tls.crt`, but does not take one in place of a valid one.
+            The directory is read every second. Invalid files prevent a start; a running node keeps its previous keys.
+            A node starts with an expired `tls.crt`, but does not replace a valid one with it.
             """;
 
     private ConfigurationPage() {}
@@ -65,7 +64,9 @@ final class ConfigurationPage {
     }
 
     private static String title(Class<?> component) {
-        return component.getSimpleName().replace("Config", "");
+        return component == DoorConfig.class
+                ? "Clients"
+                : component.getSimpleName().replace("Config", "");
     }
 
     private static String comment(Class<?> component) {

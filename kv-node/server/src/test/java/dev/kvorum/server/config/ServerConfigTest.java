@@ -97,7 +97,7 @@ class ServerConfigTest {
         assertRefused(
                 file,
                 Map.of(),
-                "respProt in " + file + " is no setting of a node; did you mean respPort (KVORUM_RESP_PORT)?");
+                "respProt in " + file + " is not a known setting; did you mean respPort (KVORUM_RESP_PORT)?");
     }
 
     @Test
@@ -105,12 +105,12 @@ class ServerConfigTest {
         assertRefused(
                 null,
                 Map.of("KVORUM_HTTP_PROT", "1"),
-                "HTTPPROT in the variable KVORUM_HTTP_PROT is no setting of a node; "
+                "HTTPPROT in the variable KVORUM_HTTP_PROT is not a known setting; "
                         + "did you mean httpPort (KVORUM_HTTP_PORT)?");
         assertRefused(
                 null,
                 Map.of("KVORUM_COLOUR", "red"),
-                "COLOUR in the variable KVORUM_COLOUR is no setting of a node; "
+                "COLOUR in the variable KVORUM_COLOUR is not a known setting; "
                         + "docs/reference/configuration.md lists all of them");
     }
 
@@ -143,7 +143,7 @@ class ServerConfigTest {
         assertRefused(
                 null,
                 Map.of("KVORUM_ADMIN_PORT", "8080"),
-                "adminPort is 8080, which is also httpPort; give each door its own port");
+                "adminPort is 8080, which is also httpPort; give each listener its own port");
     }
 
     @Test
@@ -156,7 +156,7 @@ class ServerConfigTest {
         assertThatThrownBy(() -> ServerConfig.load(broken, Map.of()))
                 .isInstanceOf(InvalidConfiguration.class)
                 .hasMessageStartingWith(broken + " line ")
-                .hasMessageContaining("is no YAML: ");
+                .hasMessageContaining("is not valid YAML: ");
         Path twice = file("zone: a\nzone: b\n");
         assertThatThrownBy(() -> ServerConfig.load(twice, Map.of()))
                 .isInstanceOf(InvalidConfiguration.class)

@@ -86,7 +86,7 @@ class HttpRulesIT extends HttpTalk {
     void aRequestNamesItsHost() {
         try (RawSocket socket = new RawSocket(port)) {
             socket.send("GET /v1/buckets HTTP/1.1\r\n\r\n");
-            assertThat(socket.readThrough("}")).startsWith("HTTP/1.1 400 ").contains("the header Host is missing");
+            assertThat(socket.readThrough("}")).startsWith("HTTP/1.1 400 ").contains("header Host is missing");
         }
         try (RawSocket socket = new RawSocket(port)) {
             socket.send("GET /v1/buckets HTTP/1.0\r\n\r\n");

@@ -54,8 +54,8 @@ class PlainApiIT extends HttpTalk {
             {"key":"k\\ud83d","value":1}     | a string holds half a surrogate pair
             {"key":"k","value":true}         | field value must be a string, a number, a list or an object
             {"key":"k","value":1,"ttl":5}    | field ttl is unknown; use key and value
-            {"key":"k","value":}             | the body is no JSON at line 1, column 20
-            [1]                              | the body is no JSON object
+            {"key":"k","value":}             | the body is not valid JSON at line 1, column 20
+            [1]                              | the body is not a JSON object
             """)
     void aPlainPutThatIsWrongIsRefusedByName(String body, String detail) {
         assertProblem(send(client, request("POST", "/api/v1/put", body)), 400, "bad_request", detail);

@@ -31,13 +31,13 @@ class JsonDocumentTest {
     @Test
     void whatIsNoDocumentIsRefusedWithItsPlace() {
         assertRefused("", "the body is empty");
-        assertRefused("[1]", "the body is no JSON object");
-        assertRefused("{\"a\":1} x", "the body is no JSON at line 1, column 10");
+        assertRefused("[1]", "the body is not a JSON object");
+        assertRefused("{\"a\":1} x", "the body is not valid JSON at line 1, column 10");
         assertRefused("{\"a\":1}{}", "the body goes on after the end of its JSON value");
         assertRefused("{\"a\":1,\"a\":2}", "Duplicate field 'a'");
-        assertRefused("{\"a\":", "the body is no JSON at line 1, column 6");
+        assertRefused("{\"a\":", "the body is not valid JSON at line 1, column 6");
         assertRefused("{\"a\":" + "[".repeat(100) + "]".repeat(100) + "}", "nests lists and objects more than 64 deep");
-        assertRefused("{\"a\":NaN}", "the body is no JSON at line 1, column 9: Non-standard token 'NaN'");
+        assertRefused("{\"a\":NaN}", "the body is not valid JSON at line 1, column 9: Non-standard token 'NaN'");
         assertRefused("{\"" + "n".repeat(60_000) + "\":1}", "exceeds the maximum allowed (50000)");
     }
 

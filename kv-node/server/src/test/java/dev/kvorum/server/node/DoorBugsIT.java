@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("counts the log lines of all nodes in this JVM")
 class DoorBugsIT {
 
-    private static final String LOGGED = "a door has failed to serve";
+    private static final String LOGGED = "internal error while serving";
 
     private final LoggedLines log = new LoggedLines();
 
@@ -97,7 +97,7 @@ class DoorBugsIT {
             nodes.foundAll();
             submit(nodes, new Operation.Read(), reply -> fail());
             LoopbackNodes.awaitTrue("the door's bug is logged", () -> log.has(LOGGED));
-            assertThat(log.has("the process ends")).isFalse();
+            assertThat(log.has("exiting")).isFalse();
             assertThat(Redis.call(nodes.host(0), "SET", "k", "v")).isEqualTo("+OK\r\n");
             submit(nodes, new Operation.Read(), reply -> submitNow(nodes, null, never -> {}));
             nodes.awaitEndAndRestart(0);

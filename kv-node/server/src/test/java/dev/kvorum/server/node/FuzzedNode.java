@@ -162,8 +162,10 @@ final class FuzzedNode {
             compareDoors(key, first);
             assertThat(wire.resp(List.of("DEL", key))).matches(":[01]\r\n");
         }
-        assertThat(log.has("a door has failed")).as("a door has thrown").isFalse();
-        assertThat(log.has("the process ends")).as("a machine has thrown").isFalse();
+        assertThat(log.has("internal error while serving"))
+                .as("a door has thrown")
+                .isFalse();
+        assertThat(log.has("exiting")).as("a machine has thrown").isFalse();
     }
 
     private void compareDoors(String key, Answer first) throws Exception {

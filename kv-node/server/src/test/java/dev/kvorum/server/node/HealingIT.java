@@ -105,7 +105,7 @@ class HealingIT {
                 cluster.nodes.startAgain(HARMED);
             }
             BooleanSupplier rebuilt = () -> !cluster.volumeId().equals(volume);
-            BooleanSupplier merged = () -> log.has("all shards are merged");
+            BooleanSupplier merged = () -> log.has("all shards have caught up");
             cluster.awaitWhole(() -> !harmed.matters() || rebuilt.getAsBoolean() || merged.getAsBoolean());
             String seconds = String.format(Locale.ROOT, "%.1f", (System.nanoTime() - begunNs) / 1e9);
             long missing = cluster.missing();
@@ -121,8 +121,8 @@ class HealingIT {
         if (log.has("the file check found damage")) {
             return "by the file check";
         }
-        if (log.has("begins on a new volume")) {
-            return log.has("new volume, since store/rocksdb") ? "by a read" : "by the other nodes";
+        if (log.has("restarts with an empty store")) {
+            return log.has("new volume id, because store/rocksdb") ? "by a read" : "by the other nodes";
         }
         return log.count("store: ") > log.count("store: Clean") ? "at the start" : "harmless";
     }

@@ -30,8 +30,8 @@ class MetricsPageIT {
     private static final String OWN_HEAD = """
             # Metrics of a node
 
-            Generated from a node's answer to `GET /metrics` on port 9600. Labels never hold keys. The operator has
-            [its own metrics](operator-settings.md#metrics).
+            This page is generated from `GET /metrics` on port 9600. The [glossary](../glossary.md) explains the terms.
+            Labels never contain keys. The operator has [its own metrics](operator-settings.md#metrics).
 
             | name | type | meaning |
             |---|---|---|

@@ -51,7 +51,7 @@ class SelfWatchIT {
                         "it stops living",
                         () -> get(nodes.host(0), "/health/live").statusCode(),
                         code -> code == 503);
-                assertThat(get(nodes.host(0), "/health/live").body()).contains("an event loop has stood still for ");
+                assertThat(get(nodes.host(0), "/health/live").body()).contains("an event loop has been stalled for ");
                 await("others hear of it", () -> score(nodes.host(1)), score -> score <= 20);
             } finally {
                 hangs.countDown();

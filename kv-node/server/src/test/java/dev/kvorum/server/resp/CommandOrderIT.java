@@ -119,7 +119,7 @@ class CommandOrderIT extends RespTalk {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
             fixture.run(fixture.requests::release);
             String notBegun =
-                    "-TIMEOUT timeout an earlier command of this connection on this key took all the time\r\n";
+                    "-TIMEOUT timeout timed out waiting for an earlier command of this connection on the same key\r\n";
             assertThat(client.read(26 + 2 * notBegun.length()))
                     .isEqualTo("-TIMEOUT timeout because\r\n" + notBegun.repeat(2));
         }

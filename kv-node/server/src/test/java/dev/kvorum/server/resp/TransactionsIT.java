@@ -73,6 +73,6 @@ class TransactionsIT extends RespTalk {
         says("AUTH " + FakeUsers.password("shop") + "\r\nMULTI\r\nSET m 1", OK + OK + QUEUED);
         fixture.node.users(FakeUsers.of(FakeUsers.user("shop", "default")));
 
-        says("EXEC", "-EXECABORT Transaction discarded because the user's rights have changed");
+        says("EXEC", "-EXECABORT Transaction discarded because the user's permissions have changed");
     }
 }

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 final class SmallNode implements AutoCloseable {
 
     private static final Pattern ERROR = Pattern.compile("ERROR|OutOf\\w*Memory");
-    private static final Pattern STALL = Pattern.compile("stood still .* with (\\d+) ms of its own CPU time");
+    private static final Pattern STALL = Pattern.compile("stalled for .* with (\\d+) ms of its own CPU time");
 
     final String host;
     private final String name;

@@ -16,7 +16,7 @@ class QueryTest {
         assertThat(query.text("b")).isEqualTo("é +");
         assertThatThrownBy(query::end)
                 .isInstanceOf(Refused.class)
-                .hasMessage("parameter c is unknown; there is none here");
+                .hasMessage("parameter c is unknown; this request takes no parameters");
         assertThat(query.text("c")).isEmpty();
         query.end();
     }

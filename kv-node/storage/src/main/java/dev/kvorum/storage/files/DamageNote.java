@@ -35,6 +35,6 @@ public final class DamageNote {
     }
 
     private static Damage unreadable(String how) {
-        return new Damage(StoreFiles.DAMAGE, "is " + how + "; it said what is wrong with this volume");
+        return new Damage(StoreFiles.DAMAGE, "is " + how + "; it recorded damage to this volume");
     }
 }

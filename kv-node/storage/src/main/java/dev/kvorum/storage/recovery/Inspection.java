@@ -105,7 +105,7 @@ public final class Inspection {
             Optional<BatchMark> last = store.lastBatch();
             Finding finding = last.isPresent()
                     ? judge(last.get(), FlushedBatches.last(store), replay)
-                    : unsound(StoreFiles.ROCKSDB, "does not say whose it is");
+                    : unsound(StoreFiles.ROCKSDB, "names no volume id");
             return finding instanceof Finding.Sound ? lostIngestion(store).orElse(finding) : finding;
         }
     }

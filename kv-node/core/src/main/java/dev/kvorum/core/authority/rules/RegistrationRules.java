@@ -77,7 +77,7 @@ final class RegistrationRules {
             return refuse(
                     RefusalCode.FOREIGN_GENERATION,
                     named(start) + " knows generation " + start.generation() + " of the cluster, this is generation "
-                            + charter.generation() + "; it adopts the present state first");
+                            + charter.generation() + "; it must adopt that first");
         }
         if (start.featureLevel() < draft.featureLevel) {
             return refuse(
@@ -94,7 +94,7 @@ final class RegistrationRules {
             return refuse(
                     RefusalCode.NAME_TAKEN,
                     "the name of " + named(start) + " belongs to node " + namesake.id()
-                            + "; come back as that one on a new volume, or use another name");
+                            + "; start it on an empty volume to replace that node, or use another name");
         }
         Answer taken = taken(draft, start);
         if (taken != null) {
@@ -103,7 +103,7 @@ final class RegistrationRules {
         if (!makesRoom(draft)) {
             return refuse(
                     RefusalCode.BAD_REQUEST,
-                    "there were " + AuthorityState.MOST_NODES + " nodes already; a cluster knows no more");
+                    "the cluster has reached its limit of " + AuthorityState.MOST_NODES + " nodes");
         }
         draft.nextEpoch();
         VolumeStart volume = start.volume();
@@ -154,7 +154,7 @@ final class RegistrationRules {
                     RefusalCode.IDENTITY_TAKEN,
                     named(start) + " lives on volume " + last.volume() + ", not on "
                             + start.volume().volume()
-                            + "; declare that one lost, or come back on a new volume with proof");
+                            + "; if the registered volume is gone, declare it lost");
         }
         return last.isSameProcess(start.volume()) ? null : copied(last, start);
     }
@@ -167,7 +167,7 @@ final class RegistrationRules {
         return refuse(
                 RefusalCode.VOLUME_LOST,
                 "volume " + start.volume().volume() + " of " + named(start)
-                        + " was given up, what it holds is void; start with an empty one");
+                        + " was declared lost, so its data cannot be used; start with an empty volume");
     }
 
     private @Nullable Answer copied(VolumeStart last, Start start) {

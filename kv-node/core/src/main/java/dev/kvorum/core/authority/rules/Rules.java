@@ -135,7 +135,7 @@ public final class Rules {
 
     private @Nullable Answer refusal(AuthorityState state, Submission entry) {
         if (!state.isFounded() && !(entry.command() instanceof Found)) {
-            return new Refused(RefusalCode.NOT_FOUNDED, "no cluster is founded in this log yet; ask again in a moment");
+            return new Refused(RefusalCode.NOT_FOUNDED, "the cluster is not bootstrapped yet; try again in a moment");
         }
         long present = state.session().number();
         if (entry.session() == 0 || entry.session() == present) {
@@ -195,7 +195,7 @@ public final class Rules {
                     ? draft.done()
                     : new Refused(
                             RefusalCode.CLUSTER_CONFLICT,
-                            "another document founded cluster " + draft.charter.clusterId() + " in this log");
+                            "cluster " + draft.charter.clusterId() + " was bootstrapped with another document");
         }
         Ring ring = Ring.of(document);
         draft.charter = Charter.of(document);

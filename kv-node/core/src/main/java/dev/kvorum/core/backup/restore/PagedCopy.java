@@ -75,8 +75,7 @@ public final class PagedCopy {
             if (!(reply instanceof ClientReply.Ran ran)) {
                 return abandon(Tally.of(key, reply), home);
             } else if (ran.failedStep() == 0) {
-                throw new BackupFailure(
-                        Code.WRITES_FAILED, "the writing of a large collection stood still for too long");
+                throw new BackupFailure(Code.WRITES_FAILED, "writing a large collection stalled for too long");
             } else if (ran.end() != ClientReply.Ran.End.DONE) {
                 return abandon(Tally.KEPT, home);
             } else if (isLast) {

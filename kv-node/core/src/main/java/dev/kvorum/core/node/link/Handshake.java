@@ -60,7 +60,7 @@ public record Handshake(Greeting greeting, int lanes) {
      */
     public static Handshake read(WireReader in) {
         if (in.getInt() != MAGIC) {
-            throw new MalformedException("not a Kvorum node: its first bytes are no handshake");
+            throw new MalformedException("not a Kvorum node: it did not begin with a handshake");
         }
         long newest = in.getVar();
         long oldest = newest < OLDEST ? newest : in.getVar();

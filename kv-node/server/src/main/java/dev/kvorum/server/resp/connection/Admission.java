@@ -26,7 +26,8 @@ public final class Admission {
     private static final String STARTING = "LOADING starting this node does not know the cluster's users yet";
     private static final String TLS_REQUIRED = "ERR tls_required this cluster serves only TLS; use it on the same port";
     private static final String NO_LOGIN = "NOAUTH unauthenticated Authentication required; send AUTH [user] password";
-    private static final String REVOKED = "NOAUTH unauthenticated the user was deleted, or its credentials have ended";
+    private static final String REVOKED =
+            "NOAUTH unauthenticated the user was deleted, or its credentials are no longer valid";
     private static final Reply WRONG = Reply.error("WRONGPASS unauthenticated invalid username-password pair");
 
     private final RespConnection connection;

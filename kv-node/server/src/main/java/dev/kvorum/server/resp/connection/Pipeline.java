@@ -225,7 +225,8 @@ public final class Pipeline {
         return former -> {
             if (former == Former.TIMED_OUT && System.nanoTime() - readNs > request.timeoutMs() * 1_000_000L) {
                 sink.reply(ClientReply.Failed.notApplied(
-                        ErrorCode.TIMEOUT, "an earlier command of this connection on this key took all the time"));
+                        ErrorCode.TIMEOUT,
+                        "timed out waiting for an earlier command of this connection on the same key"));
             } else {
                 submitUnlessStopped(store, signed(request), sink);
             }

@@ -22,7 +22,7 @@ import io.vertx.core.internal.net.NetSocketInternal;
 public final class RespConnection {
 
     /** The error for a command that would fit into the node's memory, if other clients had not taken it. */
-    public static final String NO_ROOM = "BUSY overloaded other requests take this node's memory; try again";
+    public static final String NO_ROOM = "BUSY overloaded this node is short of memory; try again";
 
     private final RespLoop loop;
     private final NetSocketInternal socket;

@@ -155,7 +155,7 @@ public final class Transaction {
             throw new Refusal(DISCARDED + "of previous errors.");
         }
         if (!Objects.equals(rights, presentRights())) {
-            throw new Refusal(DISCARDED + "the user's rights have changed since MULTI.");
+            throw new Refusal(DISCARDED + "the user's permissions have changed since MULTI.");
         }
         if (unit == null) {
             connection.reply(replies(List.of()));

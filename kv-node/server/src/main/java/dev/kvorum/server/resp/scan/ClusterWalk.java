@@ -193,7 +193,8 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
         Function<Found, Future<Boolean>> limited =
                 found -> walk.mayGoOn() || found.reached().isEnd()
                         ? goesOn.apply(found)
-                        : Future.failedFuture(new Refusal("BUSY overloaded other commands walk over whole buckets"));
+                        : Future.failedFuture(new Refusal(
+                                "BUSY overloaded too many commands are scanning whole buckets; try again later"));
         walkOn(from, prefix, limited, ended);
         return ended.future();
     }
