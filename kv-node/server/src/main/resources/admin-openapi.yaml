@@ -4,7 +4,7 @@ info:
   version: v1
   description: >-
     Port 9600; never expose it. `x-role` is the admin role that a user needs, and the admin token counts as Full.
-    HEAD works wherever GET does. No request takes a query. docs/reference/admin-api.md explains the fields.
+    HEAD works wherever GET does. No request takes a query. docs/reference/admin-api.md has the rules and examples.
 servers: [{url: /}]
 security: [{bearer: []}, {basic: []}, {certificate: []}]
 paths:
@@ -82,7 +82,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
     patch:
       operationId: changeSettings
-      summary: Change settings until the process ends; null is the default
+      summary: Change settings until the node restarts; null is the default
       x-role: Full
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Settings'}}}}
       responses:
@@ -91,7 +91,7 @@ paths:
   /admin/v1/cluster:
     post:
       operationId: found
-      summary: Hand an empty node the bootstrap document
+      summary: Bootstrap an empty node
       x-role: Full
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Bootstrap'}}}}
       responses:
@@ -100,7 +100,7 @@ paths:
   /admin/v1/cluster/search:
     post:
       operationId: searchBackup
-      summary: Find the backup from which to found a cluster
+      summary: Find the backup from which to bootstrap a cluster
       x-role: Full
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Search'}}}}
       responses:
@@ -118,7 +118,7 @@ paths:
   /admin/v1/drain:
     post:
       operationId: drain
-      summary: Make other nodes the homes of this node's shards, until it restarts
+      summary: Let other nodes coordinate this node's shards, until it restarts
       x-role: Full
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Status'}}}}
@@ -135,7 +135,7 @@ paths:
   /admin/v1/recover:
     post:
       operationId: recover
-      summary: Begin a new generation after most voters are gone; later decisions are lost
+      summary: Force recovery after the metadata quorum is permanently lost; may lose data
       x-role: Full
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Recovery'}}}}
       responses:
@@ -152,7 +152,7 @@ paths:
   /admin/v1/repair/check:
     post:
       operationId: beginCheck
-      summary: Begin a full check
+      summary: Start a full repair check
       x-role: Full
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Repair'}}}}
@@ -193,7 +193,7 @@ paths:
   /admin/v1/ring/plans:
     post:
       operationId: planChange
-      summary: Tell what a target would move
+      summary: Preview a ring change
       x-role: View
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Target'}}}}
       responses:
@@ -219,7 +219,7 @@ paths:
   /admin/v1/ring/changes/{id}:
     delete:
       operationId: cancelChange
-      summary: Go back to the former nodes
+      summary: Cancel a ring change, and move the shards back
       x-role: Full
       parameters: [{$ref: '#/components/parameters/Id'}, {$ref: '#/components/parameters/Session'}]
       responses:
@@ -258,7 +258,7 @@ paths:
   /admin/v1/members/{id}/lost:
     post:
       operationId: declareLost
-      summary: Give up a volume for good
+      summary: Declare a volume permanently lost
       x-role: Full
       parameters: [{$ref: '#/components/parameters/Id'}, {$ref: '#/components/parameters/Session'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Loss'}}}}
@@ -268,7 +268,7 @@ paths:
   /admin/v1/shards/{number}/home:
     post:
       operationId: moveHome
-      summary: Make a complete replica the shard's home
+      summary: Make a complete replica the shard's coordinator (home)
       x-role: Full
       parameters: [{$ref: '#/components/parameters/Number'}, {$ref: '#/components/parameters/Session'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Home'}}}}
@@ -278,7 +278,7 @@ paths:
   /admin/v1/shards/{number}/accept-loss:
     post:
       operationId: acceptLoss
-      summary: Let a shard serve that may have lost writes
+      summary: Accept that a shard may have lost writes, so that it serves again
       x-role: Full
       parameters: [{$ref: '#/components/parameters/Number'}, {$ref: '#/components/parameters/Session'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ShardEpoch'}}}}
@@ -450,7 +450,7 @@ components:
     Session:
       name: Kvorum-Operator-Session
       in: header
-      description: An operator's session. A person sends none.
+      description: The operator's session. Omit it in manual requests.
       schema: {type: integer, format: int64}
   responses:
     Error:
@@ -521,8 +521,9 @@ components:
       properties:
         id: {type: string, description: Of a ring change.}
         epoch: {type: integer, format: int64}
-        index: {type: integer, format: int64}
+        index: {type: integer, format: int64, description: The position of the decision in the authority's log.}
     Node:
+      description: What the node does not know yet is null or 0.
       type: object
       properties:
         id: {type: [string, 'null']}
@@ -533,21 +534,34 @@ components:
         name: {type: string}
         zone: {type: string}
         version: {type: string}
-        state: {type: string, enum: [starting, empty, recovering, ready, fenced, draining, retired]}
-        steady: {type: boolean}
-        full: {type: boolean}
+        state:
+          type: string
+          enum: [starting, empty, recovering, ready, fenced, draining, retired]
+          description: A node is `empty` while it belongs to no cluster.
+        steady:
+          type: boolean
+          description: >-
+            False until the node has taken back its homes after a start or stall, and while it is unready because it
+            cannot connect to live members, which `reason` then names.
+        full: {type: boolean, description: Present and true while the disk is full.}
         epoch: {type: integer, format: int64}
         featureLevel: {type: integer, format: int64}
         shards: {type: integer, format: int64}
         factor: {type: integer, format: int64}
         addresses: {type: object}
-        keys: {type: object}
+        keys:
+          type: object
+          description: >-
+            What the node has loaded from its keys directory: `hash`, the policy's `accept`, `use`, `tls` and
+            `anonymous`, and `certificateEndsMs`. `linksBehind` counts its connections with other nodes, including
+            streams, that are not on the key in `use`. `problem` says why newer files are refused. With backup files
+            there is also `backupHash`, and `backupProblem` while they are invalid.
         clients: {type: object}
         buckets: {type: array, items: {$ref: '#/components/schemas/Bucket'}}
         bucketIds: {type: array, items: {type: string}}
         nodes: {type: array, items: {type: string}}
         settings: {$ref: '#/components/schemas/Settings'}
-        restore: {$ref: '#/components/schemas/Loading'}
+        restore: {$ref: '#/components/schemas/Loading', description: The progress of a search or load on an empty node.}
     Members:
       type: object
       properties:
@@ -559,31 +573,67 @@ components:
         name: {type: string}
         zone: {type: string}
         host: {type: string}
-        state: {type: string}
-        authority: {type: [string, 'null']}
-        volumeId: {type: [string, 'null']}
+        state: {type: string, description: The member's state according to gossip.}
+        authority:
+          type: [string, 'null']
+          description: >-
+            Its state in the authority: `expected`, `active`, `pending` or `lost`; null if unknown.
+        volumeId: {type: [string, 'null'], description: The registered volume.}
         incarnation: {type: integer, format: int64}
         heartbeat: {type: integer, format: int64}
         sinceMs: {type: integer, format: int64}
-        score: {type: integer, format: int64}
-        boot: {type: [integer, 'null'], format: int64}
+        score:
+          type: integer
+          format: int64
+          description: >-
+            The member's own health score in per cent. It loses 20 when event loops or syncs take over 250 ms, and 20
+            more for each doubling.
+        boot: {type: [integer, 'null'], format: int64, description: The number of starts on that volume.}
         votes: {type: boolean}
         leads: {type: boolean}
-        unlinked: {type: boolean}
+        unlinked:
+          type: boolean
+          description: Present and true if the member is alive, but has had no connection to this node for 5 s.
     Stats:
+      description: Requests count on the node that received them, whatever their outcome.
       type: object
       properties:
         uptimeMs: {type: integer, format: int64}
         cpuSeconds: {type: number}
-        operations: {type: object}
-        readings: {type: object}
-        unservedPerSecond10s: {type: number}
-        bytesPerSecond: {type: object, additionalProperties: {type: number}}
-        queueBytes: {type: object, additionalProperties: {type: number}}
-        disk: {type: object, additionalProperties: {type: number}}
-        homeRequests: {type: object, additionalProperties: {type: number}}
-        topShards: {type: array, items: {$ref: '#/components/schemas/Busy'}}
-        topKeys: {type: array, items: {$ref: '#/components/schemas/Busy'}}
+        operations:
+          type: object
+          description: >-
+            For `get`, `put`, `delete` and `expire`: `perSecond1s`, `perSecond10s`, `perSecond60s`, `p50Us` and `p99Us`.
+            Latencies cover the last minute, rounded up to a bound of the histogram.
+        readings: {type: object, description: 'The node''s metrics, without the prefix `kvorum_`.'}
+        unservedPerSecond10s: {type: number, description: Requests that got `overloaded` or `timeout`.}
+        bytesPerSecond:
+          type: object
+          additionalProperties: {type: number}
+          description: Bytes of values `read` and `written`, over the last ten seconds.
+        queueBytes:
+          type: object
+          additionalProperties: {type: number}
+          description: Bytes queued for `peers`, and for the disk (`committer`).
+        disk:
+          type: object
+          additionalProperties: {type: number}
+          description: Has `volumeBytes`, `usedBytes`, `freeBytes`, `liveDataBytes`, `tableBytes` and `reserveBytes`.
+        homeRequests:
+          type: object
+          additionalProperties: {type: number}
+          description: By shard, the requests that this process has coordinated as a home. Absent below feature level 9.
+        topShards:
+          type: array
+          items: {$ref: '#/components/schemas/Busy'}
+          description: The ten busiest shards of about the last minute.
+        topKeys:
+          type: array
+          items: {$ref: '#/components/schemas/Busy'}
+          description: >-
+            Up to 32 hot keys of the last ten seconds, estimated from one request in 64. A key below about 25 requests
+            per second does not show. A key that is not UTF-8 comes as `keyBase64`. For a user with the role View,
+            entries lack the keys that the user may not read.
     Busy:
       type: object
       properties:
@@ -632,7 +682,7 @@ components:
     Search:
       type: object
       properties:
-        name: {type: string}
+        name: {type: string, description: Returned unchanged with the progress.}
         backup: {type: string}
         before: {type: string, format: date-time}
         ifNone: {type: string, enum: [fail, empty]}
@@ -640,7 +690,7 @@ components:
       type: object
       required: [founding]
       properties:
-        name: {type: string}
+        name: {type: string, description: Returned unchanged with the progress.}
         founding: {$ref: '#/components/schemas/Bootstrap'}
     Loading:
       type: object
@@ -657,35 +707,48 @@ components:
       required: [percent]
       properties:
         percent: {type: integer, minimum: 1, maximum: 100}
-        withinMs: {type: integer, minimum: 1, maximum: 600000, default: 10000}
+        withinMs:
+          type: integer
+          minimum: 1
+          maximum: 600000
+          default: 10000
+          description: The time over which the connections are closed.
         idleMs: {type: integer, minimum: 0, maximum: 600000, default: 100}
     CloseReport:
       type: object
       properties:
         connections: {type: integer}
-        clusterClients: {type: integer}
+        clusterClients: {type: integer, description: 'Connections of cluster clients, which stay open.'}
         closed: {type: integer}
-        busy: {type: integer}
+        busy: {type: integer, description: 'Connections that would have been closed, but were never idle for `idleMs`.'}
     Recovery:
       type: object
       required: [clusterId, generation]
       properties:
         clusterId: {type: string}
-        generation: {type: integer, format: int64, description: One above the present one.}
+        generation: {type: integer, format: int64, description: The current generation plus one.}
     Recovered:
       type: object
       properties:
         generation: {type: integer, format: int64}
         applied: {type: integer, format: int64}
     Repair:
+      description: Counters start at 0 when the node starts.
       type: object
       properties:
-        antiEntropy: {type: string, enum: ['on', awaits_feature_level]}
-        comparisons: {type: integer, format: int64}
-        differingSlots: {type: integer, format: int64}
-        oldestDifferenceMs: {type: integer, format: int64}
-        repairedKeys: {type: integer, format: int64}
-        uncheckedSlots: {type: integer, format: int64}
+        antiEntropy:
+          type: string
+          enum: ['on', awaits_feature_level]
+          description: After an upgrade, it waits until the feature level has risen.
+        comparisons: {type: integer, format: int64, description: Comparisons of hashes with other nodes.}
+        differingSlots:
+          type: integer
+          format: int64
+          description: >-
+            Slots that differed from a reachable replica in the same way twice in a row. Either side may be behind.
+        oldestDifferenceMs: {type: integer, format: int64, description: The age of the oldest such difference.}
+        repairedKeys: {type: integer, format: int64, description: Keys for which this node fetched a missing write.}
+        uncheckedSlots: {type: integer, format: int64, description: Slots that a full check has yet to read.}
     Invitation:
       type: object
       required: [founding, generation, nodes]
@@ -694,6 +757,7 @@ components:
         generation: {type: integer, format: int64}
         nodes: {type: array, items: {$ref: '#/components/schemas/RingNode'}}
     Ring:
+      description: On a retired node, this and the list of members go out of date.
       type: object
       properties:
         clusterId: {type: string}
@@ -703,20 +767,35 @@ components:
         shards: {type: integer, format: int64}
         factor: {type: integer, format: int64}
         featureLevel: {type: integer, format: int64}
-        applied: {type: integer, format: int64}
-        nodes: {type: array, items: {$ref: '#/components/schemas/RingNode'}}
+        applied:
+          type: integer
+          format: int64
+          description: The last entry of the authority's log that this node has applied.
+        nodes:
+          type: array
+          items: {$ref: '#/components/schemas/RingNode'}
+          description: Includes members without shards.
         voters: {type: array, items: {type: string}}
-        leader: {type: [string, 'null']}
+        leader: {type: [string, 'null'], description: The authority's leader; null while this node knows none.}
         table: {type: array, items: {$ref: '#/components/schemas/Shard'}}
     Shard:
       type: object
       properties:
         shard: {type: integer, format: int64}
-        firstSlot: {type: integer, format: int64}
+        firstSlot:
+          type: integer
+          format: int64
+          description: After a split, shard numbers do not follow the order of the slots.
         epoch: {type: integer, format: int64}
-        replicas: {type: array, items: {type: string}}
+        replicas:
+          type: array
+          items: {type: string}
+          description: A moving shard has one more until the move's last stage, which is not listed as `incomplete`.
         incomplete: {type: array, items: {type: string}}
-        awaited: {type: array, items: {type: string}}
+        awaited:
+          type: array
+          items: {type: string}
+          description: The nodes that have yet to confirm the last change of this row.
         loss: {type: string, enum: [none, possible, accepted]}
         move: {$ref: '#/components/schemas/Move'}
     Move:
@@ -725,16 +804,35 @@ components:
         shard: {type: integer, format: int64}
         from: {type: string}
         to: {type: string}
-        stage: {type: string, enum: [copying, switching, cleaning, cancelling]}
+        stage:
+          type: string
+          enum: [copying, switching, cleaning, cancelling]
+          description: A move is `copying`, `switching`, then `cleaning`; or `cancelling`.
         awaited: {type: array, items: {type: string}}
     Transitions:
       type: object
       properties:
-        copying: {type: object, additionalProperties: {type: number}}
+        copying:
+          type: object
+          additionalProperties: {type: number}
+          description: >-
+            What this node has fetched of whole shards, for moves, a rebuild or while it catches up: `shardsDone`,
+            `shardsLeft`, `keys`, `bytes`, `bytesPerSecond`, and after the first shard `secondsLeft`.
         epoch: {type: integer, format: int64}
-        owners: {type: array, items: {$ref: '#/components/schemas/Owner'}}
+        owners:
+          type: array
+          items: {$ref: '#/components/schemas/Owner'}
+          description: The nodes among which the shards are, or are being, divided.
         settings: {$ref: '#/components/schemas/RingSettings'}
-        change: {oneOf: [{$ref: '#/components/schemas/Change'}, {type: 'null'}]}
+        silent:
+          type: array
+          items: {type: string}
+          description: >-
+            Unresponsive nodes. Moves from and to them start when they are back, and `secondsLeft` does not include that
+            wait.
+        change:
+          oneOf: [{$ref: '#/components/schemas/Change'}, {type: 'null'}]
+          description: Null when no ring change runs.
         moves: {type: array, items: {$ref: '#/components/schemas/Move'}}
     Target:
       type: object
@@ -752,16 +850,25 @@ components:
     Plan:
       type: object
       properties:
-        id: {type: string}
-        moves: {type: integer, format: int64}
-        lowerBound: {type: integer, format: int64}
-        homeMoves: {type: integer, format: int64}
-        bytes: {type: integer, format: int64}
-        seconds: {type: integer, format: int64}
-        shardsAtRisk: {type: integer, format: int64}
-        warnings: {type: array, items: {type: string}}
-        nodes: {type: array, items: {type: object}}
-        steps: {type: array, items: {type: object}}
+        id: {type: string, description: The id that the change gets if it starts at this epoch.}
+        moves: {type: integer, format: int64, description: The number of replicas that move.}
+        lowerBound: {type: integer, format: int64, description: The fewest moves that any fair placement needs.}
+        homeMoves: {type: integer, format: int64, description: Shards that get another home.}
+        bytes: {type: integer, format: int64, description: 'Uncompressed, estimated from this node''s shards.'}
+        seconds: {type: integer, format: int64, description: Estimated from the last ring change that this node saw.}
+        shardsAtRisk: {type: integer, format: int64, description: Shards that move while they lack a complete replica.}
+        warnings: {type: array, items: {type: string}, description: Zones and weights that do not fit.}
+        nodes:
+          type: array
+          items: {type: object}
+          description: >-
+            For each node: `id`, `name`, `zone`, `shardsBefore`, `shardsAfter`, `bytesIn`, `bytesOut`, and `peakBytes`,
+            which assumes that all data arrives before any leaves.
+        steps:
+          type: array
+          items: {type: object}
+          description: >-
+            For each move: `shard`, `from`, `to` and `completeReplicas`.
     Changes:
       type: object
       properties:
@@ -774,9 +881,10 @@ components:
         nodes: {type: array, items: {$ref: '#/components/schemas/Owner'}}
         askedAtMs: {type: integer, format: int64}
         moves: {type: integer, format: int64}
-        movesLeft: {type: integer, format: int64}
+        movesLeft: {type: integer, format: int64, description: A move counts as done once it is switching.}
         bytesLeft: {type: integer, format: int64}
-        secondsLeft: {type: integer, format: int64}
+        yielding: {type: array, items: {type: string}, description: The nodes whose clients slow the change down.}
+        secondsLeft: {type: integer, format: int64, description: Estimated from the recent moves.}
     RingSettings:
       type: object
       properties:
@@ -786,7 +894,7 @@ components:
       type: object
       required: [shards]
       properties:
-        shards: {type: integer, format: int64, description: Twice the present number.}
+        shards: {type: integer, format: int64, description: Twice the current number.}
     Retirement:
       type: object
       properties:
@@ -840,10 +948,20 @@ components:
         password: {type: string, minLength: 20, writeOnly: true}
         overlapMs: {type: integer, format: int64, writeOnly: true}
         certificateName: {type: [string, 'null']}
-        owner: {type: string}
-        revision: {type: integer, format: int64, readOnly: true}
+        owner:
+          type: string
+          description: Up to 128 characters, by which a program such as the operator recognises its users.
+        revision:
+          type: integer
+          format: int64
+          readOnly: true
+          description: Rises with each change. Sending the same body again changes nothing.
         hasPassword: {type: boolean, readOnly: true}
-        formerPasswordsEndMs: {type: array, items: {type: integer, format: int64}, readOnly: true}
+        formerPasswordsEndMs:
+          type: array
+          items: {type: integer, format: int64}
+          readOnly: true
+          description: When each previous password expires.
     Right:
       type: object
       required: [bucket, allow]
@@ -851,7 +969,10 @@ components:
         bucket: {type: string}
         prefix: {type: string}
         allow: {type: array, items: {type: string, enum: [read, write]}}
-    JobName: {type: string, maxLength: 320, description: The same kind and name again give the same job.}
+    JobName:
+      type: string
+      maxLength: 320
+      description: Letters, digits and `._:/-`. A request with the same kind and name returns the same job.
     BackupOrder:
       type: object
       properties:
@@ -875,10 +996,23 @@ components:
     Jobs:
       type: object
       properties:
-        jobs: {type: array, items: {$ref: '#/components/schemas/Job'}}
-        lastCompleted: {oneOf: [{$ref: '#/components/schemas/Job'}, {type: 'null'}]}
-        lastRehearsal: {oneOf: [{$ref: '#/components/schemas/Job'}, {type: 'null'}]}
-        lastRehearsed: {oneOf: [{$ref: '#/components/schemas/Job'}, {type: 'null'}]}
+        jobs: {type: array, items: {$ref: '#/components/schemas/Job'}, description: Oldest first.}
+        otherClusters:
+          type: array
+          items: {$ref: '#/components/schemas/Backup'}
+          description: >-
+            The newest backup of each other cluster under the store's prefix. This request makes the node look for them,
+            once a minute and after each job. Absent while the store cannot be read, and during the first look.
+        surveying: {type: boolean, description: True during the first look for other clusters.}
+        lastCompleted:
+          oneOf: [{$ref: '#/components/schemas/Job'}, {type: 'null'}]
+          description: The last completed backup.
+        lastRehearsal:
+          oneOf: [{$ref: '#/components/schemas/Job'}, {type: 'null'}]
+          description: The last rehearsal that ended.
+        lastRehearsed:
+          oneOf: [{$ref: '#/components/schemas/Job'}, {type: 'null'}]
+          description: The last rehearsal that succeeded.
     Job:
       type: object
       required: [id, kind, phase]
@@ -887,33 +1021,57 @@ components:
         name: {type: string}
         kind: {type: string, enum: [backup, rehearsal, restore, deletion]}
         phase: {type: string, enum: [waiting, running, completed, partial, failed]}
-        backup: {type: [string, 'null']}
-        parent: {type: [string, 'null']}
+        backup:
+          type: [string, 'null']
+          description: The backup that it writes or reads; null until `latest` is resolved.
+        parent: {type: [string, 'null'], description: The parent of an incremental backup.}
         askedAtMs: {type: integer, format: int64}
         ranges: {type: integer, format: int64}
+        note:
+          type: string
+          description: >-
+            On a completed restore, from feature level 12: that no key matched, or how many existed and were kept.
         rangesDone: {type: integer, format: int64}
-        keys: {type: integer, format: int64}
-        bytes: {type: integer, format: int64}
+        keys:
+          type: integer
+          format: int64
+          description: So far, the clients' keys that the backup holds or the restore has written.
+        bytes:
+          type: integer
+          format: int64
+          description: So far, the bytes that a backup has uploaded or another job has unpacked.
         beganAtMs: {type: [integer, 'null'], format: int64}
         endedAtMs: {type: [integer, 'null'], format: int64}
-        secondsLeft: {type: [integer, 'null'], format: int64}
+        secondsLeft:
+          type: [integer, 'null']
+          format: int64
+          description: Null unless the job runs and a range is done.
         cause: {$ref: '#/components/schemas/Cause'}
     Backups:
       type: object
       properties:
         backups: {type: array, items: {$ref: '#/components/schemas/Backup'}}
-        unreadable: {type: array, items: {$ref: '#/components/schemas/Backup'}}
+        unreadable:
+          type: array
+          items: {$ref: '#/components/schemas/Backup'}
+          description: Backups whose manifest cannot be read. They have only `id`, `clusterId` and `cause`.
     Backup:
       type: object
       required: [id, clusterId]
       properties:
         id: {type: string}
         clusterId: {type: string}
+        clusterName: {type: [string, 'null']}
         name: {type: string}
         phase: {type: string, enum: [completed, partial]}
         parent: {type: [string, 'null']}
         beganAtMs: {type: integer, format: int64}
-        keys: {type: integer, format: int64, description: 'All stored objects, also receipts and pages of collections.'}
+        keys:
+          type: integer
+          format: int64
+          description: >-
+            All stored objects, including receipts of idempotency keys, pages of large collections and function
+            libraries.
         bytes: {type: integer, format: int64}
         cause: {$ref: '#/components/schemas/Cause'}
     BackupOrJob: {anyOf: [{$ref: '#/components/schemas/Backup'}, {$ref: '#/components/schemas/Job'}]}

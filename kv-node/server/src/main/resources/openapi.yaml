@@ -4,7 +4,10 @@ info:
   version: v1
   description: >-
     Any node answers for any key. HEAD works wherever GET does. Unknown parameters and unknown Kvorum-* headers are
-    refused. docs/reference/http.md has the full rules.
+    refused. docs/reference/http.md has the rules and examples. JSON bodies may be nested 64 deep. A request is refused
+    before its body is read, unless it is a batch or /api/v1/put whose keys must be checked against a prefix. While a
+    node is short of memory, bodies get 503, and clients that read no responses are disconnected. A client that shuts
+    down its sending side still gets its responses.
 servers: [{url: /}]
 security: [{}, {basic: []}, {bearer: []}, {certificate: []}]
 paths:
@@ -63,10 +66,13 @@ paths:
         - {name: Kvorum-TTL, in: header, schema: {$ref: '#/components/schemas/Duration'}}
         - name: Kvorum-Kind
           in: header
-          description: The body is a collection of this kind, as JSON.
+          description: The body is a collection of this kind, as JSON. 409 while a node's release has no collections.
           schema: {type: string, enum: [list, set, hash, zset]}
       requestBody:
-        description: With the key at most the bucket's maxPairBytes. Its Content-Type is kept.
+        description: >-
+          With the key at most the bucket's maxPairBytes. Its Content-Type is stored, and must have no control
+          characters. JSON must be valid, in UTF-8, UTF-16 or UTF-32. Content-Range and Content-Encoding are refused,
+          unless the body is the whole value as it is to be stored.
         content: {'*/*': {schema: {type: string, format: binary}}}
       responses:
         '201': {$ref: '#/components/responses/Written'}
@@ -134,6 +140,7 @@ paths:
     get:
       operationId: getValue
       summary: Read the newest value in the default bucket
+      description: In the query, a plus sign stands for a space.
       parameters:
         - {name: key, in: query, required: true, schema: {type: string}}
         - {$ref: '#/components/parameters/Explain'}
@@ -154,6 +161,9 @@ paths:
     post:
       operationId: putValue
       summary: Replace a value in the default bucket
+      description: >-
+        Numbers of any length are returned as they were sent. An unpaired surrogate is refused in the key, and kept in
+        the value.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/Explain'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewPair'}}}}
       responses:
@@ -162,7 +172,7 @@ paths:
   /v1/buckets:
     get:
       operationId: listBuckets
-      summary: List the buckets on which the caller has a right
+      summary: List the buckets on which the caller has a permission
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Buckets'}}}}
         default: {$ref: '#/components/responses/Error'}
@@ -201,7 +211,12 @@ paths:
 components:
   securitySchemes:
     basic: {type: http, scheme: basic}
-    bearer: {type: http, scheme: bearer, description: A user's password.}
+    bearer:
+      type: http
+      scheme: bearer
+      description: >-
+        A user's password. An Authorization header cannot be a user's if it has another scheme than Basic or Bearer, a
+        name that no user can have, or a password of under 20 or over 1,024 bytes.
     certificate: {type: mutualTLS}
   parameters:
     Bucket: {name: bucket, in: path, required: true, schema: {type: string}, example: default}
@@ -210,7 +225,7 @@ components:
     Durability: {name: durability, in: query, schema: {type: string, enum: [fsync, os]}}
     Zones: {name: zones, in: query, description: Zones that must hold a write., schema: {type: integer, minimum: 1}}
     Timeout: {name: timeout, in: query, description: At most 10m., schema: {$ref: '#/components/schemas/Duration'}}
-    Explain: {name: explain, in: query, description: Tells the way of the request., schema: {type: boolean}}
+    Explain: {name: explain, in: query, description: Shows the path of the request., schema: {type: boolean}}
     Prefix: {name: prefix, in: query, schema: {type: string}}
     Cursor: {name: cursor, in: query, description: From the last page or event., schema: {type: string}}
     Values: {name: values, in: query, description: Always `valueBase64`., schema: {type: string, enum: [base64]}}
@@ -222,17 +237,19 @@ components:
       description: A repeated write counts once. A batch takes it only if it is atomic.
       schema: {type: string, minLength: 1, maxLength: 128}
   headers:
-    Context: {description: Hand it back with the next write of this key., schema: {type: string}}
-    ETag: {description: The version., schema: {type: string}}
+    Context: {description: Send it back with the next write of this key., schema: {type: string}}
+    ETag:
+      description: The version, equal on all replicas. The weak form that a compressing proxy makes of it works too.
+      schema: {type: string}
     Kind: {description: The kind of a collection., schema: {type: string}}
-    Revision: {description: The key's last change in a leader bucket., schema: {type: string}}
+    Revision: {description: The key's last change in a leader bucket. An absent key may have none., schema: {type: string}}
     Replicas: {description: How many replicas answered., schema: {type: integer, format: int64}}
     Zones: {description: In how many zones the write is., schema: {type: integer, format: int64}}
     Durability: {description: How safely it is stored., schema: {type: string, enum: [fsync, os]}}
     Sloppy: {description: Whether fallbacks counted., schema: {type: boolean}}
-    Repair: {description: A replica still lags., schema: {type: string, enum: [pending]}}
+    Repair: {description: The read could not repair a lagging replica., schema: {type: string, enum: [pending]}}
     Epoch: {description: The epoch of the shard's entry., schema: {type: integer, format: int64}}
-    Explain: {description: A JSON object if `explain` is true., schema: {type: string}}
+    Explain: {description: A JSON object if `explain` is true. It shows no values., schema: {type: string}}
   responses:
     Written:
       description: Done. PUT answers 201 if the key had no value.
@@ -325,7 +342,10 @@ components:
       required: [keys, cursor]
       properties:
         keys: {type: array, items: {type: string}}
-        keysBase64: {type: array, items: {type: string, contentEncoding: base64}}
+        keysBase64:
+          type: array
+          items: {type: string, contentEncoding: base64}
+          description: The keys that are not UTF-8.
         cursor: {type: [string, 'null'], description: Null at the end. A page before it may be empty.}
     Batch:
       type: object
@@ -368,8 +388,8 @@ components:
         context: {type: string}
         etag: {type: string}
         revision: {type: string}
-        siblings: {type: array, items: {$ref: '#/components/schemas/Value'}}
-        code: {type: string}
+        siblings: {type: array, items: {$ref: '#/components/schemas/Value'}, description: With status 300.}
+        code: {type: string, description: 'With an error, like `outcome` and `detail`.'}
         outcome: {type: string}
         detail: {type: string}
         explain: {type: object}
