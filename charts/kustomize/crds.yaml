@@ -55,11 +55,11 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: "What is asked for. Only people and their tools write it."
+            description: "The desired state. The operator never changes it."
             properties:
               cluster:
-                description: "The KVCluster, in the same namespace: {name: demo} as\
-                  \ in a KVUser, or just demo."
+                description: "The KVCluster in the same namespace, as {name: demo}\
+                  \ or just demo."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
@@ -69,24 +69,24 @@ spec:
                 - "name"
               full:
                 default: false
-                description: "Whether the backup is full even if an incremental one\
-                  \ would do."
+                description: "Takes a full backup even if an incremental one would\
+                  \ do."
                 type: "boolean"
             required:
             - "cluster"
             type: "object"
             x-kubernetes-validations:
-            - message: "spec cannot change; make another KVBackup"
+            - message: "spec cannot change; create another KVBackup"
               rule: "self == oldSelf"
           status:
-            description: "What is there. Only the operator writes it."
+            description: "The observed state, written by the operator."
             properties:
               backup:
-                description: "The id of the backup that is written or read."
+                description: "The ID of the backup that is written or read."
                 maxLength: 64
                 type: "string"
               bytes:
-                description: "Bytes so far."
+                description: "Bytes processed so far."
                 type: "integer"
               conditions:
                 description: "The condition Complete."
@@ -97,14 +97,14 @@ spec:
                       maxLength: 40
                       type: "string"
                     message:
-                      description: "Why, for people, with what to do next."
+                      description: "The details, and what to do next."
                       maxLength: 1024
                       type: "string"
                     observedGeneration:
-                      description: "Generation of the spec that was judged."
+                      description: "The generation of the spec that was evaluated."
                       type: "integer"
                     reason:
-                      description: "Why, as one word from a closed list."
+                      description: "The cause, as one word for programs."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -113,7 +113,7 @@ spec:
                       maxLength: 8
                       type: "string"
                     type:
-                      description: "What the statement is about."
+                      description: "The name of the condition."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -130,11 +130,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
               id:
-                description: "The id under which the cluster runs it."
+                description: "The ID of the job in the cluster."
                 maxLength: 64
                 type: "string"
               keys:
-                description: "Keys so far."
+                description: "Keys processed so far."
                 type: "integer"
               phase:
                 description: "Waiting, Running, or one of the final Completed, Partial\
@@ -147,7 +147,7 @@ spec:
                 - "Waiting"
                 type: "string"
               secondsLeft:
-                description: "Estimated time to the end, while it runs."
+                description: "Estimated seconds remaining, while the job runs."
                 type: "integer"
             required:
             - "phase"
@@ -216,11 +216,10 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: "What is asked for. Only people and their tools write it."
+            description: "The desired state. The operator never changes it."
             properties:
               asleep:
-                description: "No node runs while this is true; the volumes are kept.\
-                  \ Absent: false."
+                description: "Stops all nodes, and keeps their volumes."
                 type: "boolean"
               autoscaling:
                 default:
@@ -231,21 +230,24 @@ spec:
                   scaleDown:
                     stabilizationSeconds: 3600
                     maxPercent: 34
-                description: "Whether and how the number of nodes follows the load."
+                description: "Scales the number of nodes with the load."
                 properties:
                   maxReplicas:
-                    description: "Never more nodes."
+                    description: "Maximum number of nodes."
                     maximum: 512
                     minimum: 1
                     type: "integer"
                   minReplicas:
-                    description: "Never fewer nodes."
+                    description: "Minimum number of nodes; at least replication.factor."
                     maximum: 512
                     minimum: 1
                     type: "integer"
                   mode:
                     default: "Off"
-                    description: "Off, Recommend (status only) or Auto."
+                    description: "Recommend only reports a size in the status. Auto\
+                      \ applies it, and needs minReplicas, maxReplicas and a target.\
+                      \ When you leave Auto, also set spec.replicas to the current\
+                      \ size."
                     enum:
                     - "Auto"
                     - "Off"
@@ -259,14 +261,14 @@ spec:
                     properties:
                       maxPercent:
                         default: 34
-                        description: "At most this percentage of the nodes leaves\
-                          \ per window."
+                        description: "The largest percentage of nodes removed per\
+                          \ stabilization window."
                         maximum: 100
                         minimum: 1
                         type: "integer"
                       stabilizationSeconds:
                         default: 3600
-                        description: "How long demand must stay low before nodes are\
+                        description: "How long load must stay low before nodes are\
                           \ removed, in seconds."
                         maximum: 604800
                         minimum: 0
@@ -279,42 +281,41 @@ spec:
                     properties:
                       stabilizationSeconds:
                         default: 60
-                        description: "How long demand must hold before nodes are added,\
-                          \ in seconds."
+                        description: "How long load must stay high before nodes are\
+                          \ added, in seconds."
                         maximum: 86400
                         minimum: 0
                         type: "integer"
                     type: "object"
                   targets:
                     default: {}
-                    description: "What one node should carry; any subset, at least\
-                      \ one in Auto."
+                    description: "The load that one node should carry."
                     properties:
                       cpuUtilization:
-                        description: "Percentage of requests.cpu."
+                        description: "CPU usage, as a percentage of requests.cpu."
                         maximum: 100
                         minimum: 1
                         type: "integer"
                       opsPerNode:
-                        description: "Client operations per second and node."
+                        description: "Client operations per second per node."
                         maximum: 10000000
                         minimum: 1
                         type: "integer"
                       p99Milliseconds:
-                        description: "99th percentile of request times in milliseconds."
+                        description: "99th percentile of request latency, in milliseconds."
                         maximum: 60000
                         minimum: 1
                         type: "integer"
                       storageUtilization:
-                        description: "Percentage of the volume, less its reserve and\
-                          \ logs."
+                        description: "Disk usage, as a percentage of the volume without\
+                          \ its reserve and logs."
                         maximum: 90
                         minimum: 1
                         type: "integer"
                     type: "object"
                   wholeRounds:
-                    description: "Rounds spec.replicas up to equally many nodes in\
-                      \ each zone, as for an HPA."
+                    description: "Rounds spec.replicas up so that all zones have the\
+                      \ same number of nodes, for use with an HPA."
                     type: "boolean"
                 type: "object"
                 x-kubernetes-validations:
@@ -334,78 +335,78 @@ spec:
                     - type: "integer"
                     - type: "string"
                     default: "50Mi"
-                    description: "Throttle of each node in bytes per second."
+                    description: "Throughput limit of each node, in bytes per second."
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
-                    - message: "spec.backup.bytesPerSecondPerNode is no rate; use\
+                    - message: "spec.backup.bytesPerSecondPerNode is not valid; use\
                         \ bytes with Ki, Mi or Gi, such as 50Mi"
                       rule: "type(self) == int ? self >= 1 && self <= 2147483647 :\
                         \ self.matches('^[1-9][0-9]{0,8}(Ki|Mi|Gi)?$')"
                   fullEvery:
                     default: "24h"
                     description: "A backup is full if the last full one is older than\
-                      \ this; otherwise incremental."
+                      \ this, and otherwise incremental."
                     maxLength: 8
                     type: "string"
                     x-kubernetes-validations:
-                    - message: "spec.backup.fullEvery is no duration; use a number\
+                    - message: "spec.backup.fullEvery is not a duration; use a number\
                         \ with s, m, h or d, such as 14d"
                       rule: "self.matches('^[1-9][0-9]{0,4}[smhd]$')"
                   keep:
                     default: "14d"
                     description: "How long backups are kept. The newest completed\
-                      \ one always stays."
+                      \ one is never deleted."
                     maxLength: 8
                     type: "string"
                     x-kubernetes-validations:
-                    - message: "spec.backup.keep is no duration; use a number with\
+                    - message: "spec.backup.keep is not a duration; use a number with\
                         \ s, m, h or d, such as 14d"
                       rule: "self.matches('^[1-9][0-9]{0,4}[smhd]$')"
                   rehearse:
-                    description: "When to check that the latest backup restores, written\
-                      \ like schedule. Absent: never."
+                    description: "When to test that the latest backup can be restored,\
+                      \ as a cron expression. If unset, never."
                     maxLength: 128
                     type: "string"
                     x-kubernetes-validations:
-                    - message: "spec.backup.rehearse is no schedule; use minute, hour,\
-                        \ day, month and weekday, such as \"0 4 * * 0\""
+                    - message: "spec.backup.rehearse is not a cron schedule; use minute,\
+                        \ hour, day, month and weekday, such as \"0 4 * * 0\""
                       rule: "self.matches('^[-0-9*/,]+( +[-0-9*/,]+){2}( +[-0-9A-Za-z*/,]+){2}$')"
                   schedule:
-                    description: "When to back up: five fields of cron, in UTC. Absent:\
-                      \ only for a KVBackup."
+                    description: "When to back up, as a five-field cron expression\
+                      \ in UTC. If unset, backups run only on request."
                     maxLength: 128
                     type: "string"
                     x-kubernetes-validations:
-                    - message: "spec.backup.schedule is no schedule; use minute, hour,\
-                        \ day, month and weekday, such as \"0 4 * * 0\""
+                    - message: "spec.backup.schedule is not a cron schedule; use minute,\
+                        \ hour, day, month and weekday, such as \"0 4 * * 0\""
                       rule: "self.matches('^[-0-9*/,]+( +[-0-9*/,]+){2}( +[-0-9A-Za-z*/,]+){2}$')"
                   store:
-                    description: "Where backups go."
+                    description: "Where backups are stored. Set either s3 or claimName."
                     properties:
                       claimName:
-                        description: "A PersistentVolumeClaim that all nodes mount\
-                          \ (ReadWriteMany). A change restarts them."
+                        description: "A ReadWriteMany PVC that all nodes mount. Changing\
+                          \ it restarts them."
                         maxLength: 253
                         minLength: 1
                         pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                         type: "string"
                       encryptionSecret:
-                        description: "Secret with 32 random bytes under current, and\
-                          \ former keys under other names. Absent: no encryption."
+                        description: "Secret that encrypts backups: 32 random bytes\
+                          \ under the name current, and older keys under other names."
                         maxLength: 253
                         minLength: 1
                         pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                         type: "string"
                       prefix:
-                        description: "The directory in the bucket or volume, such\
-                          \ as prod/demo. Absent: NAMESPACE/NAME."
+                        description: "The directory in the bucket or volume. Defaults\
+                          \ to NAMESPACE/NAME."
                         maxLength: 256
                         minLength: 1
                         pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$"
                         type: "string"
                       s3:
-                        description: "A bucket of Amazon S3, or of a server that speaks\
-                          \ its protocol."
+                        description: "An Amazon S3 or S3-compatible bucket. Set either\
+                          \ credentialsSecret or workloadIdentity."
                         properties:
                           bucket:
                             description: "Name of the bucket, which must exist."
@@ -415,7 +416,7 @@ spec:
                             type: "string"
                           caSecret:
                             description: "Secret whose ca.crt verifies the server.\
-                              \ Absent: the public CAs."
+                              \ Defaults to the public CAs."
                             maxLength: 253
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -427,16 +428,16 @@ spec:
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                             type: "string"
                           endpoint:
-                            description: "URL of the server, without a path. Absent:\
-                              \ Amazon's for the region."
+                            description: "URL of the server, without a path. Defaults\
+                              \ to Amazon S3 in the region."
                             maxLength: 256
                             pattern: "^https?://([-A-Za-z0-9.]+|\\[[0-9a-fA-F:]+\\\
                               ])(:[0-9]{1,5})?/?$"
                             type: "string"
                           pathStyle:
                             default: false
-                            description: "Whether the bucket is named in the path,\
-                              \ not in the host name."
+                            description: "Puts the bucket name in the URL path instead\
+                              \ of the host name."
                             type: "boolean"
                           region:
                             default: "us-east-1"
@@ -447,7 +448,7 @@ spec:
                             type: "string"
                           workloadIdentity:
                             default: false
-                            description: "Whether nodes log in with their pod's identity;\
+                            description: "Authenticates with the pod's workload identity;\
                               \ see pod.serviceAccountAnnotations."
                             type: "boolean"
                         required:
@@ -471,38 +472,41 @@ spec:
                   mode: "quorum"
                   conflict: "siblings"
                   sloppy: false
-                description: "Named key spaces, each with its contract."
+                description: "Named key spaces, each with its own consistency settings.\
+                  \ One must be named default."
                 items:
                   properties:
                     conflict:
-                      description: "What concurrent writes leave: siblings, or lww,\
-                        \ the last writer's value. Absent: siblings."
+                      description: "How concurrent writes are resolved. siblings (the\
+                        \ default) keeps all values. lww keeps the last one, and needs\
+                        \ W above half the factor. Immutable."
                       enum:
                       - "lww"
                       - "siblings"
                       type: "string"
                     database:
-                      description: "The number for SELECT. Number 0 is the bucket\
-                        \ default, unless another has it."
+                      description: "The Redis database number for SELECT. 0 is the\
+                        \ bucket named default, unless another bucket has it."
                       maximum: 15
                       minimum: 0
                       type: "integer"
                     maxPairBytes:
-                      description: "The most bytes of a key and its value together.\
-                        \ Raising it is final. Absent: 10240."
+                      description: "Maximum size of a key plus its value, in bytes.\
+                        \ Defaults to 10240. Raising it cannot be undone."
                       maximum: 131072
                       minimum: 10240
                       type: "integer"
                     mode:
-                      description: "quorum, also if absent: leaderless replication.\
-                        \ leader: linearizable, with levels of quorum whatever the\
-                        \ cluster's are. A bucket keeps its mode."
+                      description: "quorum (the default) is leaderless. leader is\
+                        \ linearizable, always uses quorums, and excludes lww and\
+                        \ sloppy. Immutable."
                       enum:
                       - "leader"
                       - "quorum"
                       type: "string"
                     name:
-                      description: "The bucket's name in requests."
+                      description: "The name used in requests: lower-case letters,\
+                        \ digits and hyphens."
                       maxLength: 63
                       minLength: 1
                       type: "string"
@@ -512,16 +516,15 @@ spec:
                           -\"'"
                         rule: "self.matches('^[a-z0-9-]+$')"
                     oneSlot:
-                      description: "All keys share one slot, as in a single Redis,\
-                        \ so a transaction or script may use any of them. For about\
-                        \ 1 GB. Needs mode: leader. A bucket keeps it. Absent: false."
+                      description: "Keeps all keys in one slot, as in a single Redis,\
+                        \ so a transaction or script may use any of them. Suits about\
+                        \ 1 GB. Requires mode: leader. Immutable."
                       type: "boolean"
                     read:
                       anyOf:
                       - type: "integer"
                       - type: "string"
-                      description: "R of this bucket: one, quorum, all or an unquoted\
-                        \ number. Absent: the cluster's."
+                      description: "Overrides replication.read for this bucket."
                       x-kubernetes-int-or-string: true
                       x-kubernetes-validations:
                       - messageExpression: "'spec.buckets[].read is ' + (type(self)\
@@ -534,25 +537,24 @@ spec:
                           \ 7 : self in {'one': 0, 'quorum': 0, 'all': 0}"
                     scripts:
                       description: "Allows Lua scripts, which run in native code inside\
-                        \ the nodes. Absent: false."
+                        \ the nodes."
                       type: "boolean"
                     sloppy:
-                      description: "While a replica is away, a hint on a node outside\
-                        \ the replica set counts towards W. Reads may miss such a\
-                        \ write until it is handed over. Not with conflict: lww. Absent:\
-                        \ false."
+                      description: "While a replica is down, lets a hint on another\
+                        \ node count towards W. Reads may miss such a write until\
+                        \ it is handed off. Not allowed with conflict: lww."
                       type: "boolean"
                     splitTransactions:
-                      description: "A MULTI without WATCH that cannot be atomic runs\
-                        \ in parts, instead of being refused. A failure can leave\
-                        \ some of them. Absent: false."
+                      description: "Runs a MULTI without WATCH in parts if it cannot\
+                        \ be atomic, instead of rejecting it. A failure can leave\
+                        \ it partly applied."
                       type: "boolean"
                     write:
                       anyOf:
                       - type: "integer"
                       - type: "string"
-                      description: "W of this bucket: one, quorum, all or an unquoted\
-                        \ number. Lowering it is final. Absent: the cluster's."
+                      description: "Overrides replication.write for this bucket. Lowering\
+                        \ it cannot be undone."
                       x-kubernetes-int-or-string: true
                       x-kubernetes-validations:
                       - messageExpression: "'spec.buckets[].write is ' + (type(self)\
@@ -595,18 +597,19 @@ spec:
               clients:
                 default:
                   from: []
-                description: "Who may reach the client doors."
+                description: "Who may connect to the client ports."
                 properties:
                   from:
                     default: []
-                    description: "Peers as in a NetworkPolicy. Empty: everyone."
+                    description: "NetworkPolicy peers, each with either ipBlock or\
+                      \ selectors. If empty, everyone may connect."
                     items:
                       properties:
                         ipBlock:
-                          description: "A block of addresses."
+                          description: "Selects IP addresses."
                           properties:
                             cidr:
-                              description: "Addresses, such as 10.0.0.0/8."
+                              description: "A CIDR block, such as 10.0.0.0/8."
                               maxLength: 49
                               type: "string"
                               x-kubernetes-validations:
@@ -615,29 +618,28 @@ spec:
                                   \ as 10.0.0.0/8'"
                                 rule: "self.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$')"
                             except:
-                              description: "Blocks within cidr that are left out."
+                              description: "CIDR blocks to exclude."
                               items:
                                 maxLength: 49
                                 type: "string"
                               maxItems: 32
                               type: "array"
                               x-kubernetes-validations:
-                              - message: "except has what is no block of addresses;\
-                                  \ use addresses and the lengths of their prefixes,\
-                                  \ such as 10.1.0.0/16"
+                              - message: "except has an invalid CIDR block; use addresses\
+                                  \ and the lengths of their prefixes, such as 10.1.0.0/16"
                                 rule: "self.all(block, block.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$'))"
                           required:
                           - "cidr"
                           type: "object"
                         namespaceSelector:
-                          description: "Namespaces by label. Absent: the cluster's\
-                            \ own namespace."
+                          description: "Selects namespaces by label. Defaults to the\
+                            \ cluster's own namespace."
                           properties:
                             matchLabels:
                               additionalProperties:
                                 maxLength: 63
                                 type: "string"
-                              description: "Labels that must all be there."
+                              description: "Labels that must all match."
                               maxProperties: 16
                               type: "object"
                               x-kubernetes-validations:
@@ -651,13 +653,13 @@ spec:
                                   \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                           type: "object"
                         podSelector:
-                          description: "Pods by label. Absent: all pods of the namespaces."
+                          description: "Selects pods by label. Defaults to all pods."
                           properties:
                             matchLabels:
                               additionalProperties:
                                 maxLength: 63
                                 type: "string"
-                              description: "Labels that must all be there."
+                              description: "Labels that must all match."
                               maxProperties: 16
                               type: "object"
                               x-kubernetes-validations:
@@ -691,8 +693,8 @@ spec:
                 type: "object"
                 x-kubernetes-validations:
                 - messageExpression: "'spec.config has the key \"' + self.filter(k,\
-                    \ !k.matches('^[a-z][A-Za-z0-9]{0,62}$'))[0] + '\", which is no\
-                    \ setting name; names are camelCase, such as requestTimeoutMs'"
+                    \ !k.matches('^[a-z][A-Za-z0-9]{0,62}$'))[0] + '\", which is not\
+                    \ a setting name; names are camelCase, such as requestTimeoutMs'"
                   rule: "self.all(k, k.matches('^[a-z][A-Za-z0-9]{0,62}$'))"
                 - messageExpression: "'spec.config sets ' + ['name', 'zone', 'dataDir',\
                     \ 'bindHost', 'advertiseHost', 'httpPort', 'respPort', 'peerPort',\
@@ -702,50 +704,49 @@ spec:
                     \ 'httpPort', 'respPort', 'peerPort', 'membershipPort', 'adminPort',\
                     \ 'endpointPort', 'adminTokenFile'].exists(k, k in self)"
               external:
-                description: "A Service for clients outside Kubernetes. Only for a\
-                  \ closed cluster."
+                description: "A Service for clients outside Kubernetes. Requires security.tls:\
+                  \ Required and security.anonymous: false."
                 properties:
                   annotations:
                     additionalProperties:
                       maxLength: 1024
                       type: "string"
                     default: {}
-                    description: "Annotations of the Service, such as those a load\
-                      \ balancer reads."
+                    description: "Annotations of the Service, for example for a load\
+                      \ balancer."
                     maxProperties: 32
                     type: "object"
                   externalTrafficPolicy:
-                    description: "As in a Service: Local keeps the clients' addresses.\
-                      \ Absent: Cluster."
+                    description: "As in a Service. Local preserves client addresses.\
+                      \ Defaults to Cluster."
                     enum:
                     - "Cluster"
                     - "Local"
                     type: "string"
                   from:
-                    description: "Blocks of addresses that the load balancer admits.\
-                      \ Empty: all."
+                    description: "CIDR blocks that may connect, for type LoadBalancer\
+                      \ only. If empty, all may."
                     items:
                       maxLength: 49
                       type: "string"
                     maxItems: 32
                     type: "array"
                     x-kubernetes-validations:
-                    - message: "spec.external.from has what is no block of addresses;\
-                        \ use addresses and the lengths of their prefixes, such as\
-                        \ 10.1.0.0/16"
+                    - message: "spec.external.from has an invalid CIDR block; use\
+                        \ addresses and the lengths of their prefixes, such as 10.1.0.0/16"
                       rule: "self.all(block, block.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$'))"
                   host:
-                    description: "The name or address that clients dial. It is announced\
-                      \ to them, and added to the certificate. Absent: the address\
-                      \ of the load balancer."
+                    description: "The name or address that clients connect to. It\
+                      \ is announced to them and added to the certificate. Defaults\
+                      \ to the load balancer's address."
                     maxLength: 253
                     minLength: 1
                     pattern: "^(([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?[.])*[a-z]([-a-z0-9]{0,61}[a-z0-9])?|((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])|[0-9a-f]{0,4}(:[0-9a-f]{0,4}){2,7})$"
                     type: "string"
                   type:
                     default: "LoadBalancer"
-                    description: "How the Service is reached. ClusterIP is for a TCP\
-                      \ proxy of your own."
+                    description: "The Service type. Use ClusterIP behind your own\
+                      \ TCP proxy."
                     enum:
                     - "ClusterIP"
                     - "LoadBalancer"
@@ -754,8 +755,8 @@ spec:
                 type: "object"
                 x-kubernetes-validations:
                 - fieldPath: ".host"
-                  message: "spec.external has no host, and no load balancer that would\
-                    \ give one; set the name that clients dial"
+                  message: "spec.external needs a host unless its type is LoadBalancer;\
+                    \ set the name that clients connect to"
                   rule: "has(self.host) || self.type == 'LoadBalancer'"
                 - fieldPath: ".from"
                   message: "spec.external.from is set, but only a load balancer checks\
@@ -766,7 +767,7 @@ spec:
                     \ of type ClusterIP has none; remove it, or change the type"
                   rule: "!has(self.externalTrafficPolicy) || self.type != 'ClusterIP'"
               image:
-                description: "The node image. Absent: the operator's default."
+                description: "The node image. Defaults to the operator's node image."
                 maxLength: 512
                 minLength: 1
                 type: "string"
@@ -778,15 +779,15 @@ spec:
                 properties:
                   from:
                     default: []
-                    description: "Peers, as in a NetworkPolicy, that may reach the\
-                      \ admin door besides the operator."
+                    description: "NetworkPolicy peers that may connect to the admin\
+                      \ port, besides the operator."
                     items:
                       properties:
                         ipBlock:
-                          description: "A block of addresses."
+                          description: "Selects IP addresses."
                           properties:
                             cidr:
-                              description: "Addresses, such as 10.0.0.0/8."
+                              description: "A CIDR block, such as 10.0.0.0/8."
                               maxLength: 49
                               type: "string"
                               x-kubernetes-validations:
@@ -795,29 +796,28 @@ spec:
                                   \ as 10.0.0.0/8'"
                                 rule: "self.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$')"
                             except:
-                              description: "Blocks within cidr that are left out."
+                              description: "CIDR blocks to exclude."
                               items:
                                 maxLength: 49
                                 type: "string"
                               maxItems: 32
                               type: "array"
                               x-kubernetes-validations:
-                              - message: "except has what is no block of addresses;\
-                                  \ use addresses and the lengths of their prefixes,\
-                                  \ such as 10.1.0.0/16"
+                              - message: "except has an invalid CIDR block; use addresses\
+                                  \ and the lengths of their prefixes, such as 10.1.0.0/16"
                                 rule: "self.all(block, block.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$'))"
                           required:
                           - "cidr"
                           type: "object"
                         namespaceSelector:
-                          description: "Namespaces by label. Absent: the cluster's\
-                            \ own namespace."
+                          description: "Selects namespaces by label. Defaults to the\
+                            \ cluster's own namespace."
                           properties:
                             matchLabels:
                               additionalProperties:
                                 maxLength: 63
                                 type: "string"
-                              description: "Labels that must all be there."
+                              description: "Labels that must all match."
                               maxProperties: 16
                               type: "object"
                               x-kubernetes-validations:
@@ -831,13 +831,13 @@ spec:
                                   \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                           type: "object"
                         podSelector:
-                          description: "Pods by label. Absent: all pods of the namespaces."
+                          description: "Selects pods by label. Defaults to all pods."
                           properties:
                             matchLabels:
                               additionalProperties:
                                 maxLength: 63
                                 type: "string"
-                              description: "Labels that must all be there."
+                              description: "Labels that must all match."
                               maxProperties: 16
                               type: "object"
                               x-kubernetes-validations:
@@ -859,14 +859,13 @@ spec:
                     type: "array"
                   serviceMonitor:
                     default: false
-                    description: "Whether to make a ServiceMonitor for the Prometheus\
-                      \ Operator."
+                    description: "Creates a ServiceMonitor for the Prometheus Operator."
                     type: "boolean"
                 type: "object"
               paused:
                 default: false
-                description: "The operator changes nothing while this is true; status\
-                  \ goes on."
+                description: "Stops the operator from changing anything. The status\
+                  \ is still updated."
                 type: "boolean"
               pod:
                 default:
@@ -874,11 +873,11 @@ spec:
                   imagePullSecrets: []
                   labels: {}
                   annotations: {}
-                description: "What else the pods of the nodes carry."
+                description: "Additional settings for the nodes' pods."
                 properties:
                   affinity:
-                    description: "Affinity as in a pod, beside the operator's own\
-                      \ spreading over hosts."
+                    description: "Affinity as in a pod, in addition to the operator's\
+                      \ own spreading over hosts."
                     properties:
                       nodeAffinity:
                         properties:
@@ -1220,14 +1219,15 @@ spec:
                     items:
                       properties:
                         name:
-                          description: "Its name. `KVORUM_*`, `KV_NODE_KEYS` and `KV_NODE_STORE_*`\
-                            \ are the operator's; node settings go into config."
+                          description: "The variable's name. `KVORUM_*`, `KV_NODE_KEYS`\
+                            \ and `KV_NODE_STORE_*` are reserved; put node settings\
+                            \ in spec.config."
                           maxLength: 253
                           minLength: 1
                           pattern: "^[-._a-zA-Z][-._a-zA-Z0-9]*$"
                           type: "string"
                         value:
-                          description: "Its value. Absent: empty."
+                          description: "The variable's value."
                           maxLength: 1024
                           type: "string"
                       required:
@@ -1237,8 +1237,8 @@ spec:
                     type: "array"
                   imagePullSecrets:
                     default: []
-                    description: "Secrets with registry credentials, each by its name\
-                      \ or, as in a pod, as {name: …}."
+                    description: "Secrets with registry credentials, each as a name\
+                      \ or as {name: …}."
                     items:
                       x-kubernetes-preserve-unknown-fields: true
                     maxItems: 16
@@ -1248,7 +1248,8 @@ spec:
                       maxLength: 63
                       type: "string"
                     default: {}
-                    description: "Labels added to the pods."
+                    description: "Labels added to the pods. The prefixes kvorum.dev/\
+                      \ and app.kubernetes.io/ are reserved."
                     maxProperties: 32
                     type: "object"
                     x-kubernetes-validations:
@@ -1288,11 +1289,11 @@ spec:
                     items:
                       properties:
                         effect:
-                          description: "Taint effect. Absent: every effect."
+                          description: "Taint effect. If unset, matches every effect."
                           maxLength: 32
                           type: "string"
                         key:
-                          description: "Taint key. Absent: every taint."
+                          description: "Taint key. If unset, matches every taint."
                           maxLength: 316
                           type: "string"
                         operator:
@@ -1300,8 +1301,8 @@ spec:
                           maxLength: 16
                           type: "string"
                         tolerationSeconds:
-                          description: "How long a NoExecute taint is tolerated. Absent:\
-                            \ for ever."
+                          description: "How long a NoExecute taint is tolerated. If\
+                            \ unset, forever."
                           maximum: 31536000
                           minimum: 0
                           type: "integer"
@@ -1322,9 +1323,8 @@ spec:
                         rule: "!has(self.effect) || self.effect in ['NoSchedule',\
                           \ 'PreferNoSchedule', 'NoExecute']"
                       - fieldPath: ".value"
-                        messageExpression: "'value is \"' + self.value + '\" with\
-                          \ operator Exists, which looks at no value; remove one of\
-                          \ them'"
+                        messageExpression: "'value is \"' + self.value + '\", but\
+                          \ operator Exists takes no value; remove one of them'"
                         rule: "!has(self.operator) || self.operator != 'Exists' ||\
                           \ !has(self.value) || self.value == ''"
                       - fieldPath: ".key"
@@ -1333,8 +1333,8 @@ spec:
                         rule: "(has(self.key) && self.key != '') || (has(self.operator)\
                           \ && self.operator == 'Exists')"
                       - fieldPath: ".tolerationSeconds"
-                        message: "tolerationSeconds is for effect NoExecute alone;\
-                          \ set that effect, or remove tolerationSeconds"
+                        message: "tolerationSeconds requires effect NoExecute; set\
+                          \ that effect, or remove tolerationSeconds"
                         rule: "!has(self.tolerationSeconds) || (has(self.effect) &&\
                           \ self.effect == 'NoExecute')"
                     maxItems: 32
@@ -1345,12 +1345,13 @@ spec:
                   approval: "Auto"
                   maxConcurrentMovesPerNode: 2
                   bytesPerSecondPerNode: "128Mi"
-                description: "How data moves when the ring changes."
+                description: "How data is rebalanced when nodes are added or removed."
                 properties:
                   approval:
                     default: "Auto"
-                    description: "Manual: a plan waits until a person approves it,\
-                      \ and homes do not move by load."
+                    description: "With Manual, each plan waits for your approval,\
+                      \ and the operator does not move a shard's coordinating replica\
+                      \ (home) to balance load."
                     enum:
                     - "Auto"
                     - "Manual"
@@ -1360,8 +1361,8 @@ spec:
                     - type: "integer"
                     - type: "string"
                     default: "128Mi"
-                    description: "Throttle of each node in bytes per second, such\
-                      \ as 50Mi."
+                    description: "Throughput limit of each node, in bytes per second,\
+                      \ such as 50Mi."
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - messageExpression: "'spec.rebalance.bytesPerSecondPerNode is\
@@ -1388,8 +1389,8 @@ spec:
                 - type: "integer"
                 - type: "string"
                 default: "30m"
-                description: "How long a node may be gone before it is replaced; 0\
-                  \ is never."
+                description: "How long a node may be down before it is replaced; 0\
+                  \ means never."
                 x-kubernetes-int-or-string: true
                 x-kubernetes-validations:
                 - messageExpression: "'spec.replaceAfter is ' + (type(self) == int\
@@ -1405,16 +1406,16 @@ spec:
                     \ as 30m, or 0 for never'"
                   rule: "type(self) == int ? self == 0 : self.matches('^(0|[1-9][0-9]{0,4}[smhd])$')"
               replaceWhen:
-                description: "MachineGone replaces a dead node only if no machine\
-                  \ is left for its volume. Unreachable needs no such proof. Absent:\
-                  \ MachineGone."
+                description: "MachineGone (the default) replaces a dead node only\
+                  \ if no host can reach its volume. Unreachable skips that check."
                 enum:
                 - "MachineGone"
                 - "Unreachable"
                 type: "string"
               replicas:
-                description: "Nodes in all zones together. In mode Auto only the size\
-                  \ at creation."
+                description: "Total number of nodes; at least replication.factor and\
+                  \ the number of zones. In autoscaling mode Auto, only the initial\
+                  \ size."
                 maximum: 512
                 minimum: 1
                 type: "integer"
@@ -1424,20 +1425,20 @@ spec:
                   read: "quorum"
                   write: "quorum"
                   durability: "fsync"
-                description: "How many copies, and how many must answer."
+                description: "How many replicas each key has, and how many must respond."
                 properties:
                   durability:
                     default: "fsync"
-                    description: "What an acknowledged write has reached on W replicas:\
-                      \ the disk or the OS."
+                    description: "Whether W replicas have synced a write to disk,\
+                      \ or only passed it to the OS, when it is acknowledged."
                     enum:
                     - "fsync"
                     - "os"
                     type: "string"
                   factor:
                     default: 3
-                    description: "N: copies of each shard. It is final once the cluster\
-                      \ holds data."
+                    description: "N, the number of replicas of each shard. Immutable\
+                      \ once the cluster holds data."
                     maximum: 7
                     minimum: 1
                     type: "integer"
@@ -1446,8 +1447,8 @@ spec:
                     - type: "integer"
                     - type: "string"
                     default: "quorum"
-                    description: "R: replicas a read waits for: one, quorum, all or\
-                      \ an unquoted number."
+                    description: "R, the replicas that a read waits for: one, quorum,\
+                      \ all, or an unquoted number up to factor."
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - messageExpression: "'spec.replication.read is ' + (type(self)\
@@ -1462,9 +1463,9 @@ spec:
                     - type: "integer"
                     - type: "string"
                     default: "quorum"
-                    description: "W: replicas a write waits for: one, quorum, all\
-                      \ or an unquoted number. Lowering it is final for the existing\
-                      \ buckets that use it."
+                    description: "W, the replicas that a write waits for, written\
+                      \ like read. Lowering it cannot be undone for existing buckets\
+                      \ that use it."
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - messageExpression: "'spec.replication.write is ' + (type(self)\
@@ -1503,10 +1504,10 @@ spec:
                 properties:
                   limits:
                     default: {}
-                    description: "What the container may not exceed."
+                    description: "Resource limits, as in a pod."
                     properties:
                       cpu:
-                        description: "Cores as in a pod, such as 2, 0.5 or 500m."
+                        description: "CPU cores, such as 2, 0.5 or 500m."
                         x-kubernetes-preserve-unknown-fields: true
                         pattern: "^([1-9][0-9]{0,5}m?|[0-9]{1,4}[.][0-9]{1,3})$"
                         minimum: 0
@@ -1515,7 +1516,7 @@ spec:
                         anyOf:
                         - type: "integer"
                         - type: "string"
-                        description: "Bytes as in a pod, such as 1Gi, 1.5Gi or 1500M."
+                        description: "Memory, such as 1Gi, 1.5Gi or 1500M."
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - messageExpression: "(type(self) == int ? (int(self) < 0\
@@ -1529,17 +1530,17 @@ spec:
                             \ '0123456789'.substring(int(self) / 10 % 10, int(self)\
                             \ / 10 % 10 + 1)) + '0123456789'.substring(int(self) %\
                             \ 10, int(self) % 10 + 1)) : '\"' + self + '\"') + ' is\
-                            \ no amount of memory; use bytes with a unit, such as\
-                            \ 1Gi'"
+                            \ not an amount of memory; use bytes with a unit, such\
+                            \ as 1Gi'"
                           rule: "type(self) == int ? self >= 1 : isQuantity(self)\
                             \ && !quantity(self).isLessThan(quantity('1'))"
                     type: "object"
                   requests:
                     default: {}
-                    description: "What the scheduler sets aside."
+                    description: "Resource requests, as in a pod."
                     properties:
                       cpu:
-                        description: "Cores as in a pod, such as 2, 0.5 or 500m."
+                        description: "CPU cores, such as 2, 0.5 or 500m."
                         x-kubernetes-preserve-unknown-fields: true
                         pattern: "^([1-9][0-9]{0,5}m?|[0-9]{1,4}[.][0-9]{1,3})$"
                         minimum: 0
@@ -1548,7 +1549,7 @@ spec:
                         anyOf:
                         - type: "integer"
                         - type: "string"
-                        description: "Bytes as in a pod, such as 1Gi, 1.5Gi or 1500M."
+                        description: "Memory, such as 1Gi, 1.5Gi or 1500M."
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - messageExpression: "(type(self) == int ? (int(self) < 0\
@@ -1562,8 +1563,8 @@ spec:
                             \ '0123456789'.substring(int(self) / 10 % 10, int(self)\
                             \ / 10 % 10 + 1)) + '0123456789'.substring(int(self) %\
                             \ 10, int(self) % 10 + 1)) : '\"' + self + '\"') + ' is\
-                            \ no amount of memory; use bytes with a unit, such as\
-                            \ 1Gi'"
+                            \ not an amount of memory; use bytes with a unit, such\
+                            \ as 1Gi'"
                           rule: "type(self) == int ? self >= 1 : isQuantity(self)\
                             \ && !quantity(self).isLessThan(quantity('1'))"
                     type: "object"
@@ -1576,58 +1577,58 @@ spec:
                     \ !isQuantity(string(self.requests.memory)) || !isQuantity(string(self.limits.memory))\
                     \ || !quantity(string(self.requests.memory)).isGreaterThan(quantity(string(self.limits.memory)))"
               restore:
-                description: "The backup to begin with. Read only when the cluster\
-                  \ is founded."
+                description: "The backup to bootstrap a new cluster from, for disaster\
+                  \ recovery. Ignored afterwards."
                 properties:
                   backup:
                     default: "latest"
-                    description: "The id of a backup, or latest: the newest completed\
-                      \ one."
+                    description: "A backup ID, or latest for the newest completed\
+                      \ backup."
                     maxLength: 64
                     pattern: "^(latest|[0-9]{8}T[0-9]{6}Z-[0-9a-f]+)$"
                     type: "string"
                   before:
-                    description: "With latest: only a backup that began before this\
-                      \ time, such as 2027-01-05T09:00:00Z."
+                    description: "With latest, considers only backups that started\
+                      \ before this time, such as 2027-01-05T09:00:00Z."
                     maxLength: 20
                     pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z$"
                     type: "string"
                   ifNone:
                     default: "Fail"
-                    description: "If the store has no backup: Fail founds no cluster,\
-                      \ Empty an empty one."
+                    description: "What to do if the store has no backup. Fail does\
+                      \ not bootstrap the cluster; Empty bootstraps an empty one."
                     enum:
                     - "Empty"
                     - "Fail"
                     type: "string"
                   store:
-                    description: "Where the backup is, with the fields of backup.store.\
-                      \ Absent: that store."
+                    description: "Where the backup is stored, with the fields of backup.store.\
+                      \ Defaults to backup.store."
                     properties:
                       claimName:
-                        description: "A PersistentVolumeClaim that all nodes mount\
-                          \ (ReadWriteMany). A change restarts them."
+                        description: "A ReadWriteMany PVC that all nodes mount. Changing\
+                          \ it restarts them."
                         maxLength: 253
                         minLength: 1
                         pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                         type: "string"
                       encryptionSecret:
-                        description: "Secret with 32 random bytes under current, and\
-                          \ former keys under other names. Absent: no encryption."
+                        description: "Secret that encrypts backups: 32 random bytes\
+                          \ under the name current, and older keys under other names."
                         maxLength: 253
                         minLength: 1
                         pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                         type: "string"
                       prefix:
-                        description: "The directory in the bucket or volume, such\
-                          \ as prod/demo. Absent: NAMESPACE/NAME."
+                        description: "The directory in the bucket or volume. Defaults\
+                          \ to NAMESPACE/NAME."
                         maxLength: 256
                         minLength: 1
                         pattern: "^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$"
                         type: "string"
                       s3:
-                        description: "A bucket of Amazon S3, or of a server that speaks\
-                          \ its protocol."
+                        description: "An Amazon S3 or S3-compatible bucket. Set either\
+                          \ credentialsSecret or workloadIdentity."
                         properties:
                           bucket:
                             description: "Name of the bucket, which must exist."
@@ -1637,7 +1638,7 @@ spec:
                             type: "string"
                           caSecret:
                             description: "Secret whose ca.crt verifies the server.\
-                              \ Absent: the public CAs."
+                              \ Defaults to the public CAs."
                             maxLength: 253
                             minLength: 1
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
@@ -1649,16 +1650,16 @@ spec:
                             pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                             type: "string"
                           endpoint:
-                            description: "URL of the server, without a path. Absent:\
-                              \ Amazon's for the region."
+                            description: "URL of the server, without a path. Defaults\
+                              \ to Amazon S3 in the region."
                             maxLength: 256
                             pattern: "^https?://([-A-Za-z0-9.]+|\\[[0-9a-fA-F:]+\\\
                               ])(:[0-9]{1,5})?/?$"
                             type: "string"
                           pathStyle:
                             default: false
-                            description: "Whether the bucket is named in the path,\
-                              \ not in the host name."
+                            description: "Puts the bucket name in the URL path instead\
+                              \ of the host name."
                             type: "boolean"
                           region:
                             default: "us-east-1"
@@ -1669,7 +1670,7 @@ spec:
                             type: "string"
                           workloadIdentity:
                             default: false
-                            description: "Whether nodes log in with their pod's identity;\
+                            description: "Authenticates with the pod's workload identity;\
                               \ see pod.serviceAccountAnnotations."
                             type: "boolean"
                         required:
@@ -1686,13 +1687,13 @@ spec:
                       rule: "has(self.s3) != has(self.claimName)"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "before is set beside the id of a backup; remove one of\
-                    \ them"
+                - message: "before cannot be combined with a backup ID; remove one\
+                    \ of them"
                   rule: "!has(self.before) || self.backup == 'latest'"
               rolling:
                 default:
                   maxUnavailable: 1
-                description: "How nodes are restarted for a change."
+                description: "How rolling restarts proceed."
                 properties:
                   maxUnavailable:
                     default: 1
@@ -1703,42 +1704,42 @@ spec:
                     type: "integer"
                 type: "object"
               security:
-                description: "TLS and logins at the doors. Absent: tls is Optional\
-                  \ and anonymous is true."
+                description: "TLS and authentication for clients. If unset, TLS is\
+                  \ optional and anonymous access is allowed."
                 properties:
                   anonymous:
                     description: "Whether clients without credentials may read and\
                       \ write everything."
                     type: "boolean"
                   certificateSecret:
-                    description: "Secret with the doors' tls.crt, tls.key and, if\
-                      \ any, ca.crt. The certificate must name `CLUSTER-kv.NAMESPACE.svc`\
-                      \ and `*.CLUSTER-nodes.NAMESPACE.svc`. Absent: the operator\
-                      \ signs one."
+                    description: "Secret with the server's tls.crt, tls.key and optional\
+                      \ ca.crt. The certificate must name `CLUSTER-kv.NAMESPACE.svc`\
+                      \ and `*.CLUSTER-nodes.NAMESPACE.svc`. If unset, the operator\
+                      \ issues one."
                     maxLength: 253
                     minLength: 1
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: "string"
                   clientCaSecret:
                     description: "Secret whose ca.crt verifies client certificates.\
-                      \ Absent: none are accepted."
+                      \ If unset, none are accepted."
                     maxLength: 253
                     minLength: 1
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: "string"
                   tls:
-                    description: "Required refuses plain clients. Optional serves\
-                      \ TLS and plain on one port."
+                    description: "Required rejects plaintext clients. Optional accepts\
+                      \ both TLS and plaintext on the same port."
                     enum:
                     - "Optional"
                     - "Required"
                     type: "string"
                   userNamespaces:
-                    description: "Other namespaces whose KVUsers may name this cluster."
+                    description: "Other namespaces whose KVUsers may use this cluster."
                     items:
                       properties:
                         buckets:
-                          description: "The buckets on which its users may have rights."
+                          description: "The buckets on which its users may have permissions."
                           items:
                             maxLength: 64
                             minLength: 1
@@ -1773,33 +1774,32 @@ spec:
                       maxLength: 1024
                       type: "string"
                     default: {}
-                    description: "Annotations of the Service, such as those a load\
-                      \ balancer reads."
+                    description: "Annotations of the Service, for example for a load\
+                      \ balancer."
                     maxProperties: 32
                     type: "object"
                   externalTrafficPolicy:
-                    description: "As in a Service: Local keeps the clients' addresses.\
-                      \ Absent: Cluster."
+                    description: "As in a Service. Local preserves client addresses.\
+                      \ Defaults to Cluster."
                     enum:
                     - "Cluster"
                     - "Local"
                     type: "string"
                   from:
-                    description: "Blocks of addresses that the load balancer admits.\
-                      \ Empty: all."
+                    description: "CIDR blocks that may connect, for type LoadBalancer\
+                      \ only. If empty, all may."
                     items:
                       maxLength: 49
                       type: "string"
                     maxItems: 32
                     type: "array"
                     x-kubernetes-validations:
-                    - message: "spec.service.from has what is no block of addresses;\
-                        \ use addresses and the lengths of their prefixes, such as\
-                        \ 10.1.0.0/16"
+                    - message: "spec.service.from has an invalid CIDR block; use addresses\
+                        \ and the lengths of their prefixes, such as 10.1.0.0/16"
                       rule: "self.all(block, block.matches('^(((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])/(3[0-2]|[12]?[0-9])|[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$'))"
                   ipFamilyPolicy:
                     description: "As in a Service, for all Services of the cluster.\
-                      \ Absent: SingleStack."
+                      \ Defaults to SingleStack."
                     enum:
                     - "PreferDualStack"
                     - "RequireDualStack"
@@ -1807,7 +1807,7 @@ spec:
                     type: "string"
                   nodePorts:
                     description: "Fixed node ports. Kubernetes chooses those that\
-                      \ are absent."
+                      \ are unset."
                     properties:
                       http:
                         description: "For HTTP, port 8080."
@@ -1834,7 +1834,7 @@ spec:
                         \ self.resp == self.single)"
                   type:
                     default: "ClusterIP"
-                    description: "How the Service is reached."
+                    description: "The Service type."
                     enum:
                     - "ClusterIP"
                     - "LoadBalancer"
@@ -1856,8 +1856,9 @@ spec:
                   rule: "!has(self.externalTrafficPolicy) || self.type != 'ClusterIP'"
               shards:
                 default: 256
-                description: "Slices of the key space, the unit of movement. A power\
-                  \ of two. From 8 on it can double, which is final."
+                description: "Number of shards, the units in which data moves between\
+                  \ nodes. A power of two. From 8 up it can be doubled, which cannot\
+                  \ be undone."
                 maximum: 16384
                 minimum: 1
                 type: "integer"
@@ -1915,24 +1916,24 @@ spec:
                 description: "The volume of each node."
                 properties:
                   autoGrow:
-                    description: "Lets volumes grow as they fill. Absent: they grow\
-                      \ only when size is raised."
+                    description: "Expands volumes automatically as they fill up."
                     properties:
                       atPercent:
                         default: 70
-                        description: "When one volume is fuller than this, all of\
-                          \ its pool grow. Growth is final."
+                        description: "When one volume is fuller than this percentage,\
+                          \ all volumes of its pool are expanded, which cannot be\
+                          \ undone."
                         maximum: 95
                         minimum: 1
                         type: "integer"
                       byPercent:
                         default: 50
-                        description: "By how much of their size they grow."
+                        description: "The percentage by which they are expanded."
                         maximum: 400
                         minimum: 1
                         type: "integer"
                       maxSize:
-                        description: "No volume grows beyond this size by itself."
+                        description: "The limit of automatic expansion; at least storage.size."
                         maxLength: 16
                         type: "string"
                     required:
@@ -1940,8 +1941,8 @@ spec:
                     type: "object"
                   size:
                     default: "10Gi"
-                    description: "Size of each volume, such as 10Gi, 1.5Ti or 2G.\
-                      \ Volumes grow to it, and growth is final."
+                    description: "Size of each volume; at least 512Mi. Raising it\
+                      \ expands the volumes, which cannot be undone."
                     maxLength: 16
                     type: "string"
                     x-kubernetes-validations:
@@ -1953,8 +1954,8 @@ spec:
                       rule: "!self.matches('^([0-9]{1,7}([.][0-9]{1,6})?([KMGT]i|[kMGT])|[0-9]{1,15})$')\
                         \ || !quantity(self).isLessThan(quantity('512Mi'))"
                   storageClassName:
-                    description: "Storage class of the volumes. Absent: the default\
-                      \ class."
+                    description: "Storage class of the volumes. Immutable. If unset,\
+                      \ the default class."
                     maxLength: 253
                     minLength: 1
                     type: "string"
@@ -1965,16 +1966,15 @@ spec:
                       rule: "self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')"
                   whenDeleted:
                     default: "Retain"
-                    description: "What becomes of the volumes when the KVCluster is\
-                      \ deleted."
+                    description: "What happens to the PVCs when the KVCluster is deleted."
                     enum:
                     - "Delete"
                     - "Retain"
                     type: "string"
                   whenScaled:
                     default: "Retain"
-                    description: "What becomes of the volume of a node that left for\
-                      \ good."
+                    description: "What happens to the PVC of a node that is removed\
+                      \ by scaling down."
                     enum:
                     - "Delete"
                     - "Retain"
@@ -1996,21 +1996,21 @@ spec:
                   rule: "!has(self.autoGrow) || !isQuantity(self.size) || (self.autoGrow.maxSize.matches('^([0-9]{1,7}([.][0-9]{1,6})?([KMGT]i|[kMGT])|[0-9]{1,15})$')\
                     \ && !quantity(self.autoGrow.maxSize).isLessThan(quantity(self.size)))"
               zones:
-                description: "Where nodes run: zones, or pools within zones. Nodes\
+                description: "The zones, or node pools within zones, over which nodes\
                   \ are spread by weight."
                 items:
                   properties:
                     inZone:
-                      description: "The pool's zone, by default also the value of\
-                        \ topology.kubernetes.io/zone. It cannot change. Absent: the\
+                      description: "The pool's zone, by default also matched against\
+                        \ topology.kubernetes.io/zone. Immutable. Defaults to the\
                         \ pool's name."
                       maxLength: 40
                       minLength: 1
                       pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                       type: "string"
                     name:
-                      description: "The pool's name. Without inZone, also the name\
-                        \ of its zone."
+                      description: "The pool's name and, without inZone, its zone.\
+                        \ Together with the cluster's name, at most 51 characters."
                       maxLength: 40
                       minLength: 1
                       type: "string"
@@ -2022,8 +2022,8 @@ spec:
                       additionalProperties:
                         maxLength: 63
                         type: "string"
-                      description: "Labels of the Kubernetes nodes to use instead\
-                        \ of the zone label. {} is a logical zone: any node."
+                      description: "Selects Kubernetes nodes instead of the zone label.\
+                        \ {} makes a logical zone that may use any of them."
                       maxProperties: 16
                       type: "object"
                       x-kubernetes-validations:
@@ -2036,20 +2036,21 @@ spec:
                         rule: "self.all(key, key.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')\
                           \ && self[key].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))"
                     nodeWeight:
-                      description: "Shards of each node, relative to the other nodes.\
-                        \ Absent: 1."
+                      description: "How many shards each node holds, relative to other\
+                        \ nodes. Defaults to 1. Must be equal in all pools in autoscaling\
+                        \ mode Auto."
                       maximum: 100
                       minimum: 1
                       type: "integer"
                     resources:
-                      description: "CPU and memory of each node, instead of the whole\
-                        \ of spec.resources."
+                      description: "Replaces the whole of spec.resources for this\
+                        \ pool, with the same fields."
                       properties:
                         limits:
-                          description: "What the container may not exceed."
+                          description: "Resource limits, as in a pod."
                           properties:
                             cpu:
-                              description: "Cores as in a pod, such as 2, 0.5 or 500m."
+                              description: "CPU cores, such as 2, 0.5 or 500m."
                               x-kubernetes-preserve-unknown-fields: true
                               pattern: "^([1-9][0-9]{0,5}m?|[0-9]{1,4}[.][0-9]{1,3})$"
                               minimum: 0
@@ -2058,17 +2059,16 @@ spec:
                               anyOf:
                               - type: "integer"
                               - type: "string"
-                              description: "Bytes as in a pod, such as 1Gi, 1.5Gi\
-                                \ or 1500M."
+                              description: "Memory, such as 1Gi, 1.5Gi or 1500M."
                               x-kubernetes-int-or-string: true
                               pattern: "^[0-9]{1,15}([.][0-9]{1,6})?([KMGT]i|[kMGT])?$"
                               minimum: 1
                           type: "object"
                         requests:
-                          description: "What the scheduler sets aside."
+                          description: "Resource requests, as in a pod."
                           properties:
                             cpu:
-                              description: "Cores as in a pod, such as 2, 0.5 or 500m."
+                              description: "CPU cores, such as 2, 0.5 or 500m."
                               x-kubernetes-preserve-unknown-fields: true
                               pattern: "^([1-9][0-9]{0,5}m?|[0-9]{1,4}[.][0-9]{1,3})$"
                               minimum: 0
@@ -2077,20 +2077,18 @@ spec:
                               anyOf:
                               - type: "integer"
                               - type: "string"
-                              description: "Bytes as in a pod, such as 1Gi, 1.5Gi\
-                                \ or 1500M."
+                              description: "Memory, such as 1Gi, 1.5Gi or 1500M."
                               x-kubernetes-int-or-string: true
                               pattern: "^[0-9]{1,15}([.][0-9]{1,6})?([KMGT]i|[kMGT])?$"
                               minimum: 1
                           type: "object"
                       type: "object"
                     storage:
-                      description: "The volume of each node, where it differs from\
-                        \ spec.storage."
+                      description: "Overrides spec.storage for this pool."
                       properties:
                         size:
-                          description: "Size of each volume. Growth is final. Absent:\
-                            \ spec.storage.size."
+                          description: "Size of each volume. Raising it cannot be\
+                            \ undone."
                           maxLength: 16
                           type: "string"
                           x-kubernetes-validations:
@@ -2099,15 +2097,16 @@ spec:
                             rule: "self.matches('^([0-9]{1,7}([.][0-9]{1,6})?([KMGT]i|[kMGT])|[0-9]{1,15})$')\
                               \ && !quantity(self).isLessThan(quantity('512Mi'))"
                         storageClassName:
-                          description: "Storage class. It cannot change. Absent: spec.storage.storageClassName."
+                          description: "Storage class of the volumes. Immutable."
                           maxLength: 253
                           minLength: 1
                           pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                           type: "string"
                       type: "object"
                     weight:
-                      description: "Share of its zone's nodes. The largest weight\
-                        \ in a zone is the zone's share of all nodes. Absent: 1."
+                      description: "The pool's share of its zone's nodes. The largest\
+                        \ weight in a zone is that zone's share of all nodes. Defaults\
+                        \ to 1."
                       maximum: 100
                       minimum: 1
                       type: "integer"
@@ -2182,8 +2181,8 @@ spec:
               rule: "self.buckets.all(b, !has(b.database) || self.buckets.exists_one(o,\
                 \ has(o.database) && o.database == b.database))"
             - fieldPath: ".buckets"
-              message: "spec.buckets has no bucket named default, which RESP and the\
-                \ plain API use; add {name: default}"
+              message: "spec.buckets has no bucket named default, which RESP and /api/v1\
+                \ use; add {name: default}"
               rule: "self.buckets.exists(b, b.name == 'default')"
             - fieldPath: ".buckets"
               messageExpression: "'spec.buckets asks one bucket to read more replicas\
@@ -2257,7 +2256,7 @@ spec:
                 \ ? z.nodeWeight : 1) == (has(self.zones[0].nodeWeight) ? self.zones[0].nodeWeight\
                 \ : 1))"
             - fieldPath: ".external"
-              message: "spec.external is set, but the cluster is not closed; set spec.security.tls\
+              message: "spec.external requires TLS and authentication; set spec.security.tls\
                 \ to Required and spec.security.anonymous to false, or remove spec.external"
               rule: "!has(self.external) || (has(self.security) && self.security.tls\
                 \ == 'Required' && !self.security.anonymous)"
@@ -2265,79 +2264,81 @@ spec:
               message: "spec.restore has no store; set spec.restore.store or spec.backup.store"
               rule: "!has(self.restore) || has(self.restore.store) || has(self.backup)"
           status:
-            description: "What is there. Only the operator writes it."
+            description: "The observed state, written by the operator."
             properties:
               autoscaler:
-                description: "What the autoscaler last decided."
+                description: "The autoscaler's last decision."
                 properties:
                   reason:
-                    description: "Why, with the load at the time of the decision."
+                    description: "The reason, with the load at the time of the decision."
                     maxLength: 256
                     type: "string"
                   since:
-                    description: "Since when."
+                    description: "When it was decided."
                     maxLength: 40
                     type: "string"
                   targetReplicas:
-                    description: "The size it wants."
+                    description: "The desired number of nodes."
                     type: "integer"
                 type: "object"
               backup:
-                description: "Backups and rehearsals; absent without spec.backup."
+                description: "Backups and rehearsals, if spec.backup is set."
                 properties:
                   lastCompleted:
-                    description: "When the newest completed backup began."
+                    description: "When the newest completed backup started."
                     maxLength: 40
                     type: "string"
                   lastCompletedId:
-                    description: "The id of that backup."
+                    description: "The ID of that backup."
                     maxLength: 64
                     type: "string"
                   lastRehearsed:
-                    description: "When the last rehearsal that passed began."
+                    description: "When the last successful restore test (rehearsal)\
+                      \ started."
                     maxLength: 40
                     type: "string"
                   overdueAt:
-                    description: "From when a newer backup is overdue: the second\
-                      \ time of the schedule after it."
+                    description: "When the next backup becomes overdue: the second\
+                      \ scheduled time after that backup."
                     maxLength: 40
                     type: "string"
                   rehearsalFailure:
-                    description: "Why the last rehearsal failed; absent once one passes."
+                    description: "Why the last rehearsal failed; cleared when one\
+                      \ succeeds."
                     maxLength: 1024
                     type: "string"
                   rehearsalsUntil:
-                    description: "The same for the times of rehearse."
+                    description: "The time up to which backup.rehearse has been processed."
                     maxLength: 40
                     type: "string"
                   scheduledUntil:
-                    description: "Times of the schedule up to this one are dealt with."
+                    description: "The time up to which backup.schedule has been processed."
                     maxLength: 40
                     type: "string"
                 type: "object"
               buckets:
-                description: "The buckets that the nodes hold, including those that\
-                  \ have left the spec."
+                description: "The existing buckets, including those removed from the\
+                  \ spec."
                 items:
                   properties:
                     conflict:
-                      description: "Its conflict rule, which is final."
+                      description: "The bucket's conflict rule."
                       maxLength: 16
                       type: "string"
                     id:
-                      description: "Names it in kvorum.dev/delete-buckets. Absent\
-                        \ while the nodes are too old."
+                      description: "The ID for the annotation kvorum.dev/delete-buckets.\
+                        \ Unset while the nodes are too old."
                       maxLength: 72
                       type: "string"
                     listed:
-                      description: "False if it has left the spec. It then keeps its\
-                        \ data until it is deleted."
+                      description: "False if it was removed from the spec. It keeps\
+                        \ its data until it is deleted."
                       type: "boolean"
                     maxPairBytes:
-                      description: "The spec cannot go below this."
+                      description: "The current limit, which the spec cannot lower."
                       type: "integer"
                     mode:
-                      description: "Its mode, which is final."
+                      description: "The bucket's mode."
                       maxLength: 16
                       type: "string"
                     name:
@@ -2345,7 +2346,7 @@ spec:
                       maxLength: 63
                       type: "string"
                     oneSlot:
-                      description: "Whether its keys share one slot, which is final."
+                      description: "Whether its keys share one slot."
                       type: "boolean"
                   required:
                   - "conflict"
@@ -2357,11 +2358,11 @@ spec:
                 maxItems: 128
                 type: "array"
               clusterId:
-                description: "Identity of the data, kept for good."
+                description: "The permanent ID of the cluster's data."
                 maxLength: 64
                 type: "string"
               conditions:
-                description: "The contract of this status."
+                description: "The state of the cluster, as standard Kubernetes conditions."
                 items:
                   properties:
                     lastTransitionTime:
@@ -2369,14 +2370,14 @@ spec:
                       maxLength: 40
                       type: "string"
                     message:
-                      description: "Why, for people, with what to do next."
+                      description: "The details, and what to do next."
                       maxLength: 1024
                       type: "string"
                     observedGeneration:
-                      description: "Generation of the spec that was judged."
+                      description: "The generation of the spec that was evaluated."
                       type: "integer"
                     reason:
-                      description: "Why, as one word from a closed list."
+                      description: "The cause, as one word for programs."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -2385,7 +2386,7 @@ spec:
                       maxLength: 8
                       type: "string"
                     type:
-                      description: "What the statement is about."
+                      description: "The name of the condition."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -2405,13 +2406,13 @@ spec:
                 description: "Where clients connect inside the Kubernetes cluster."
                 properties:
                   externalHttp:
-                    description: "HTTP address for clients outside Kubernetes. Absent\
-                      \ until it can be used."
+                    description: "HTTP address for clients outside Kubernetes, once\
+                      \ it is usable."
                     maxLength: 300
                     type: "string"
                   externalResp:
-                    description: "RESP address for clients outside Kubernetes. Absent\
-                      \ until it can be used."
+                    description: "RESP address for clients outside Kubernetes, once\
+                      \ it is usable."
                     maxLength: 300
                     type: "string"
                   http:
@@ -2423,60 +2424,60 @@ spec:
                     maxLength: 256
                     type: "string"
                   single:
-                    description: "RESP address at which the cluster looks like one\
-                      \ node. Absent while no pod offers it."
+                    description: "RESP address at which the cluster looks like a single\
+                      \ Redis. Unset while no pod offers it."
                     maxLength: 256
                     type: "string"
                 type: "object"
               journal:
-                description: "The last 20 decisions, oldest first."
+                description: "The last 20 actions and condition changes, oldest first."
                 items:
                   maxLength: 256
                   type: "string"
                 maxItems: 20
                 type: "array"
               nodes:
-                description: "Nodes that serve, of all."
+                description: "Ready nodes out of all nodes."
                 maxLength: 16
                 type: "string"
               observedGeneration:
-                description: "Generation of the spec that this status answers."
+                description: "The generation of the spec that this status describes."
                 type: "integer"
               phase:
-                description: "One word for people; conditions are the contract."
+                description: "A one-word summary. Programs should read conditions\
+                  \ instead."
                 maxLength: 32
                 type: "string"
               readyReplicas:
-                description: "Nodes that serve."
+                description: "Number of ready nodes."
                 type: "integer"
               rebuilds:
-                description: "Nodes that copy their shards from other replicas; absent\
-                  \ while none does."
+                description: "Nodes that are copying their shards from other replicas."
                 items:
                   properties:
                     bytes:
                       description: "Bytes of the keys and values received."
                       type: "integer"
                     bytesPerSecond:
-                      description: "Average rate so far."
+                      description: "Average throughput so far."
                       type: "integer"
                     keys:
                       description: "Keys received; one that comes from two replicas\
                         \ counts twice."
                       type: "integer"
                     node:
-                      description: "The node that copies."
+                      description: "The node being rebuilt."
                       maxLength: 63
                       type: "string"
                     secondsLeft:
-                      description: "Estimated time left; absent until the first shard\
+                      description: "Estimated seconds remaining, once the first shard\
                         \ is done."
                       type: "integer"
                     shardsDone:
-                      description: "Shards that the node has copied."
+                      description: "Shards copied so far."
                       type: "integer"
                     shardsLeft:
-                      description: "Shards that the node has yet to copy."
+                      description: "Shards still to copy."
                       type: "integer"
                   required:
                   - "node"
@@ -2484,10 +2485,10 @@ spec:
                 maxItems: 32
                 type: "array"
               replicas:
-                description: "Nodes asked for in all StatefulSets."
+                description: "Desired number of nodes in all StatefulSets."
                 type: "integer"
               ring:
-                description: "The ring as its nodes hold it."
+                description: "The ring, which assigns shards to nodes."
                 properties:
                   bytesRemaining:
                     description: "Bytes still to copy."
@@ -2496,24 +2497,24 @@ spec:
                     description: "Version of the ring."
                     type: "integer"
                   etaSeconds:
-                    description: "Estimated seconds to the end of the change."
+                    description: "Estimated seconds until rebalancing ends."
                     type: "integer"
                   hash:
                     description: "Hash of the ring's table."
                     maxLength: 64
                     type: "string"
                   leader:
-                    description: "The node that leads the authority, or led it last."
+                    description: "The current or last known metadata leader."
                     maxLength: 63
                     type: "string"
                   movesRemaining:
-                    description: "Shards that still change nodes."
+                    description: "Shard moves remaining."
                     type: "integer"
                   shards:
-                    description: "Shards of the ring."
+                    description: "Number of shards."
                     type: "integer"
                   voters:
-                    description: "Nodes that vote in the authority."
+                    description: "The voting nodes of the metadata Raft group (authority)."
                     items:
                       maxLength: 63
                       type: "string"
@@ -2546,7 +2547,7 @@ spec:
                 maxLength: 64
                 type: "string"
               zones:
-                description: "Zones that hold nodes."
+                description: "Number of zones that have nodes."
                 type: "integer"
             type: "object"
         required:
@@ -2601,8 +2602,8 @@ spec:
             \ && o.conflict == 'lww') && (has(b.oneSlot) && b.oneSlot) == (has(o.oneSlot)\
             \ && o.oneSlot) && (has(b.maxPairBytes) ? b.maxPairBytes : 10240) >= (has(o.maxPairBytes)\
             \ ? o.maxPairBytes : 10240)))"
-        description: "A sharded, replicated key-value store that the operator of Kvorum\
-          \ runs."
+        description: "A sharded, replicated key-value store managed by the Kvorum\
+          \ operator."
     served: true
     storage: true
     subresources:
@@ -2667,30 +2668,29 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: "What is asked for. Only people and their tools write it."
+            description: "The desired state. The operator never changes it."
             properties:
               backup:
                 default: "latest"
-                description: "The id of a backup, or latest: the newest completed\
-                  \ one."
+                description: "A backup ID, or latest for the newest completed backup."
                 maxLength: 64
                 pattern: "^(latest|[0-9]{8}T[0-9]{6}Z-[0-9a-f]+)$"
                 type: "string"
               before:
-                description: "With latest: only a backup that began before this time,\
-                  \ such as 2027-01-05T09:00:00Z."
+                description: "With latest, considers only backups that started before\
+                  \ this time, such as 2027-01-05T09:00:00Z."
                 maxLength: 20
                 pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z$"
                 type: "string"
               bucket:
-                description: "The bucket in the backup."
+                description: "The bucket to read from the backup."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
                 type: "string"
               cluster:
-                description: "The KVCluster, in the same namespace: {name: demo} as\
-                  \ in a KVUser, or just demo."
+                description: "The KVCluster in the same namespace, as {name: demo}\
+                  \ or just demo."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
@@ -2700,20 +2700,19 @@ spec:
                 - "name"
               existing:
                 default: "Keep"
-                description: "Keep writes only absent keys. Overwrite writes all."
+                description: "What happens to keys that already exist."
                 enum:
                 - "Keep"
                 - "Overwrite"
                 type: "string"
               into:
-                description: "The bucket that gets the keys, which must exist. Absent:\
-                  \ the same as bucket."
+                description: "The existing bucket to restore into. Defaults to bucket."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
                 type: "string"
               prefix:
-                description: "Only keys that begin with this text. Absent: all keys."
+                description: "Restores only keys with this prefix."
                 maxLength: 256
                 type: "string"
             required:
@@ -2721,19 +2720,20 @@ spec:
             - "cluster"
             type: "object"
             x-kubernetes-validations:
-            - message: "spec cannot change; make another KVRestore"
+            - message: "spec cannot change; create another KVRestore"
               rule: "self == oldSelf"
-            - message: "before is set beside the id of a backup; remove one of them"
+            - message: "before cannot be combined with a backup ID; remove one of\
+                \ them"
               rule: "!has(self.before) || self.backup == 'latest'"
           status:
-            description: "What is there. Only the operator writes it."
+            description: "The observed state, written by the operator."
             properties:
               backup:
-                description: "The id of the backup that is written or read."
+                description: "The ID of the backup that is written or read."
                 maxLength: 64
                 type: "string"
               bytes:
-                description: "Bytes so far."
+                description: "Bytes processed so far."
                 type: "integer"
               conditions:
                 description: "The condition Complete."
@@ -2744,14 +2744,14 @@ spec:
                       maxLength: 40
                       type: "string"
                     message:
-                      description: "Why, for people, with what to do next."
+                      description: "The details, and what to do next."
                       maxLength: 1024
                       type: "string"
                     observedGeneration:
-                      description: "Generation of the spec that was judged."
+                      description: "The generation of the spec that was evaluated."
                       type: "integer"
                     reason:
-                      description: "Why, as one word from a closed list."
+                      description: "The cause, as one word for programs."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -2760,7 +2760,7 @@ spec:
                       maxLength: 8
                       type: "string"
                     type:
-                      description: "What the statement is about."
+                      description: "The name of the condition."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -2777,11 +2777,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
               id:
-                description: "The id under which the cluster runs it."
+                description: "The ID of the job in the cluster."
                 maxLength: 64
                 type: "string"
               keys:
-                description: "Keys so far."
+                description: "Keys processed so far."
                 type: "integer"
               phase:
                 description: "Waiting, Running, or one of the final Completed, Partial\
@@ -2794,7 +2794,7 @@ spec:
                 - "Waiting"
                 type: "string"
               secondsLeft:
-                description: "Estimated time to the end, while it runs."
+                description: "Estimated seconds remaining, while the job runs."
                 type: "integer"
             required:
             - "phase"
@@ -2802,7 +2802,7 @@ spec:
         required:
         - "spec"
         type: "object"
-        description: "Writes keys of a backup into a running KVCluster, once."
+        description: "Restores keys from a backup into a running KVCluster, once."
     served: true
     storage: true
     subresources:
@@ -2859,7 +2859,7 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: "What is asked for. Only people and their tools write it."
+            description: "The desired state. The operator never changes it."
             properties:
               admin:
                 default: "None"
@@ -2872,7 +2872,7 @@ spec:
                 type: "string"
               certificateName:
                 description: "A URI or DNS name. A client certificate with this name\
-                  \ logs in as the user, if the cluster's clientCaSecret verifies\
+                  \ authenticates as the user, if the cluster's clientCaSecret verifies\
                   \ it."
                 maxLength: 253
                 minLength: 1
@@ -2882,13 +2882,14 @@ spec:
                 description: "The user's KVCluster."
                 properties:
                   name:
-                    description: "Its name."
+                    description: "The KVCluster's name."
                     maxLength: 63
                     minLength: 1
                     pattern: "^[a-z0-9-]+$"
                     type: "string"
                   namespace:
-                    description: "Its namespace. Absent: that of the KVUser."
+                    description: "The KVCluster's namespace. Defaults to that of the\
+                      \ KVUser."
                     maxLength: 63
                     minLength: 1
                     pattern: "^[a-z0-9-]+$"
@@ -2897,10 +2898,11 @@ spec:
                 - "name"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "spec.cluster cannot change; make another KVUser"
+                - message: "spec.cluster cannot change; create another KVUser"
                   rule: "self == oldSelf"
               defaultBucket:
-                description: "The bucket of requests that name none: RESP and /api/v1."
+                description: "The bucket for requests that name none, as in RESP and\
+                  \ /api/v1."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
@@ -2908,35 +2910,34 @@ spec:
               password:
                 default:
                   overlap: "24h"
-                description: "Where the password comes from, and how it is replaced."
+                description: "Where the password comes from, and how it is rotated."
                 properties:
                   overlap:
                     default: "24h"
-                    description: "How long the former password counts once the binding\
-                      \ shows a new one."
+                    description: "How long the old password stays valid after the\
+                      \ user's Secret shows a new one."
                     maxLength: 16
                     minLength: 2
                     type: "string"
                     x-kubernetes-validations:
-                    - message: "spec.password.overlap must be a time such as 24h,\
+                    - message: "spec.password.overlap must be a duration such as 24h,\
                         \ 1h30m or 0s, with at most 999h"
                       rule: "self.matches('^([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$')"
                   secretName:
                     description: "Secret in the KVUser's namespace with the key password.\
-                      \ Absent: it is generated."
+                      \ If unset, a password is generated."
                     maxLength: 253
                     minLength: 1
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: "string"
                 type: "object"
               requestsPerSecondPerNode:
-                description: "Requests that each node takes from the user in a second.\
-                  \ Absent: no limit."
+                description: "Rate limit for the user on each node. If unset, unlimited."
                 maximum: 10000000
                 minimum: 1
                 type: "integer"
               rights:
-                description: "All that the user may do with keys. Absent: read and\
+                description: "The user's permissions on keys. Defaults to read and\
                   \ write on defaultBucket."
                 items:
                   properties:
@@ -2958,8 +2959,7 @@ spec:
                       pattern: "^[a-z0-9-]+$"
                       type: "string"
                     prefix:
-                      description: "Only keys that begin with this text. Absent: all\
-                        \ keys."
+                      description: "Limits the permission to keys with this prefix."
                       maxLength: 256
                       type: "string"
                   required:
@@ -2973,14 +2973,14 @@ spec:
             - "defaultBucket"
             type: "object"
           status:
-            description: "What is there. Only the operator writes it."
+            description: "The observed state, written by the operator."
             properties:
               binding:
-                description: "The Secret with all that a client needs; absent until\
-                  \ it is written."
+                description: "The Secret with the address and credentials for clients,\
+                  \ once it is written."
                 properties:
                   name:
-                    description: "Its name."
+                    description: "The Secret's name."
                     maxLength: 253
                     type: "string"
                 required:
@@ -2995,14 +2995,14 @@ spec:
                       maxLength: 40
                       type: "string"
                     message:
-                      description: "Why, for people, with what to do next."
+                      description: "The details, and what to do next."
                       maxLength: 1024
                       type: "string"
                     observedGeneration:
-                      description: "Generation of the spec that was judged."
+                      description: "The generation of the spec that was evaluated."
                       type: "integer"
                     reason:
-                      description: "Why, as one word from a closed list."
+                      description: "The cause, as one word for programs."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -3011,7 +3011,7 @@ spec:
                       maxLength: 8
                       type: "string"
                     type:
-                      description: "What the statement is about."
+                      description: "The name of the condition."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -3028,7 +3028,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
               observedGeneration:
-                description: "Generation of the spec that this status answers."
+                description: "The generation of the spec that this status describes."
                 type: "integer"
             type: "object"
         required:

@@ -47,30 +47,29 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: "What is asked for. Only people and their tools write it."
+            description: "The desired state. The operator never changes it."
             properties:
               backup:
                 default: "latest"
-                description: "The id of a backup, or latest: the newest completed\
-                  \ one."
+                description: "A backup ID, or latest for the newest completed backup."
                 maxLength: 64
                 pattern: "^(latest|[0-9]{8}T[0-9]{6}Z-[0-9a-f]+)$"
                 type: "string"
               before:
-                description: "With latest: only a backup that began before this time,\
-                  \ such as 2027-01-05T09:00:00Z."
+                description: "With latest, considers only backups that started before\
+                  \ this time, such as 2027-01-05T09:00:00Z."
                 maxLength: 20
                 pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z$"
                 type: "string"
               bucket:
-                description: "The bucket in the backup."
+                description: "The bucket to read from the backup."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
                 type: "string"
               cluster:
-                description: "The KVCluster, in the same namespace: {name: demo} as\
-                  \ in a KVUser, or just demo."
+                description: "The KVCluster in the same namespace, as {name: demo}\
+                  \ or just demo."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
@@ -80,20 +79,19 @@ spec:
                 - "name"
               existing:
                 default: "Keep"
-                description: "Keep writes only absent keys. Overwrite writes all."
+                description: "What happens to keys that already exist."
                 enum:
                 - "Keep"
                 - "Overwrite"
                 type: "string"
               into:
-                description: "The bucket that gets the keys, which must exist. Absent:\
-                  \ the same as bucket."
+                description: "The existing bucket to restore into. Defaults to bucket."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
                 type: "string"
               prefix:
-                description: "Only keys that begin with this text. Absent: all keys."
+                description: "Restores only keys with this prefix."
                 maxLength: 256
                 type: "string"
             required:
@@ -101,19 +99,20 @@ spec:
             - "cluster"
             type: "object"
             x-kubernetes-validations:
-            - message: "spec cannot change; make another KVRestore"
+            - message: "spec cannot change; create another KVRestore"
               rule: "self == oldSelf"
-            - message: "before is set beside the id of a backup; remove one of them"
+            - message: "before cannot be combined with a backup ID; remove one of\
+                \ them"
               rule: "!has(self.before) || self.backup == 'latest'"
           status:
-            description: "What is there. Only the operator writes it."
+            description: "The observed state, written by the operator."
             properties:
               backup:
-                description: "The id of the backup that is written or read."
+                description: "The ID of the backup that is written or read."
                 maxLength: 64
                 type: "string"
               bytes:
-                description: "Bytes so far."
+                description: "Bytes processed so far."
                 type: "integer"
               conditions:
                 description: "The condition Complete."
@@ -124,14 +123,14 @@ spec:
                       maxLength: 40
                       type: "string"
                     message:
-                      description: "Why, for people, with what to do next."
+                      description: "The details, and what to do next."
                       maxLength: 1024
                       type: "string"
                     observedGeneration:
-                      description: "Generation of the spec that was judged."
+                      description: "The generation of the spec that was evaluated."
                       type: "integer"
                     reason:
-                      description: "Why, as one word from a closed list."
+                      description: "The cause, as one word for programs."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -140,7 +139,7 @@ spec:
                       maxLength: 8
                       type: "string"
                     type:
-                      description: "What the statement is about."
+                      description: "The name of the condition."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -157,11 +156,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
               id:
-                description: "The id under which the cluster runs it."
+                description: "The ID of the job in the cluster."
                 maxLength: 64
                 type: "string"
               keys:
-                description: "Keys so far."
+                description: "Keys processed so far."
                 type: "integer"
               phase:
                 description: "Waiting, Running, or one of the final Completed, Partial\
@@ -174,7 +173,7 @@ spec:
                 - "Waiting"
                 type: "string"
               secondsLeft:
-                description: "Estimated time to the end, while it runs."
+                description: "Estimated seconds remaining, while the job runs."
                 type: "integer"
             required:
             - "phase"
@@ -182,7 +181,7 @@ spec:
         required:
         - "spec"
         type: "object"
-        description: "Writes keys of a backup into a running KVCluster, once."
+        description: "Restores keys from a backup into a running KVCluster, once."
     served: true
     storage: true
     subresources:

@@ -47,11 +47,11 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: "What is asked for. Only people and their tools write it."
+            description: "The desired state. The operator never changes it."
             properties:
               cluster:
-                description: "The KVCluster, in the same namespace: {name: demo} as\
-                  \ in a KVUser, or just demo."
+                description: "The KVCluster in the same namespace, as {name: demo}\
+                  \ or just demo."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
@@ -61,24 +61,24 @@ spec:
                 - "name"
               full:
                 default: false
-                description: "Whether the backup is full even if an incremental one\
-                  \ would do."
+                description: "Takes a full backup even if an incremental one would\
+                  \ do."
                 type: "boolean"
             required:
             - "cluster"
             type: "object"
             x-kubernetes-validations:
-            - message: "spec cannot change; make another KVBackup"
+            - message: "spec cannot change; create another KVBackup"
               rule: "self == oldSelf"
           status:
-            description: "What is there. Only the operator writes it."
+            description: "The observed state, written by the operator."
             properties:
               backup:
-                description: "The id of the backup that is written or read."
+                description: "The ID of the backup that is written or read."
                 maxLength: 64
                 type: "string"
               bytes:
-                description: "Bytes so far."
+                description: "Bytes processed so far."
                 type: "integer"
               conditions:
                 description: "The condition Complete."
@@ -89,14 +89,14 @@ spec:
                       maxLength: 40
                       type: "string"
                     message:
-                      description: "Why, for people, with what to do next."
+                      description: "The details, and what to do next."
                       maxLength: 1024
                       type: "string"
                     observedGeneration:
-                      description: "Generation of the spec that was judged."
+                      description: "The generation of the spec that was evaluated."
                       type: "integer"
                     reason:
-                      description: "Why, as one word from a closed list."
+                      description: "The cause, as one word for programs."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -105,7 +105,7 @@ spec:
                       maxLength: 8
                       type: "string"
                     type:
-                      description: "What the statement is about."
+                      description: "The name of the condition."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -122,11 +122,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
               id:
-                description: "The id under which the cluster runs it."
+                description: "The ID of the job in the cluster."
                 maxLength: 64
                 type: "string"
               keys:
-                description: "Keys so far."
+                description: "Keys processed so far."
                 type: "integer"
               phase:
                 description: "Waiting, Running, or one of the final Completed, Partial\
@@ -139,7 +139,7 @@ spec:
                 - "Waiting"
                 type: "string"
               secondsLeft:
-                description: "Estimated time to the end, while it runs."
+                description: "Estimated seconds remaining, while the job runs."
                 type: "integer"
             required:
             - "phase"

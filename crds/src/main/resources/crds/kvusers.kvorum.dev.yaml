@@ -43,7 +43,7 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
-            description: "What is asked for. Only people and their tools write it."
+            description: "The desired state. The operator never changes it."
             properties:
               admin:
                 default: "None"
@@ -56,7 +56,7 @@ spec:
                 type: "string"
               certificateName:
                 description: "A URI or DNS name. A client certificate with this name\
-                  \ logs in as the user, if the cluster's clientCaSecret verifies\
+                  \ authenticates as the user, if the cluster's clientCaSecret verifies\
                   \ it."
                 maxLength: 253
                 minLength: 1
@@ -66,13 +66,14 @@ spec:
                 description: "The user's KVCluster."
                 properties:
                   name:
-                    description: "Its name."
+                    description: "The KVCluster's name."
                     maxLength: 63
                     minLength: 1
                     pattern: "^[a-z0-9-]+$"
                     type: "string"
                   namespace:
-                    description: "Its namespace. Absent: that of the KVUser."
+                    description: "The KVCluster's namespace. Defaults to that of the\
+                      \ KVUser."
                     maxLength: 63
                     minLength: 1
                     pattern: "^[a-z0-9-]+$"
@@ -81,10 +82,11 @@ spec:
                 - "name"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "spec.cluster cannot change; make another KVUser"
+                - message: "spec.cluster cannot change; create another KVUser"
                   rule: "self == oldSelf"
               defaultBucket:
-                description: "The bucket of requests that name none: RESP and /api/v1."
+                description: "The bucket for requests that name none, as in RESP and\
+                  \ /api/v1."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
@@ -92,35 +94,34 @@ spec:
               password:
                 default:
                   overlap: "24h"
-                description: "Where the password comes from, and how it is replaced."
+                description: "Where the password comes from, and how it is rotated."
                 properties:
                   overlap:
                     default: "24h"
-                    description: "How long the former password counts once the binding\
-                      \ shows a new one."
+                    description: "How long the old password stays valid after the\
+                      \ user's Secret shows a new one."
                     maxLength: 16
                     minLength: 2
                     type: "string"
                     x-kubernetes-validations:
-                    - message: "spec.password.overlap must be a time such as 24h,\
+                    - message: "spec.password.overlap must be a duration such as 24h,\
                         \ 1h30m or 0s, with at most 999h"
                       rule: "self.matches('^([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$')"
                   secretName:
                     description: "Secret in the KVUser's namespace with the key password.\
-                      \ Absent: it is generated."
+                      \ If unset, a password is generated."
                     maxLength: 253
                     minLength: 1
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: "string"
                 type: "object"
               requestsPerSecondPerNode:
-                description: "Requests that each node takes from the user in a second.\
-                  \ Absent: no limit."
+                description: "Rate limit for the user on each node. If unset, unlimited."
                 maximum: 10000000
                 minimum: 1
                 type: "integer"
               rights:
-                description: "All that the user may do with keys. Absent: read and\
+                description: "The user's permissions on keys. Defaults to read and\
                   \ write on defaultBucket."
                 items:
                   properties:
@@ -142,8 +143,7 @@ spec:
                       pattern: "^[a-z0-9-]+$"
                       type: "string"
                     prefix:
-                      description: "Only keys that begin with this text. Absent: all\
-                        \ keys."
+                      description: "Limits the permission to keys with this prefix."
                       maxLength: 256
                       type: "string"
                   required:
@@ -157,14 +157,14 @@ spec:
             - "defaultBucket"
             type: "object"
           status:
-            description: "What is there. Only the operator writes it."
+            description: "The observed state, written by the operator."
             properties:
               binding:
-                description: "The Secret with all that a client needs; absent until\
-                  \ it is written."
+                description: "The Secret with the address and credentials for clients,\
+                  \ once it is written."
                 properties:
                   name:
-                    description: "Its name."
+                    description: "The Secret's name."
                     maxLength: 253
                     type: "string"
                 required:
@@ -179,14 +179,14 @@ spec:
                       maxLength: 40
                       type: "string"
                     message:
-                      description: "Why, for people, with what to do next."
+                      description: "The details, and what to do next."
                       maxLength: 1024
                       type: "string"
                     observedGeneration:
-                      description: "Generation of the spec that was judged."
+                      description: "The generation of the spec that was evaluated."
                       type: "integer"
                     reason:
-                      description: "Why, as one word from a closed list."
+                      description: "The cause, as one word for programs."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -195,7 +195,7 @@ spec:
                       maxLength: 8
                       type: "string"
                     type:
-                      description: "What the statement is about."
+                      description: "The name of the condition."
                       maxLength: 64
                       minLength: 1
                       type: "string"
@@ -212,7 +212,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - "type"
               observedGeneration:
-                description: "Generation of the spec that this status answers."
+                description: "The generation of the spec that this status describes."
                 type: "integer"
             type: "object"
         required:

@@ -40,13 +40,13 @@ public class KVBackup extends CustomResource<KVBackupSpec, JobStatus> implements
 
     @Override
     @Required
-    @JsonPropertyDescription("What is asked for. Only people and their tools write it.")
+    @JsonPropertyDescription("The desired state. The operator never changes it.")
     public KVBackupSpec getSpec() {
         return super.getSpec();
     }
 
     @Override
-    @JsonPropertyDescription("What is there. Only the operator writes it.")
+    @JsonPropertyDescription("The observed state, written by the operator.")
     public JobStatus getStatus() {
         return super.getStatus();
     }

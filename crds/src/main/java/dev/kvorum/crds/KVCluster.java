@@ -34,7 +34,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Plural("kvclusters")
 @Singular("kvcluster")
 @ShortNames("kvc")
-@JsonClassDescription("One Kvorum cluster: a sharded, replicated key-value store that runs itself.")
+@JsonClassDescription("A Kvorum cluster: a sharded, replicated key-value store that the operator manages.")
 @ValidationRule(
         value = "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",
         messageExpression = "'metadata.name is \"' + self.metadata.name + '\", and Services are named after it; use"
@@ -79,13 +79,13 @@ public class KVCluster extends CustomResource<KVClusterSpec, KVClusterStatus> im
 
     @Override
     @Required
-    @JsonPropertyDescription("What is asked for. Only people and their tools write it.")
+    @JsonPropertyDescription("The desired state. The operator never changes it.")
     public KVClusterSpec getSpec() {
         return super.getSpec();
     }
 
     @Override
-    @JsonPropertyDescription("What is there. Only the operator writes it.")
+    @JsonPropertyDescription("The observed state, written by the operator.")
     public KVClusterStatus getStatus() {
         return super.getStatus();
     }

@@ -49,13 +49,13 @@ public class KVUser extends CustomResource<KVUserSpec, KVUserStatus> implements 
 
     @Override
     @Required
-    @JsonPropertyDescription("What is asked for. Only people and their tools write it.")
+    @JsonPropertyDescription("The desired state. The operator never changes it.")
     public KVUserSpec getSpec() {
         return super.getSpec();
     }
 
     @Override
-    @JsonPropertyDescription("What is there. Only the operator writes it.")
+    @JsonPropertyDescription("The observed state, written by the operator.")
     public KVUserStatus getStatus() {
         return super.getStatus();
     }

@@ -56,7 +56,7 @@ final class CrdYaml {
         takeNamesAndReferences((ObjectNode) spec.at("/pod/properties/imagePullSecrets"));
 
         var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
-        schema.put("description", "A sharded, replicated key-value store that the operator of Kvorum runs.");
+        schema.put("description", "A sharded, replicated key-value store managed by the Kvorum operator.");
         KEYED_LISTS.forEach((path, key) -> keyList((ObjectNode) schema.at(path.replace("/", "/properties/")), key));
         return yaml(crd, COLUMNS);
     }

@@ -8,8 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,24 +19,24 @@ final class ReferencePages {
 
     static final Path COMMITTED = Path.of("../docs/reference/kvcluster.md");
 
-    /** The remedy at the end of a message. One that begins with "use" names the allowed values, and so stays. */
-    private static final Pattern REMEDY = Pattern.compile("; (?!use ).*");
+    /** Fields whose parts are described elsewhere: under another field, or by Kubernetes. */
+    private static final Set<String> NOT_EXPANDED = Set.of(CrdYaml.AFFINITY, "restore.store", "zones[].resources");
 
     private static final String ANNOTATIONS = """
 
             ## Annotations for keys
 
-            Each acts once for each new text, such as the date. Removing one does nothing.
+            Each acts once whenever you give it a new value, such as the date. Removing it does nothing.
 
             | annotation | effect |
             |---|---|
-            | `kvorum.dev/replace-peer-key` | Replaces the key between nodes, once all members answer. |
-            | `kvorum.dev/renew-certificate` | Renews the doors' certificate, if it is the operator's. |
-            | `kvorum.dev/replace-ca` | Publishes a new CA beside the former one, and switches after 30 days. |
+            | `kvorum.dev/replace-peer-key` | Rotates the key that secures traffic between nodes, once all respond. |
+            | `kvorum.dev/renew-certificate` | Renews the server certificate, if the operator issued it. |
+            | `kvorum.dev/replace-ca` | Publishes a new CA beside the old one, and switches to it after 30 days. |
 
             ## Annotations for volumes
 
-            Each holds while it has any value but `false`. It can be set before the operator and its CRDs are updated.
+            Each applies while it has any value but `false`. It can be set before upgrading the operator and its CRDs.
 
             | annotation | effect |
             |---|---|
@@ -63,14 +62,16 @@ final class ReferencePages {
         reference.page.append("""
                 # KVCluster
 
-                Group `kvorum.dev`, version `v1alpha1`, short name `kvc`. Generated from the definition, which
-                `kubectl explain kvc` shows too. The operator writes `status`, with its [conditions](conditions.md), and
-                never `spec`.
+                Group `kvorum.dev`, version `v1alpha1`, short name `kvc`. This page is generated from the CRD, which
+                `kubectl explain kvc` shows too. See also the [conditions](conditions.md), the [limits](../limits.md)
+                and the [glossary](../glossary.md).
+
+                Optional booleans default to false. The API server rejects an invalid spec with a message that names
+                the field and the fix; `kubectl apply --dry-run=server` checks a manifest without applying it.
 
                 """);
         reference.describe("kvc", version);
         reference.page.append(ANNOTATIONS);
-        reference.rules();
         return reference.page.toString();
     }
 
@@ -82,7 +83,7 @@ final class ReferencePages {
         reference.page.append("""
                 # %s
 
-                Group `kvorum.dev`, version `v1alpha1`, short name `%s`. Generated from the definition.
+                Group `kvorum.dev`, version `v1alpha1`, short name `%s`. This page is generated from the CRD.
                 %s
 
                 """.formatted(kind.type().getSimpleName(), shortName, kind.seeAlso()));
@@ -128,10 +129,12 @@ final class ReferencePages {
                             name,
                             values.of(property, schema),
                             field.path("description").asText()));
-            if (!name.equals(CrdYaml.AFFINITY) && !name.equals("restore.store")) {
+            if (!NOT_EXPANDED.contains(name)) {
                 rows(name + ".", field, values);
             }
-            items(name, field.path("items"), values);
+            if (!name.equals("conditions")) {
+                items(name, field.path("items"), values);
+            }
         });
     }
 
@@ -190,15 +193,6 @@ final class ReferencePages {
         if (field.has(max)) {
             limits.add(field.path(min).asText("0") + "–" + field.get(max).asText() + unit);
         }
-    }
-
-    private void rules() {
-        page.append("\n## Rules\n\nThe API server also refuses these mistakes. Its messages end with a remedy.\n\n");
-        var messages = new TreeSet<String>();
-        RuleMessages.ofAllRules().values().forEach(example -> example.ifPresent(messages::add));
-        messages.forEach(message -> page.append("- ")
-                .append(REMEDY.matcher(message).replaceFirst(""))
-                .append('\n'));
     }
 
     /** Gives the second column of a field's row. */

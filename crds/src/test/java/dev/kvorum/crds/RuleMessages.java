@@ -22,7 +22,6 @@ final class RuleMessages {
     private static final Path CORPUS = Path.of("src/test/resources/corpus");
     private static final String ANSWER = "    ";
     private static final Pattern LITERAL = Pattern.compile("'((?:[^'\\\\]|\\\\.)*)'");
-    private static final Pattern SHOWN_VALUE = Pattern.compile("^.*?: Invalid value: (?:\"[a-z]*\"|null): ");
 
     private final List<String> answers = answers();
     private final Map<String, Optional<String>> byRule = new TreeMap<>();
@@ -44,10 +43,7 @@ final class RuleMessages {
             String words = words(rule);
             byRule.put(
                     rule.path("rule").asText() + " " + words,
-                    answers.stream()
-                            .filter(answer -> answer.contains(words))
-                            .map(answer -> SHOWN_VALUE.matcher(answer).replaceFirst(""))
-                            .findFirst());
+                    answers.stream().filter(answer -> answer.contains(words)).findFirst());
         }
         schema.forEach(this::collect);
     }

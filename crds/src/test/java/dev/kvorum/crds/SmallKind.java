@@ -33,7 +33,7 @@ record SmallKind(
                         "{\"cluster\":\"demo\"}"),
                 new SmallKind(
                         KVRestore.class,
-                        "Writes keys of a backup into a running KVCluster, once.",
+                        "Restores keys from a backup into a running KVCluster, once.",
                         OF_JOBS,
                         BACKUPS,
                         "{\"cluster\":\"demo\",\"bucket\":\"shop\"}"));

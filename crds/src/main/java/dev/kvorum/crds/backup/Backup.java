@@ -13,34 +13,36 @@ import org.jspecify.annotations.Nullable;
 /** Where and when a cluster is backed up, and for how long its backups are kept. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Backup(
-        @JsonPropertyDescription("Where backups go.") @Required
+        @JsonPropertyDescription("Where backups are stored. Set either s3 or claimName.") @Required
         Store store,
 
-        @JsonPropertyDescription("When to back up: five fields of cron, in UTC. Absent: only for a KVBackup.")
+        @JsonPropertyDescription(
+                "When to back up, as a five-field cron expression in UTC. If unset, backups run only on request.")
         @Size(max = 128)
         @ValidationRule(value = BackupRules.CRON_RULE, message = "spec.backup.schedule" + BackupRules.NO_CRON)
         @Nullable
         String schedule,
 
-        @JsonPropertyDescription("A backup is full if the last full one is older than this; otherwise incremental.")
+        @JsonPropertyDescription("A backup is full if the last full one is older than this, and otherwise incremental.")
         @Default(FULL_EVERY)
         @Size(max = 8)
         @ValidationRule(value = BackupRules.SPAN_RULE, message = "spec.backup.fullEvery" + BackupRules.NO_SPAN)
         String fullEvery,
 
-        @JsonPropertyDescription("How long backups are kept. The newest completed one always stays.")
+        @JsonPropertyDescription("How long backups are kept. The newest completed one is never deleted.")
         @Default(KEEP)
         @Size(max = 8)
         @ValidationRule(value = BackupRules.SPAN_RULE, message = "spec.backup.keep" + BackupRules.NO_SPAN)
         String keep,
 
-        @JsonPropertyDescription("When to check that the latest backup restores, written like schedule. Absent: never.")
+        @JsonPropertyDescription(
+                "When to test that the latest backup can be restored, as a cron expression. If unset, never.")
         @Size(max = 128)
         @ValidationRule(value = BackupRules.CRON_RULE, message = "spec.backup.rehearse" + BackupRules.NO_CRON)
         @Nullable
         String rehearse,
 
-        @JsonPropertyDescription("Throttle of each node in bytes per second.")
+        @JsonPropertyDescription("Throughput limit of each node, in bytes per second.")
         @Default(RATE)
         @ValidationRule(
                 value = "type(self) == int ? self >= 1 && self <= 2147483647 : self.matches('" + BackupRules.RATE

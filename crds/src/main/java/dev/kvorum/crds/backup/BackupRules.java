@@ -27,13 +27,14 @@ public final class BackupRules {
     static final String SPAN_RULE = "self.matches('" + SPAN + "')";
     static final String BEFORE_RULE = "!has(self.before) || self.backup == 'latest'";
 
-    static final String NO_CRON = " is no schedule; use minute, hour, day, month and weekday, such as \"0 4 * * 0\"";
-    static final String NO_SPAN = " is no duration; use a number with s, m, h or d, such as 14d";
+    static final String NO_CRON =
+            " is not a cron schedule; use minute, hour, day, month and weekday, such as \"0 4 * * 0\"";
+    static final String NO_SPAN = " is not a duration; use a number with s, m, h or d, such as 14d";
     static final String NO_RATE =
-            "spec.backup.bytesPerSecondPerNode is no rate; use bytes with Ki, Mi or Gi, such as 50Mi";
+            "spec.backup.bytesPerSecondPerNode is not valid; use bytes with Ki, Mi or Gi, such as 50Mi";
     static final String ONE_PLACE = "a store has both s3 and claimName, or neither; set one";
     static final String ONE_LOGIN = "s3 has both credentialsSecret and workloadIdentity: true, or neither; set one";
-    static final String BEFORE_AN_ID = "before is set beside the id of a backup; remove one of them";
+    static final String BEFORE_AN_ID = "before cannot be combined with a backup ID; remove one of them";
 
     private final List<String> broken = new ArrayList<>();
 

@@ -16,16 +16,19 @@ public record JobStatus(
         @JsonPropertyDescription("Waiting, Running, or one of the final Completed, Partial and Failed.") @Required
         Phase phase,
 
-        @JsonPropertyDescription("The id under which the cluster runs it.") @Size(max = 64) @Nullable
+        @JsonPropertyDescription("The ID of the job in the cluster.") @Size(max = 64) @Nullable
         String id,
 
-        @JsonPropertyDescription("The id of the backup that is written or read.") @Size(max = 64) @Nullable
+        @JsonPropertyDescription("The ID of the backup that is written or read.") @Size(max = 64) @Nullable
         String backup,
 
-        @JsonPropertyDescription("Keys so far.") @Nullable Long keys,
-        @JsonPropertyDescription("Bytes so far.") @Nullable Long bytes,
+        @JsonPropertyDescription("Keys processed so far.") @Nullable
+        Long keys,
 
-        @JsonPropertyDescription("Estimated time to the end, while it runs.") @Nullable
+        @JsonPropertyDescription("Bytes processed so far.") @Nullable
+        Long bytes,
+
+        @JsonPropertyDescription("Estimated seconds remaining, while the job runs.") @Nullable
         Long secondsLeft,
 
         @JsonPropertyDescription("The condition Complete.") @Size(max = 4)

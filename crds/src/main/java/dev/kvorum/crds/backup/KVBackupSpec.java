@@ -11,16 +11,16 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Objects;
 
 /** Asks for one backup. */
-@ValidationRule(value = "self == oldSelf", message = "spec cannot change; make another KVBackup")
+@ValidationRule(value = "self == oldSelf", message = "spec cannot change; create another KVBackup")
 public record KVBackupSpec(
-        @JsonPropertyDescription("The KVCluster, in the same namespace: {name: demo} as in a KVUser, or just demo.")
+        @JsonPropertyDescription("The KVCluster in the same namespace, as {name: demo} or just demo.")
         @JsonDeserialize(using = NameOrReference.class)
         @Required
         @Size(min = 1, max = 63)
         @Pattern(BackupRules.NAME)
         String cluster,
 
-        @JsonPropertyDescription("Whether the backup is full even if an incremental one would do.") @Default("false")
+        @JsonPropertyDescription("Takes a full backup even if an incremental one would do.") @Default("false")
         Boolean full) {
 
     public KVBackupSpec {

@@ -15,45 +15,45 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks that keys of a backup be written into a running cluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@ValidationRule(value = "self == oldSelf", message = "spec cannot change; make another KVRestore")
+@ValidationRule(value = "self == oldSelf", message = "spec cannot change; create another KVRestore")
 @ValidationRule(value = BackupRules.BEFORE_RULE, message = BackupRules.BEFORE_AN_ID)
 public record KVRestoreSpec(
-        @JsonPropertyDescription("The KVCluster, in the same namespace: {name: demo} as in a KVUser, or just demo.")
+        @JsonPropertyDescription("The KVCluster in the same namespace, as {name: demo} or just demo.")
         @JsonDeserialize(using = NameOrReference.class)
         @Required
         @Size(min = 1, max = 63)
         @Pattern(BackupRules.NAME)
         String cluster,
 
-        @JsonPropertyDescription("The id of a backup, or latest: the newest completed one.")
+        @JsonPropertyDescription("A backup ID, or latest for the newest completed backup.")
         @Default(Restore.LATEST)
         @Size(max = 64)
         @Pattern(BackupRules.ID)
         String backup,
 
         @JsonPropertyDescription(
-                "With latest: only a backup that began before this time, such as 2027-01-05T09:00:00Z.")
+                "With latest, considers only backups that started before this time, such as 2027-01-05T09:00:00Z.")
         @Size(max = 20)
         @Pattern(BackupRules.TIME)
         @Nullable
         String before,
 
-        @JsonPropertyDescription("The bucket in the backup.")
+        @JsonPropertyDescription("The bucket to read from the backup.")
         @Required
         @Size(min = 1, max = 63)
         @Pattern(BackupRules.NAME)
         String bucket,
 
-        @JsonPropertyDescription("Only keys that begin with this text. Absent: all keys.") @Size(max = 256) @Nullable
+        @JsonPropertyDescription("Restores only keys with this prefix.") @Size(max = 256) @Nullable
         String prefix,
 
-        @JsonPropertyDescription("The bucket that gets the keys, which must exist. Absent: the same as bucket.")
+        @JsonPropertyDescription("The existing bucket to restore into. Defaults to bucket.")
         @Size(min = 1, max = 63)
         @Pattern(BackupRules.NAME)
         @Nullable
         String into,
 
-        @JsonPropertyDescription("Keep writes only absent keys. Overwrite writes all.") @Default("Keep")
+        @JsonPropertyDescription("What happens to keys that already exist.") @Default("Keep")
         Existing existing) {
 
     public KVRestoreSpec {

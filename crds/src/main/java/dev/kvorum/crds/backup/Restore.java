@@ -14,24 +14,27 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(value = BackupRules.BEFORE_RULE, message = BackupRules.BEFORE_AN_ID)
 public record Restore(
-        @JsonPropertyDescription("The id of a backup, or latest: the newest completed one.")
+        @JsonPropertyDescription("A backup ID, or latest for the newest completed backup.")
         @Default(Restore.LATEST)
         @Size(max = 64)
         @Pattern(BackupRules.ID)
         String backup,
 
         @JsonPropertyDescription(
-                "With latest: only a backup that began before this time, such as 2027-01-05T09:00:00Z.")
+                "With latest, considers only backups that started before this time, such as 2027-01-05T09:00:00Z.")
         @Size(max = 20)
         @Pattern(BackupRules.TIME)
         @Nullable
         String before,
 
-        @JsonPropertyDescription("If the store has no backup: Fail founds no cluster, Empty an empty one.")
+        @JsonPropertyDescription("What to do if the store has no backup. Fail does not"
+                + " bootstrap the cluster; Empty bootstraps an empty one.")
         @Default("Fail")
         IfNone ifNone,
 
-        @JsonPropertyDescription("Where the backup is, with the fields of backup.store. Absent: that store.") @Nullable
+        @JsonPropertyDescription(
+                "Where the backup is stored, with the fields of backup.store. Defaults to backup.store.")
+        @Nullable
         Store store) {
 
     public static final String LATEST = "latest";

@@ -15,24 +15,25 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(value = "has(self.s3) != has(self.claimName)", message = BackupRules.ONE_PLACE)
 public record Store(
-        @JsonPropertyDescription("A bucket of Amazon S3, or of a server that speaks its protocol.") @Nullable
+        @JsonPropertyDescription(
+                "An Amazon S3 or S3-compatible bucket. Set either credentialsSecret or workloadIdentity.")
+        @Nullable
         S3 s3,
 
-        @JsonPropertyDescription(
-                "A PersistentVolumeClaim that all nodes mount (ReadWriteMany). A change restarts them.")
+        @JsonPropertyDescription("A ReadWriteMany PVC that all nodes mount. Changing it restarts them.")
         @Size(min = 1, max = 253)
         @Pattern(BackupRules.OBJECT)
         @Nullable
         String claimName,
 
-        @JsonPropertyDescription("The directory in the bucket or volume, such as prod/demo. Absent: NAMESPACE/NAME.")
+        @JsonPropertyDescription("The directory in the bucket or volume. Defaults to NAMESPACE/NAME.")
         @Size(min = 1, max = 256)
         @Pattern(BackupRules.PREFIX)
         @Nullable
         String prefix,
 
-        @JsonPropertyDescription("Secret with 32 random bytes under current, and former keys under other names."
-                + " Absent: no encryption.")
+        @JsonPropertyDescription("Secret that encrypts backups: 32 random bytes under"
+                + " the name current, and older keys under other names.")
         @Size(min = 1, max = 253)
         @Pattern(BackupRules.OBJECT)
         @Nullable
@@ -62,16 +63,16 @@ public record Store(
             @Pattern(BackupRules.WORD)
             String region,
 
-            @JsonPropertyDescription("URL of the server, without a path. Absent: Amazon's for the region.")
+            @JsonPropertyDescription("URL of the server, without a path. Defaults to Amazon S3 in the region.")
             @Size(max = 256)
             @Pattern(BackupRules.ENDPOINT)
             @Nullable
             String endpoint,
 
-            @JsonPropertyDescription("Whether the bucket is named in the path, not in the host name.") @Default("false")
+            @JsonPropertyDescription("Puts the bucket name in the URL path instead of the host name.") @Default("false")
             Boolean pathStyle,
 
-            @JsonPropertyDescription("Secret whose ca.crt verifies the server. Absent: the public CAs.")
+            @JsonPropertyDescription("Secret whose ca.crt verifies the server. Defaults to the public CAs.")
             @Size(min = 1, max = 253)
             @Pattern(BackupRules.OBJECT)
             @Nullable
@@ -84,7 +85,7 @@ public record Store(
             String credentialsSecret,
 
             @JsonPropertyDescription(
-                    "Whether nodes log in with their pod's identity; see pod.serviceAccountAnnotations.")
+                    "Authenticates with the pod's workload identity; see pod.serviceAccountAnnotations.")
             @Default("false")
             Boolean workloadIdentity) {
 

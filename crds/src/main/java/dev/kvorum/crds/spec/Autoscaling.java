@@ -28,16 +28,19 @@ import org.jspecify.annotations.Nullable;
         message = "spec.autoscaling.mode is Auto without a target; set one of spec.autoscaling.targets, such as"
                 + " cpuUtilization: 65")
 public record Autoscaling(
-        @JsonPropertyDescription("Off, Recommend (status only) or Auto.") @Default("Off")
+        @JsonPropertyDescription("Recommend only reports a size in the status. Auto applies it,"
+                + " and needs minReplicas, maxReplicas and a target."
+                + " When you leave Auto, also set spec.replicas to the current size.")
+        @Default("Off")
         Mode mode,
 
-        @JsonPropertyDescription("Never fewer nodes.") @Min(1) @Max(512) @Nullable
+        @JsonPropertyDescription("Minimum number of nodes; at least replication.factor.") @Min(1) @Max(512) @Nullable
         Integer minReplicas,
 
-        @JsonPropertyDescription("Never more nodes.") @Min(1) @Max(512) @Nullable
+        @JsonPropertyDescription("Maximum number of nodes.") @Min(1) @Max(512) @Nullable
         Integer maxReplicas,
 
-        @JsonPropertyDescription("What one node should carry; any subset, at least one in Auto.") @Default("{}")
+        @JsonPropertyDescription("The load that one node should carry.") @Default("{}")
         Targets targets,
 
         @JsonPropertyDescription("How fast nodes are added.") @Default("{}")
@@ -46,7 +49,8 @@ public record Autoscaling(
         @JsonPropertyDescription("How fast nodes are removed.") @Default("{}")
         ScaleDown scaleDown,
 
-        @JsonPropertyDescription("Rounds spec.replicas up to equally many nodes in each zone, as for an HPA.")
+        @JsonPropertyDescription(
+                "Rounds spec.replicas up so that all zones have the same number of nodes, for use with an HPA.")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         Boolean wholeRounds) {
 
@@ -77,16 +81,22 @@ public record Autoscaling(
     /** The load per node at which the autoscaler aims. Absent targets are ignored. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Targets(
-            @JsonPropertyDescription("Client operations per second and node.") @Min(1) @Max(10_000_000) @Nullable
+            @JsonPropertyDescription("Client operations per second per node.") @Min(1) @Max(10_000_000) @Nullable
             Integer opsPerNode,
 
-            @JsonPropertyDescription("Percentage of requests.cpu.") @Min(1) @Max(100) @Nullable
+            @JsonPropertyDescription("CPU usage, as a percentage of requests.cpu.") @Min(1) @Max(100) @Nullable
             Integer cpuUtilization,
 
-            @JsonPropertyDescription("Percentage of the volume, less its reserve and logs.") @Min(1) @Max(90) @Nullable
+            @JsonPropertyDescription("Disk usage, as a percentage of the volume without its reserve and logs.")
+            @Min(1)
+            @Max(90)
+            @Nullable
             Integer storageUtilization,
 
-            @JsonPropertyDescription("99th percentile of request times in milliseconds.") @Min(1) @Max(60_000) @Nullable
+            @JsonPropertyDescription("99th percentile of request latency, in milliseconds.")
+            @Min(1)
+            @Max(60_000)
+            @Nullable
             Integer p99Milliseconds) {
 
         static final Targets NONE = new Targets(null, null, null, null);
@@ -95,7 +105,7 @@ public record Autoscaling(
     /** How fast nodes are added. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ScaleUp(
-            @JsonPropertyDescription("How long demand must hold before nodes are added, in seconds.")
+            @JsonPropertyDescription("How long load must stay high before nodes are added, in seconds.")
             @Default("60")
             @Min(0)
             @Max(86_400)
@@ -111,13 +121,13 @@ public record Autoscaling(
     /** How fast nodes are removed. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ScaleDown(
-            @JsonPropertyDescription("How long demand must stay low before nodes are removed, in seconds.")
+            @JsonPropertyDescription("How long load must stay low before nodes are removed, in seconds.")
             @Default("3600")
             @Min(0)
             @Max(604_800)
             Integer stabilizationSeconds,
 
-            @JsonPropertyDescription("At most this percentage of the nodes leaves per window.")
+            @JsonPropertyDescription("The largest percentage of nodes removed per stabilization window.")
             @Default("34")
             @Min(1)
             @Max(100)

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".oneSlot",
         messageExpression = "'spec.buckets has oneSlot: true for bucket ' + self.name + '; add mode: leader'")
 public record Bucket(
-        @JsonPropertyDescription("The bucket's name in requests.")
+        @JsonPropertyDescription("The name used in requests: lower-case letters, digits and hyphens.")
         @Required
         @Size(min = 1, max = 63)
         @ValidationRule(
@@ -47,53 +47,53 @@ public record Bucket(
                         + " digits and \"-\"'")
         String name,
 
-        @JsonPropertyDescription("quorum, also if absent: leaderless replication. leader: linearizable, with levels"
-                + " of quorum whatever the cluster's are. A bucket keeps its mode.")
+        @JsonPropertyDescription("quorum (the default) is leaderless. leader is linearizable,"
+                + " always uses quorums, and excludes lww and sloppy. Immutable.")
         Mode mode,
 
-        @JsonPropertyDescription(
-                "What concurrent writes leave: siblings, or lww, the last writer's value. Absent: siblings.")
+        @JsonPropertyDescription("How concurrent writes are resolved. siblings (the default) keeps all values."
+                + " lww keeps the last one, and needs W above half the factor. Immutable.")
         Conflict conflict,
 
-        @JsonPropertyDescription("R of this bucket: one, quorum, all or an unquoted number. Absent: the cluster's.")
+        @JsonPropertyDescription("Overrides replication.read for this bucket.")
         @ValidationRule(value = Level.RULE, messageExpression = "'spec.buckets[].read" + Level.REMEDY)
         @Nullable
         IntOrString read,
 
-        @JsonPropertyDescription("W of this bucket: one, quorum, all or an unquoted number. Lowering it is final."
-                + " Absent: the cluster's.")
+        @JsonPropertyDescription("Overrides replication.write for this bucket. Lowering it cannot be undone.")
         @ValidationRule(value = Level.RULE, messageExpression = "'spec.buckets[].write" + Level.REMEDY)
         @Nullable
         IntOrString write,
 
-        @JsonPropertyDescription("While a replica is away, a hint on a node outside the replica set counts towards W."
-                + " Reads may miss such a write until it is handed over. Not with conflict: lww. Absent: false.")
+        @JsonPropertyDescription("While a replica is down, lets a hint on another node count towards W."
+                + " Reads may miss such a write until it is handed off. Not allowed with conflict: lww.")
         Boolean sloppy,
 
-        @JsonPropertyDescription("The number for SELECT. Number 0 is the bucket default, unless another has it.")
+        @JsonPropertyDescription(
+                "The Redis database number for SELECT. 0 is the bucket named default, unless another bucket has it.")
         @Min(0)
         @Max(15)
         @Nullable
         Integer database,
 
-        @JsonPropertyDescription("All keys share one slot, as in a single Redis, so a transaction or script may use"
-                + " any of them. For about 1 GB. Needs mode: leader. A bucket keeps it. Absent: false.")
+        @JsonPropertyDescription("Keeps all keys in one slot, as in a single Redis, so a transaction or script"
+                + " may use any of them. Suits about 1 GB. Requires mode: leader. Immutable.")
         @Nullable
         Boolean oneSlot,
 
-        @JsonPropertyDescription("A MULTI without WATCH that cannot be atomic runs in parts, instead of being refused."
-                + " A failure can leave some of them. Absent: false.")
+        @JsonPropertyDescription("Runs a MULTI without WATCH in parts if it cannot be atomic,"
+                + " instead of rejecting it. A failure can leave it partly applied.")
         @Nullable
         Boolean splitTransactions,
 
-        @JsonPropertyDescription("The most bytes of a key and its value together. Raising it is final. Absent: 10240.")
+        @JsonPropertyDescription(
+                "Maximum size of a key plus its value, in bytes. Defaults to 10240. Raising it cannot be undone.")
         @Min(Bucket.PAIR_STANDARD_BYTES)
         @Max(131_072)
         @Nullable
         Integer maxPairBytes,
 
-        @JsonPropertyDescription("Allows Lua scripts, which run in native code inside the nodes. Absent: false.")
-        @Nullable
+        @JsonPropertyDescription("Allows Lua scripts, which run in native code inside the nodes.") @Nullable
         Boolean scripts) {
 
     public static final int PAIR_STANDARD_BYTES = 10_240;

@@ -10,7 +10,10 @@ import java.util.Objects;
 /** Who may connect to the client ports; an empty list allows everyone. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Clients(
-        @JsonPropertyDescription("Peers as in a NetworkPolicy. Empty: everyone.") @Default("[]") @Size(max = 32)
+        @JsonPropertyDescription(
+                "NetworkPolicy peers, each with either ipBlock or selectors. If empty, everyone may connect.")
+        @Default("[]")
+        @Size(max = 32)
         List<PolicyPeer> from) {
 
     static final Clients DEFAULT = new Clients(List.of());

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "has(self.host) || self.type == 'LoadBalancer'",
         fieldPath = ".host",
-        message = "spec.external has no host, and no load balancer that would give one; set the name that clients dial")
+        message = "spec.external needs a host unless its type is LoadBalancer; set the name that clients connect to")
 @ValidationRule(
         value = "!has(self.from) || size(self.from) == 0 || self.type == 'LoadBalancer'",
         fieldPath = ".from",
@@ -27,31 +27,30 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".externalTrafficPolicy",
         message = "spec.external" + ServiceRules.NO_OUTER_TRAFFIC)
 public record External(
-        @JsonPropertyDescription("How the Service is reached. ClusterIP is for a TCP proxy of your own.")
-        @Default("LoadBalancer")
+        @JsonPropertyDescription("The Service type. Use ClusterIP behind your own TCP proxy.") @Default("LoadBalancer")
         ServiceSettings.Type type,
 
-        @JsonPropertyDescription("The name or address that clients dial. It is announced to them, and added to the"
-                + " certificate. Absent: the address of the load balancer.")
+        @JsonPropertyDescription("The name or address that clients connect to. It is announced to them"
+                + " and added to the certificate. Defaults to the load balancer's address.")
         @Size(min = 1, max = 253)
         @Pattern(Syntax.HOST)
         @Nullable
         String host,
 
-        @JsonPropertyDescription("Annotations of the Service, such as those a load balancer reads.")
+        @JsonPropertyDescription("Annotations of the Service, for example for a load balancer.")
         @Default("{}")
         @Size(max = 32)
         Map<String, @Size(max = 1024) String> annotations,
 
-        @JsonPropertyDescription("Blocks of addresses that the load balancer admits. Empty: all.")
+        @JsonPropertyDescription("CIDR blocks that may connect, for type LoadBalancer only. If empty, all may.")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @Size(max = 32)
         @ValidationRule(
                 value = Syntax.CIDRS_RULE,
-                message = "spec.external.from has what is no block of addresses" + Syntax.EXCEPT_REMEDY)
+                message = "spec.external.from has an invalid CIDR block" + Syntax.EXCEPT_REMEDY)
         List<@Size(max = 49) String> from,
 
-        @JsonPropertyDescription("As in a Service: Local keeps the clients' addresses. Absent: Cluster.")
+        @JsonPropertyDescription("As in a Service. Local preserves client addresses. Defaults to Cluster.")
         ServiceSettings.@Nullable TrafficPolicy externalTrafficPolicy) {
 
     public External {

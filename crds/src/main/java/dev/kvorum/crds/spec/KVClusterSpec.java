@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "self.buckets.exists(b, b.name == 'default')",
         fieldPath = ".buckets",
-        message = "spec.buckets has no bucket named default, which RESP and the plain API use; add {name: default}")
+        message = "spec.buckets has no bucket named default, which RESP and /api/v1 use; add {name: default}")
 @ValidationRule(
         value = "self.buckets.all(b, !has(b.read) || type(b.read) != int || int(b.read) <= self.replication.factor"
                 + " || int(b.read) > 7)",
@@ -115,23 +115,24 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".restore",
         message = BackupRules.NO_STORE)
 public record KVClusterSpec(
-        @JsonPropertyDescription("Nodes in all zones together. In mode Auto only the size at creation.")
+        @JsonPropertyDescription("Total number of nodes; at least replication.factor and the number"
+                + " of zones. In autoscaling mode Auto, only the initial size.")
         @Required
         @Min(1)
         @Max(512)
         @SpecReplicas
         Integer replicas,
 
-        @JsonPropertyDescription("Where nodes run: zones, or pools within zones. Nodes are spread by weight.")
+        @JsonPropertyDescription("The zones, or node pools within zones, over which nodes are spread by weight.")
         @Required
         @Size(min = 1, max = 18)
         List<Zone> zones,
 
-        @JsonPropertyDescription("How many copies, and how many must answer.") @Default("{}")
+        @JsonPropertyDescription("How many replicas each key has, and how many must respond.") @Default("{}")
         Replication replication,
 
-        @JsonPropertyDescription("Slices of the key space, the unit of movement. A power of two."
-                + " From 8 on it can double, which is final.")
+        @JsonPropertyDescription("Number of shards, the units in which data moves between nodes. A"
+                + " power of two. From 8 up it can be doubled, which cannot be undone.")
         @Default("256")
         @Min(1)
         @Max(16384)
@@ -153,13 +154,13 @@ public record KVClusterSpec(
         @JsonPropertyDescription("CPU and memory of each node.") @Default("{}")
         Resources resources,
 
-        @JsonPropertyDescription("Whether and how the number of nodes follows the load.") @Default("{}")
+        @JsonPropertyDescription("Scales the number of nodes with the load.") @Default("{}")
         Autoscaling autoscaling,
 
-        @JsonPropertyDescription("How data moves when the ring changes.") @Default("{}")
+        @JsonPropertyDescription("How data is rebalanced when nodes are added or removed.") @Default("{}")
         Rebalance rebalance,
 
-        @JsonPropertyDescription("How long a node may be gone before it is replaced; 0 is never.")
+        @JsonPropertyDescription("How long a node may be down before it is replaced; 0 means never.")
         @Default("30m")
         @ValidationRule(
                 value = "type(self) == int ? self == 0 : self.matches('^(0|[1-9][0-9]{0,4}[smhd])$')",
@@ -168,15 +169,15 @@ public record KVClusterSpec(
                                 + " number with s, m, h or d, such as 30m, or 0 for never'")
         IntOrString replaceAfter,
 
-        @JsonPropertyDescription("MachineGone replaces a dead node only if no machine is left for its volume."
-                + " Unreachable needs no such proof. Absent: MachineGone.")
+        @JsonPropertyDescription("MachineGone (the default) replaces a dead node only if no"
+                + " host can reach its volume. Unreachable skips that check.")
         @Nullable
         ReplaceWhen replaceWhen,
 
-        @JsonPropertyDescription("How nodes are restarted for a change.") @Default("{}")
+        @JsonPropertyDescription("How rolling restarts proceed.") @Default("{}")
         Rolling rolling,
 
-        @JsonPropertyDescription("Named key spaces, each with its contract.")
+        @JsonPropertyDescription("Named key spaces, each with its own consistency settings. One must be named default.")
         @Default("[{\"name\":\"default\",\"mode\":\"quorum\",\"conflict\":\"siblings\",\"sloppy\":false}]")
         @Size(min = 1, max = 30)
         List<Bucket> buckets,
@@ -186,19 +187,20 @@ public record KVClusterSpec(
         @Size(max = 64)
         @ValidationRule(
                 value = "self.all(k, k.matches('^[a-z][A-Za-z0-9]{0,62}$'))",
-                messageExpression =
-                        "'spec.config has the key \"' + self.filter(k, !k.matches('^[a-z][A-Za-z0-9]{0,62}$'))[0]"
-                                + " + '\", which is no setting name; names are camelCase, such as requestTimeoutMs'")
+                messageExpression = "'spec.config has the key \"' + self.filter(k,"
+                        + " !k.matches('^[a-z][A-Za-z0-9]{0,62}$'))[0] + '\", which is not"
+                        + " a setting name; names are camelCase, such as requestTimeoutMs'")
         @ValidationRule(
                 value = "!" + KVClusterSpec.RESERVED + ".exists(k, k in self)",
                 messageExpression = "'spec.config sets ' + " + KVClusterSpec.RESERVED + ".filter(k, k in self)[0]"
                         + " + ', which the operator sets itself; remove it'")
         Map<String, IntOrString> config,
 
-        @JsonPropertyDescription("Who may reach the client doors.") @Default("{}")
+        @JsonPropertyDescription("Who may connect to the client ports.") @Default("{}")
         Clients clients,
 
-        @JsonPropertyDescription("TLS and logins at the doors. Absent: tls is Optional and anonymous is true.")
+        @JsonPropertyDescription(
+                "TLS and authentication for clients. If unset, TLS is optional and anonymous access is allowed.")
         @Nullable
         Security security,
 
@@ -208,26 +210,33 @@ public record KVClusterSpec(
         @JsonPropertyDescription("The Service that clients use.") @Default("{}")
         ServiceSettings service,
 
-        @JsonPropertyDescription("A Service for clients outside Kubernetes. Only for a closed cluster.") @Nullable
+        @JsonPropertyDescription("A Service for clients outside Kubernetes. Requires"
+                + " security.tls: Required and security.anonymous: false.")
+        @Nullable
         External external,
 
-        @JsonPropertyDescription("What else the pods of the nodes carry.") @Default("{}")
+        @JsonPropertyDescription("Additional settings for the nodes' pods.") @Default("{}")
         PodSettings pod,
 
-        @JsonPropertyDescription("The node image. Absent: the operator's default.") @Size(min = 1, max = 512) @Nullable
+        @JsonPropertyDescription("The node image. Defaults to the operator's node image.")
+        @Size(min = 1, max = 512)
+        @Nullable
         String image,
 
-        @JsonPropertyDescription("The operator changes nothing while this is true; status goes on.") @Default("false")
+        @JsonPropertyDescription("Stops the operator from changing anything. The status is still updated.")
+        @Default("false")
         Boolean paused,
 
-        @JsonPropertyDescription("No node runs while this is true; the volumes are kept. Absent: false.")
+        @JsonPropertyDescription("Stops all nodes, and keeps their volumes.")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         Boolean asleep,
 
         @JsonPropertyDescription("Where and when the cluster is backed up.") @Nullable
         Backup backup,
 
-        @JsonPropertyDescription("The backup to begin with. Read only when the cluster is founded.") @Nullable
+        @JsonPropertyDescription(
+                "The backup to bootstrap a new cluster from, for disaster recovery. Ignored afterwards.")
+        @Nullable
         Restore restore) {
 
     /** CEL for the number of failure domains: it counts the pools that come first by name in theirs. */

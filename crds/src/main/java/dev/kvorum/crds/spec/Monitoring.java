@@ -15,12 +15,12 @@ import java.util.Objects;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Monitoring(
-        @JsonPropertyDescription("Peers, as in a NetworkPolicy, that may reach the admin door besides the operator.")
+        @JsonPropertyDescription("NetworkPolicy peers that may connect to the admin port, besides the operator.")
         @Default("[]")
         @Size(max = 32)
         List<PolicyPeer> from,
 
-        @JsonPropertyDescription("Whether to make a ServiceMonitor for the Prometheus Operator.") @Default("false")
+        @JsonPropertyDescription("Creates a ServiceMonitor for the Prometheus Operator.") @Default("false")
         Boolean serviceMonitor) {
 
     static final Monitoring DEFAULT = new Monitoring(List.of(), false);

@@ -28,7 +28,7 @@ public record PodSettings(
         @JsonPropertyDescription("Tolerations of the pods.") @Default("[]") @Size(max = 32)
         List<Toleration> tolerations,
 
-        @JsonPropertyDescription("Affinity as in a pod, beside the operator's own spreading over hosts.")
+        @JsonPropertyDescription("Affinity as in a pod, in addition to the operator's own spreading over hosts.")
         @SchemaFrom(type = Affinity.class)
         @Nullable
         Map<String, Object> affinity,
@@ -41,13 +41,14 @@ public record PodSettings(
         @Nullable
         String priorityClassName,
 
-        @JsonPropertyDescription("Secrets with registry credentials, each by its name or, as in a pod, as {name: …}.")
+        @JsonPropertyDescription("Secrets with registry credentials, each as a name or as {name: …}.")
         @Default("[]")
         @Size(max = 16)
         @JsonDeserialize(contentUsing = NameOrReference.class)
         List<String> imagePullSecrets,
 
-        @JsonPropertyDescription("Labels added to the pods.")
+        @JsonPropertyDescription(
+                "Labels added to the pods. The prefixes kvorum.dev/ and app.kubernetes.io/ are reserved.")
         @Default("{}")
         @Size(max = 32)
         @ValidationRule(
@@ -101,14 +102,14 @@ public record PodSettings(
      */
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Variable(
-            @JsonPropertyDescription("Its name. `KVORUM_*`, `KV_NODE_KEYS` and `KV_NODE_STORE_*` are the operator's;"
-                    + " node settings go into config.")
+            @JsonPropertyDescription("The variable's name. `KVORUM_*`, `KV_NODE_KEYS` and"
+                    + " `KV_NODE_STORE_*` are reserved; put node settings in spec.config.")
             @Required
             @Size(min = 1, max = 253)
             @Pattern(NAME)
             String name,
 
-            @JsonPropertyDescription("Its value. Absent: empty.") @Size(max = 1024) @Nullable
+            @JsonPropertyDescription("The variable's value.") @Size(max = 1024) @Nullable
             String value) {
 
         static final String NAME = "^[-._a-zA-Z][-._a-zA-Z0-9]*$";
@@ -133,8 +134,8 @@ public record PodSettings(
     @ValidationRule(
             value = "!has(self.operator) || self.operator != 'Exists' || !has(self.value) || self.value == ''",
             fieldPath = ".value",
-            messageExpression = "'value is \"' + self.value + '\" with operator Exists, which looks at no value;"
-                    + " remove one of them'")
+            messageExpression =
+                    "'value is \"' + self.value + '\", but operator Exists takes no value; remove one of them'")
     @ValidationRule(
             value = "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')",
             fieldPath = ".key",
@@ -142,9 +143,9 @@ public record PodSettings(
     @ValidationRule(
             value = "!has(self.tolerationSeconds) || (has(self.effect) && self.effect == 'NoExecute')",
             fieldPath = ".tolerationSeconds",
-            message = "tolerationSeconds is for effect NoExecute alone; set that effect, or remove tolerationSeconds")
+            message = "tolerationSeconds requires effect NoExecute; set that effect, or remove tolerationSeconds")
     public record Toleration(
-            @JsonPropertyDescription("Taint key. Absent: every taint.") @Size(max = 316) @Nullable
+            @JsonPropertyDescription("Taint key. If unset, matches every taint.") @Size(max = 316) @Nullable
             String key,
 
             @JsonPropertyDescription("Equal or Exists.") @Size(max = 16) @Nullable
@@ -153,10 +154,10 @@ public record PodSettings(
             @JsonPropertyDescription("Taint value for Equal.") @Size(max = 63) @Nullable
             String value,
 
-            @JsonPropertyDescription("Taint effect. Absent: every effect.") @Size(max = 32) @Nullable
+            @JsonPropertyDescription("Taint effect. If unset, matches every effect.") @Size(max = 32) @Nullable
             String effect,
 
-            @JsonPropertyDescription("How long a NoExecute taint is tolerated. Absent: for ever.")
+            @JsonPropertyDescription("How long a NoExecute taint is tolerated. If unset, forever.")
             @Min(0)
             @Max(31_536_000)
             @Nullable

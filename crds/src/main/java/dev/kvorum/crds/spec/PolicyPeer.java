@@ -16,19 +16,19 @@ import org.jspecify.annotations.Nullable;
         value = "has(self.ipBlock) != (has(self.podSelector) || has(self.namespaceSelector))",
         message = "a peer in a from list needs either ipBlock, or podSelector and namespaceSelector (one or both)")
 public record PolicyPeer(
-        @JsonPropertyDescription("Pods by label. Absent: all pods of the namespaces.") @Nullable
+        @JsonPropertyDescription("Selects pods by label. Defaults to all pods.") @Nullable
         Labels podSelector,
 
-        @JsonPropertyDescription("Namespaces by label. Absent: the cluster's own namespace.") @Nullable
+        @JsonPropertyDescription("Selects namespaces by label. Defaults to the cluster's own namespace.") @Nullable
         Labels namespaceSelector,
 
-        @JsonPropertyDescription("A block of addresses.") @Nullable
+        @JsonPropertyDescription("Selects IP addresses.") @Nullable
         IpBlock ipBlock) {
 
     /** A label selector; no labels select everything. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Labels(
-            @JsonPropertyDescription("Labels that must all be there.")
+            @JsonPropertyDescription("Labels that must all match.")
             @Size(max = 16)
             @ValidationRule(
                     value = Syntax.LABELS_RULE,
@@ -43,7 +43,7 @@ public record PolicyPeer(
     /** A block of IP addresses in CIDR form, minus the smaller blocks listed in {@code except}. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record IpBlock(
-            @JsonPropertyDescription("Addresses, such as 10.0.0.0/8.")
+            @JsonPropertyDescription("A CIDR block, such as 10.0.0.0/8.")
             @Required
             @Size(max = 49)
             @ValidationRule(
@@ -51,11 +51,11 @@ public record PolicyPeer(
                     messageExpression = "'cidr is \"' + self + '\"" + Syntax.CIDR_REMEDY)
             String cidr,
 
-            @JsonPropertyDescription("Blocks within cidr that are left out.")
+            @JsonPropertyDescription("CIDR blocks to exclude.")
             @Size(max = 32)
             @ValidationRule(
                     value = Syntax.CIDRS_RULE,
-                    message = "except has what is no block of addresses" + Syntax.EXCEPT_REMEDY)
+                    message = "except has an invalid CIDR block" + Syntax.EXCEPT_REMEDY)
             List<@Size(max = 49) String> except) {
 
         public IpBlock {

@@ -17,14 +17,15 @@ import java.util.Objects;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Rebalance(
-        @JsonPropertyDescription("Manual: a plan waits until a person approves it, and homes do not move by load.")
+        @JsonPropertyDescription("With Manual, each plan waits for your approval, and the operator"
+                + " does not move a shard's coordinating replica (home) to balance load.")
         @Default("Auto")
         Approval approval,
 
         @JsonPropertyDescription("Shards that one node sends or receives at a time.") @Default("2") @Min(1) @Max(64)
         Integer maxConcurrentMovesPerNode,
 
-        @JsonPropertyDescription("Throttle of each node in bytes per second, such as 50Mi.")
+        @JsonPropertyDescription("Throughput limit of each node, in bytes per second, such as 50Mi.")
         @Default("128Mi")
         @ValidationRule(
                 value = "type(self) == int ? self >= 1 : self.matches('^[1-9][0-9]{0,9}(Ki|Mi|Gi)?$')",

@@ -31,24 +31,26 @@ import java.util.Objects;
                 "'spec.replication.write is ' + digit(int(self.write)) + ', more than spec.replication.factor '"
                         + " + digit(self.factor) + '; use one, quorum, all or a number up to the factor'")
 public record Replication(
-        @JsonPropertyDescription("N: copies of each shard. It is final once the cluster holds data.")
+        @JsonPropertyDescription("N, the number of replicas of each shard. Immutable once the cluster holds data.")
         @Default("3")
         @Min(1)
         @Max(7)
         Integer factor,
 
-        @JsonPropertyDescription("R: replicas a read waits for: one, quorum, all or an unquoted number.")
+        @JsonPropertyDescription(
+                "R, the replicas that a read waits for: one, quorum, all, or an unquoted number up to factor.")
         @Default("quorum")
         @ValidationRule(value = Level.RULE, messageExpression = "'spec.replication.read" + Level.REMEDY)
         IntOrString read,
 
-        @JsonPropertyDescription("W: replicas a write waits for: one, quorum, all or an unquoted number."
-                + " Lowering it is final for the existing buckets that use it.")
+        @JsonPropertyDescription("W, the replicas that a write waits for, written like read."
+                + " Lowering it cannot be undone for existing buckets that use it.")
         @Default("quorum")
         @ValidationRule(value = Level.RULE, messageExpression = "'spec.replication.write" + Level.REMEDY)
         IntOrString write,
 
-        @JsonPropertyDescription("What an acknowledged write has reached on W replicas: the disk or the OS.")
+        @JsonPropertyDescription("Whether W replicas have synced a write to disk,"
+                + " or only passed it to the OS, when it is acknowledged.")
         @Default("fsync")
         Durability durability) {
 

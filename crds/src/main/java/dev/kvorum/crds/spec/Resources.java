@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".requests",
         message = "spec.resources.requests.memory is above limits.memory; raise the limit or lower the request")
 public record Resources(
-        @JsonPropertyDescription("What the scheduler sets aside.") @Default("{}")
+        @JsonPropertyDescription("Resource requests, as in a pod.") @Default("{}")
         Amounts requests,
 
-        @JsonPropertyDescription("What the container may not exceed.") @Default("{}")
+        @JsonPropertyDescription("Resource limits, as in a pod.") @Default("{}")
         Amounts limits) {
 
     static final Resources DEFAULT = new Resources(Amounts.NONE, Amounts.NONE);
@@ -39,17 +39,17 @@ public record Resources(
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Amounts(
-            @JsonPropertyDescription("Cores as in a pod, such as 2, 0.5 or 500m.")
+            @JsonPropertyDescription("CPU cores, such as 2, 0.5 or 500m.")
             @JsonDeserialize(using = AnyAmount.class)
             @Nullable
             IntOrString cpu,
 
-            @JsonPropertyDescription("Bytes as in a pod, such as 1Gi, 1.5Gi or 1500M.")
+            @JsonPropertyDescription("Memory, such as 1Gi, 1.5Gi or 1500M.")
             @ValidationRule(
                     value = "type(self) == int ? self >= 1"
                             + " : isQuantity(self) && !quantity(self).isLessThan(quantity('1'))",
                     messageExpression =
-                            Amounts.GIVEN + " + ' is no amount of memory; use bytes with a unit, such as 1Gi'")
+                            Amounts.GIVEN + " + ' is not an amount of memory; use bytes with a unit, such as 1Gi'")
             @Nullable
             IntOrString memory) {
 

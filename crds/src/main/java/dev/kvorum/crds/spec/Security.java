@@ -16,27 +16,29 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Security(
-        @JsonPropertyDescription("Required refuses plain clients. Optional serves TLS and plain on one port.") @Required
+        @JsonPropertyDescription(
+                "Required rejects plaintext clients. Optional accepts both TLS and plaintext on the same port.")
+        @Required
         Tls tls,
 
         @JsonPropertyDescription("Whether clients without credentials may read and write everything.") @Required
         Boolean anonymous,
 
-        @JsonPropertyDescription("Secret with the doors' tls.crt, tls.key and, if any, ca.crt. The certificate must"
-                + " name `CLUSTER-kv.NAMESPACE.svc` and `*.CLUSTER-nodes.NAMESPACE.svc`. Absent: the operator signs"
-                + " one.")
+        @JsonPropertyDescription("Secret with the server's tls.crt, tls.key and optional ca.crt."
+                + " The certificate must name `CLUSTER-kv.NAMESPACE.svc` and"
+                + " `*.CLUSTER-nodes.NAMESPACE.svc`. If unset, the operator issues one.")
         @Size(min = 1, max = 253)
         @Pattern(Syntax.SUBDOMAIN)
         @Nullable
         String certificateSecret,
 
-        @JsonPropertyDescription("Secret whose ca.crt verifies client certificates. Absent: none are accepted.")
+        @JsonPropertyDescription("Secret whose ca.crt verifies client certificates. If unset, none are accepted.")
         @Size(min = 1, max = 253)
         @Pattern(Syntax.SUBDOMAIN)
         @Nullable
         String clientCaSecret,
 
-        @JsonPropertyDescription("Other namespaces whose KVUsers may name this cluster.") @Size(max = 256)
+        @JsonPropertyDescription("Other namespaces whose KVUsers may use this cluster.") @Size(max = 256)
         List<UserNamespace> userNamespaces) {
 
     private static final Security OPEN = new Security(Tls.OPTIONAL, true, null, null, List.of());
@@ -66,7 +68,7 @@ public record Security(
             @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
             String name,
 
-            @JsonPropertyDescription("The buckets on which its users may have rights.")
+            @JsonPropertyDescription("The buckets on which its users may have permissions.")
             @Required
             @Size(min = 1, max = 30)
             List<@Size(min = 1, max = 64) String> buckets) {

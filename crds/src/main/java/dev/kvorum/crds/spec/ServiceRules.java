@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** The part of {@link SpecRules} that judges {@code spec.service} and {@code spec.external}. */
 final class ServiceRules {
 
-    static final String EXTERNAL_BUT_OPEN = "spec.external is set, but the cluster is not closed; set"
-            + " spec.security.tls to Required and spec.security.anonymous to false, or remove spec.external";
+    static final String EXTERNAL_BUT_OPEN = "spec.external requires TLS and authentication; set spec.security.tls to"
+            + " Required and spec.security.anonymous to false, or remove spec.external";
 
     static final String NO_OUTER_TRAFFIC =
             ".externalTrafficPolicy is set, but a Service of type ClusterIP has none; remove it, or change the type";
@@ -39,9 +39,7 @@ final class ServiceRules {
         unless(
                 from.isEmpty() || type == ServiceSettings.Type.LOAD_BALANCER,
                 path + ".from is set, but only a load balancer checks sources; change " + path + ".type");
-        unless(
-                from.stream().allMatch(Syntax::isCidr),
-                path + ".from has what is no block of addresses" + Syntax.EXCEPT_REMEDY);
+        unless(from.stream().allMatch(Syntax::isCidr), path + ".from has an invalid CIDR block" + Syntax.EXCEPT_REMEDY);
     }
 
     private void judgeNodePorts(ServiceSettings.Type type, ServiceSettings.NodePorts ports) {
@@ -64,7 +62,7 @@ final class ServiceRules {
         unless(
                 host == null ? external.type() == ServiceSettings.Type.LOAD_BALANCER : External.isHost(host),
                 "spec.external.host is " + Objects.requireNonNullElse(host, "absent")
-                        + "; use the name or address that clients dial, without a port");
+                        + "; use the name or address that clients connect to, without a port");
         judgeSources("spec.external", external.type(), external.from(), external.externalTrafficPolicy());
     }
 

@@ -28,29 +28,29 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".externalTrafficPolicy",
         message = "spec.service" + ServiceRules.NO_OUTER_TRAFFIC)
 public record ServiceSettings(
-        @JsonPropertyDescription("How the Service is reached.") @Default("ClusterIP")
+        @JsonPropertyDescription("The Service type.") @Default("ClusterIP")
         Type type,
 
-        @JsonPropertyDescription("Annotations of the Service, such as those a load balancer reads.")
+        @JsonPropertyDescription("Annotations of the Service, for example for a load balancer.")
         @Default("{}")
         @Size(max = 32)
         Map<String, @Size(max = 1024) String> annotations,
 
-        @JsonPropertyDescription("Fixed node ports. Kubernetes chooses those that are absent.") @Nullable
+        @JsonPropertyDescription("Fixed node ports. Kubernetes chooses those that are unset.") @Nullable
         NodePorts nodePorts,
 
-        @JsonPropertyDescription("Blocks of addresses that the load balancer admits. Empty: all.")
+        @JsonPropertyDescription("CIDR blocks that may connect, for type LoadBalancer only. If empty, all may.")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @Size(max = 32)
         @ValidationRule(
                 value = Syntax.CIDRS_RULE,
-                message = "spec.service.from has what is no block of addresses" + Syntax.EXCEPT_REMEDY)
+                message = "spec.service.from has an invalid CIDR block" + Syntax.EXCEPT_REMEDY)
         List<@Size(max = 49) String> from,
 
-        @JsonPropertyDescription("As in a Service: Local keeps the clients' addresses. Absent: Cluster.") @Nullable
+        @JsonPropertyDescription("As in a Service. Local preserves client addresses. Defaults to Cluster.") @Nullable
         TrafficPolicy externalTrafficPolicy,
 
-        @JsonPropertyDescription("As in a Service, for all Services of the cluster. Absent: SingleStack.") @Nullable
+        @JsonPropertyDescription("As in a Service, for all Services of the cluster. Defaults to SingleStack.") @Nullable
         FamilyPolicy ipFamilyPolicy) {
 
     static final ServiceSettings DEFAULT = new ServiceSettings(Type.CLUSTER_IP, Map.of());

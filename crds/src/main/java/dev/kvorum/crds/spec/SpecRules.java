@@ -68,10 +68,10 @@ public final class SpecRules {
         unless(isDistinct(zones), "spec.zones names a zone twice; give every zone a name of its own");
         unless(
                 zones.stream().allMatch(zone -> zone.matches(Syntax.NAME)),
-                "spec.zones has a name that is no label; use lower-case letters, digits and \"-\"");
+                "spec.zones has an invalid name; use lower-case letters, digits and \"-\"");
         unless(
                 spec.zones().stream().allMatch(zone -> areLabels(zone.nodeSelector())),
-                "spec.zones has a nodeSelector with what is no label; use letters, digits, \"-\", \"_\" and \".\"");
+                "spec.zones has a nodeSelector with an invalid label; use letters, digits, \"-\", \"_\" and \".\"");
         unless(
                 spec.shards() >= 1 && Integer.bitCount(spec.shards()) == 1,
                 "spec.shards is " + spec.shards() + ", not a power of two; use 256");
@@ -245,7 +245,7 @@ public final class SpecRules {
         unless(
                 spec.config().keySet().stream().allMatch(key -> key.matches("[a-z][A-Za-z0-9]{0,62}"))
                         && spec.config().keySet().stream().noneMatch(SpecRules::isReserved),
-                "spec.config has a key that is no node setting, or one that the operator sets itself; remove it");
+                "spec.config has a key that is not a node setting, or that the operator sets itself; remove it");
         unless(
                 Stream.concat(spec.clients().from().stream(), spec.monitoring().from().stream())
                         .allMatch(peer -> (peer.ipBlock() != null)
@@ -287,7 +287,7 @@ public final class SpecRules {
                         && pod.labels().keySet().stream()
                                 .noneMatch(
                                         key -> key.startsWith("kvorum.dev/") || key.startsWith("app.kubernetes.io/")),
-                "spec.pod.labels has what is no label, or one of the operator's own; change or remove it");
+                "spec.pod.labels has a label that is invalid or reserved for the operator; change or remove it");
         pod.tolerations().forEach(this::judgeToleration);
         List<String> variables =
                 pod.env().stream().map(PodSettings.Variable::name).toList();
@@ -296,8 +296,8 @@ public final class SpecRules {
                 name != null
                         && name.matches(PodSettings.Variable.NAME)
                         && !name.matches("KVORUM_.*|KV_NODE_KEYS|KV_NODE_STORE_.*"),
-                "spec.pod.env has " + name + ", which is no valid name or is the operator's; remove it, and put node"
-                        + " settings into spec.config"));
+                "spec.pod.env has " + name + ", which is invalid or reserved for the operator;"
+                        + " remove it, and put node settings into spec.config"));
     }
 
     private void judgeToleration(PodSettings.Toleration toleration) {

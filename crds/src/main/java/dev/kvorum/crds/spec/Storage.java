@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
                 + " at least spec.storage.size ' + self.size")
 public record Storage(
         @JsonPropertyDescription(
-                "Size of each volume, such as 10Gi, 1.5Ti or 2G. Volumes grow to it, and growth is final.")
+                "Size of each volume; at least 512Mi. Raising it expands the volumes, which cannot be undone.")
         @Default("10Gi")
         @Size(max = 16)
         @ValidationRule(
@@ -48,7 +48,7 @@ public record Storage(
                         + SMALLEST + "'")
         String size,
 
-        @JsonPropertyDescription("Storage class of the volumes. Absent: the default class.")
+        @JsonPropertyDescription("Storage class of the volumes. Immutable. If unset, the default class.")
         @Size(min = 1, max = 253)
         @ValidationRule(
                 value = Syntax.SUBDOMAIN_RULE,
@@ -56,14 +56,14 @@ public record Storage(
         @Nullable
         String storageClassName,
 
-        @JsonPropertyDescription("What becomes of the volumes when the KVCluster is deleted.") @Default("Retain")
+        @JsonPropertyDescription("What happens to the PVCs when the KVCluster is deleted.") @Default("Retain")
         Policy whenDeleted,
 
-        @JsonPropertyDescription("What becomes of the volume of a node that left for good.") @Default("Retain")
+        @JsonPropertyDescription("What happens to the PVC of a node that is removed by scaling down.")
+        @Default("Retain")
         Policy whenScaled,
 
-        @JsonPropertyDescription("Lets volumes grow as they fill. Absent: they grow only when size is raised.")
-        @Nullable
+        @JsonPropertyDescription("Expands volumes automatically as they fill up.") @Nullable
         AutoGrow autoGrow) {
 
     static final String SIZE = "^([0-9]{1,7}([.][0-9]{1,6})?([KMGT]i|[kMGT])|[0-9]{1,15})$";
@@ -86,16 +86,19 @@ public record Storage(
     /** When and how far volumes grow by themselves. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record AutoGrow(
-            @JsonPropertyDescription("When one volume is fuller than this, all of its pool grow. Growth is final.")
+            @JsonPropertyDescription("When one volume is fuller than this percentage, all"
+                    + " volumes of its pool are expanded, which cannot be undone.")
             @Default("70")
             @Min(1)
             @Max(95)
             Integer atPercent,
 
-            @JsonPropertyDescription("By how much of their size they grow.") @Default("50") @Min(1) @Max(400)
+            @JsonPropertyDescription("The percentage by which they are expanded.") @Default("50") @Min(1) @Max(400)
             Integer byPercent,
 
-            @JsonPropertyDescription("No volume grows beyond this size by itself.") @Required @Size(max = 16)
+            @JsonPropertyDescription("The limit of automatic expansion; at least storage.size.")
+            @Required
+            @Size(max = 16)
             String maxSize) {
 
         public AutoGrow {

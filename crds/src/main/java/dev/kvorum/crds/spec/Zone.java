@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
         message = "spec.zones[].storage.storageClassName changes, but a volume keeps its class; restore it, or add a"
                 + " pool with another name")
 public record Zone(
-        @JsonPropertyDescription("The pool's name. Without inZone, also the name of its zone.")
+        @JsonPropertyDescription("The pool's name and, without inZone, its zone."
+                + " Together with the cluster's name, at most 51 characters.")
         @Required
         @Size(min = 1, max = 40)
         @ValidationRule(
@@ -40,14 +41,14 @@ public record Zone(
                         "'spec.zones has a zone named \"' + self + '\"; use lower-case letters," + " digits and \"-\"'")
         String name,
 
-        @JsonPropertyDescription("Share of its zone's nodes. The largest weight in a zone is the zone's share of all"
-                + " nodes. Absent: 1.")
+        @JsonPropertyDescription("The pool's share of its zone's nodes. The largest weight in"
+                + " a zone is that zone's share of all nodes. Defaults to 1.")
         @Min(1)
         @Max(100)
         Integer weight,
 
-        @JsonPropertyDescription(
-                "Labels of the Kubernetes nodes to use instead of the zone label. {} is a logical zone: any" + " node.")
+        @JsonPropertyDescription("Selects Kubernetes nodes instead of the zone label."
+                + " {} makes a logical zone that may use any of them.")
         @Size(max = 16)
         @ValidationRule(
                 value = Syntax.LABELS_RULE,
@@ -56,23 +57,24 @@ public record Zone(
         @Nullable
         Map<String, @Size(max = 63) String> nodeSelector,
 
-        @JsonPropertyDescription("The pool's zone, by default also the value of topology.kubernetes.io/zone. It cannot"
-                + " change. Absent: the pool's name.")
+        @JsonPropertyDescription("The pool's zone, by default also matched against"
+                + " topology.kubernetes.io/zone. Immutable. Defaults to the pool's name.")
         @Size(min = 1, max = 40)
         @Pattern(Syntax.NAME)
         @Nullable
         String inZone,
 
-        @JsonPropertyDescription("Shards of each node, relative to the other nodes. Absent: 1.")
+        @JsonPropertyDescription("How many shards each node holds, relative to other nodes."
+                + " Defaults to 1. Must be equal in all pools in autoscaling mode Auto.")
         @Min(1)
         @Max(100)
         @Nullable
         Integer nodeWeight,
 
-        @JsonPropertyDescription("CPU and memory of each node, instead of the whole of spec.resources.") @Nullable
+        @JsonPropertyDescription("Replaces the whole of spec.resources for this pool, with the same fields.") @Nullable
         Resources resources,
 
-        @JsonPropertyDescription("The volume of each node, where it differs from spec.storage.") @Nullable
+        @JsonPropertyDescription("Overrides spec.storage for this pool.") @Nullable
         Volume storage) {
 
     public Zone {
@@ -108,7 +110,7 @@ public record Zone(
     /** The volumes of a pool. What is absent is as in {@code spec.storage}. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Volume(
-            @JsonPropertyDescription("Size of each volume. Growth is final. Absent: spec.storage.size.")
+            @JsonPropertyDescription("Size of each volume. Raising it cannot be undone.")
             @Size(max = 16)
             @ValidationRule(
                     value = Storage.SIZE_RULE,
@@ -117,7 +119,7 @@ public record Zone(
             @Nullable
             String size,
 
-            @JsonPropertyDescription("Storage class. It cannot change. Absent: spec.storage.storageClassName.")
+            @JsonPropertyDescription("Storage class of the volumes. Immutable.")
             @Size(min = 1, max = 253)
             @Pattern(Syntax.SUBDOMAIN)
             @Nullable

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AutoscalerStatus(
-        @JsonPropertyDescription("The size it wants.") @Nullable
+        @JsonPropertyDescription("The desired number of nodes.") @Nullable
         Integer targetReplicas,
 
-        @JsonPropertyDescription("Why, with the load at the time of the decision.") @Size(max = 256) @Nullable
+        @JsonPropertyDescription("The reason, with the load at the time of the decision.") @Size(max = 256) @Nullable
         String reason,
 
-        @JsonPropertyDescription("Since when.") @Size(max = 40) @Nullable
+        @JsonPropertyDescription("When it was decided.") @Size(max = 40) @Nullable
         String since) {}

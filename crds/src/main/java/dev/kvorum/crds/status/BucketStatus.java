@@ -12,24 +12,25 @@ public record BucketStatus(
         @JsonPropertyDescription("The bucket's name.") @Required @Size(max = 63)
         String name,
 
-        @JsonPropertyDescription("Names it in kvorum.dev/delete-buckets. Absent while the nodes are too old.")
+        @JsonPropertyDescription(
+                "The ID for the annotation kvorum.dev/delete-buckets. Unset while the nodes are too old.")
         @Size(max = 72)
         @Nullable
         String id,
 
-        @JsonPropertyDescription("False if it has left the spec. It then keeps its data until it is deleted.")
+        @JsonPropertyDescription("False if it was removed from the spec. It keeps its data until it is deleted.")
         boolean listed,
 
-        @JsonPropertyDescription("Its mode, which is final.") @Required @Size(max = 16)
+        @JsonPropertyDescription("The bucket's mode.") @Required @Size(max = 16)
         String mode,
 
-        @JsonPropertyDescription("Its conflict rule, which is final.") @Required @Size(max = 16)
+        @JsonPropertyDescription("The bucket's conflict rule.") @Required @Size(max = 16)
         String conflict,
 
-        @JsonPropertyDescription("Whether its keys share one slot, which is final.") @Required
+        @JsonPropertyDescription("Whether its keys share one slot.") @Required
         boolean oneSlot,
 
-        @JsonPropertyDescription("The spec cannot go below this.") @Required
+        @JsonPropertyDescription("The current limit, which the spec cannot lower.") @Required
         int maxPairBytes) {
 
     public static final int MAX_LISTED = 128;

@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Condition(
-        @JsonPropertyDescription("What the statement is about.") @Required @Size(min = 1, max = 64)
+        @JsonPropertyDescription("The name of the condition.") @Required @Size(min = 1, max = 64)
         String type,
 
         @JsonPropertyDescription("True, False or Unknown.") @Required @Size(max = 8)
         String status,
 
-        @JsonPropertyDescription("Generation of the spec that was judged.") @Nullable
+        @JsonPropertyDescription("The generation of the spec that was evaluated.") @Nullable
         Long observedGeneration,
 
         @JsonPropertyDescription("When the status last changed.") @Required @Size(max = 40)
         String lastTransitionTime,
 
-        @JsonPropertyDescription("Why, as one word from a closed list.") @Required @Size(min = 1, max = 64)
+        @JsonPropertyDescription("The cause, as one word for programs.") @Required @Size(min = 1, max = 64)
         String reason,
 
-        @JsonPropertyDescription("Why, for people, with what to do next.") @Required @Size(max = 1024)
+        @JsonPropertyDescription("The details, and what to do next.") @Required @Size(max = 1024)
         String message) {}

@@ -15,17 +15,17 @@ public record Endpoints(
         String resp,
 
         @JsonPropertyDescription(
-                "RESP address at which the cluster looks like one node. Absent while no pod offers it.")
+                "RESP address at which the cluster looks like a single Redis. Unset while no pod offers it.")
         @Size(max = 256)
         @Nullable
         String single,
 
-        @JsonPropertyDescription("HTTP address for clients outside Kubernetes. Absent until it can be used.")
+        @JsonPropertyDescription("HTTP address for clients outside Kubernetes, once it is usable.")
         @Size(max = 300)
         @Nullable
         String externalHttp,
 
-        @JsonPropertyDescription("RESP address for clients outside Kubernetes. Absent until it can be used.")
+        @JsonPropertyDescription("RESP address for clients outside Kubernetes, once it is usable.")
         @Size(max = 300)
         @Nullable
         String externalResp) {

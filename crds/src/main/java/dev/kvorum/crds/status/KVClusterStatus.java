@@ -23,25 +23,27 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record KVClusterStatus(
-        @JsonPropertyDescription("Generation of the spec that this status answers.") @Nullable
+        @JsonPropertyDescription("The generation of the spec that this status describes.") @Nullable
         Long observedGeneration,
 
-        @JsonPropertyDescription("One word for people; conditions are the contract.") @Size(max = 32) @Nullable
+        @JsonPropertyDescription("A one-word summary. Programs should read conditions instead.")
+        @Size(max = 32)
+        @Nullable
         String phase,
 
-        @JsonPropertyDescription("Identity of the data, kept for good.") @Size(max = 64) @Nullable
+        @JsonPropertyDescription("The permanent ID of the cluster's data.") @Size(max = 64) @Nullable
         String clusterId,
 
-        @JsonPropertyDescription("Nodes asked for in all StatefulSets.") @StatusReplicas @Nullable
+        @JsonPropertyDescription("Desired number of nodes in all StatefulSets.") @StatusReplicas @Nullable
         Integer replicas,
 
-        @JsonPropertyDescription("Nodes that serve.") @Nullable
+        @JsonPropertyDescription("Number of ready nodes.") @Nullable
         Integer readyReplicas,
 
-        @JsonPropertyDescription("Nodes that serve, of all.") @Size(max = 16) @Nullable
+        @JsonPropertyDescription("Ready nodes out of all nodes.") @Size(max = 16) @Nullable
         String nodes,
 
-        @JsonPropertyDescription("Zones that hold nodes.") @Nullable
+        @JsonPropertyDescription("Number of zones that have nodes.") @Nullable
         Integer zones,
 
         @JsonPropertyDescription("Version that the nodes report; a range while they differ.") @Size(max = 64) @Nullable
@@ -53,30 +55,30 @@ public record KVClusterStatus(
         @Nullable
         String selector,
 
-        @JsonPropertyDescription("The ring as its nodes hold it.") @Nullable
+        @JsonPropertyDescription("The ring, which assigns shards to nodes.") @Nullable
         RingStatus ring,
 
-        @JsonPropertyDescription("Nodes that copy their shards from other replicas; absent while none does.")
+        @JsonPropertyDescription("Nodes that are copying their shards from other replicas.")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @Size(max = RebuildStatus.MOST_LISTED)
         List<RebuildStatus> rebuilds,
 
-        @JsonPropertyDescription("What the autoscaler last decided.") @Nullable
+        @JsonPropertyDescription("The autoscaler's last decision.") @Nullable
         AutoscalerStatus autoscaler,
 
         @JsonPropertyDescription("Where clients connect inside the Kubernetes cluster.") @Nullable
         Endpoints endpoints,
 
-        @JsonPropertyDescription("The contract of this status.") @Size(max = 16)
+        @JsonPropertyDescription("The state of the cluster, as standard Kubernetes conditions.") @Size(max = 16)
         List<Condition> conditions,
 
-        @JsonPropertyDescription("The last 20 decisions, oldest first.") @Size(max = 20)
+        @JsonPropertyDescription("The last 20 actions and condition changes, oldest first.") @Size(max = 20)
         List<@Size(max = 256) String> journal,
 
-        @JsonPropertyDescription("Backups and rehearsals; absent without spec.backup.") @Nullable
+        @JsonPropertyDescription("Backups and rehearsals, if spec.backup is set.") @Nullable
         BackupStatus backup,
 
-        @JsonPropertyDescription("The buckets that the nodes hold, including those that have left the spec.")
+        @JsonPropertyDescription("The existing buckets, including those removed from the spec.")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @Size(max = BucketStatus.MAX_LISTED)
         List<BucketStatus> buckets) {

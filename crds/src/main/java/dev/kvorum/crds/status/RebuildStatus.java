@@ -12,14 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RebuildStatus(
-        @JsonPropertyDescription("The node that copies.") @Required @Size(max = 63)
+        @JsonPropertyDescription("The node being rebuilt.") @Required @Size(max = 63)
         String node,
 
-        @JsonPropertyDescription("Shards that the node has copied.")
-        int shardsDone,
+        @JsonPropertyDescription("Shards copied so far.") int shardsDone,
 
-        @JsonPropertyDescription("Shards that the node has yet to copy.")
-        int shardsLeft,
+        @JsonPropertyDescription("Shards still to copy.") int shardsLeft,
 
         @JsonPropertyDescription("Keys received; one that comes from two replicas counts twice.")
         long keys,
@@ -27,9 +25,10 @@ public record RebuildStatus(
         @JsonPropertyDescription("Bytes of the keys and values received.")
         long bytes,
 
-        @JsonPropertyDescription("Average rate so far.") long bytesPerSecond,
+        @JsonPropertyDescription("Average throughput so far.")
+        long bytesPerSecond,
 
-        @JsonPropertyDescription("Estimated time left; absent until the first shard is done.") @Nullable
+        @JsonPropertyDescription("Estimated seconds remaining, once the first shard is done.") @Nullable
         Long secondsLeft) {
 
     /** The most nodes whose copy progress is listed in {@code status.rebuilds} of a KVCluster. */

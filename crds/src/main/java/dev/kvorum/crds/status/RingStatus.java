@@ -24,25 +24,25 @@ public record RingStatus(
         @JsonPropertyDescription("Hash of the ring's table.") @Size(max = 64) @Nullable
         String hash,
 
-        @JsonPropertyDescription("Shards of the ring.") @Nullable
+        @JsonPropertyDescription("Number of shards.") @Nullable
         Integer shards,
 
         @JsonPropertyDescription("Nodes of the ring in each zone.") @Size(max = 64)
         List<ZoneNodes> zones,
 
-        @JsonPropertyDescription("Shards that still change nodes.") @Nullable
+        @JsonPropertyDescription("Shard moves remaining.") @Nullable
         Integer movesRemaining,
 
         @JsonPropertyDescription("Bytes still to copy.") @Nullable
         Long bytesRemaining,
 
-        @JsonPropertyDescription("Estimated seconds to the end of the change.") @Nullable
+        @JsonPropertyDescription("Estimated seconds until rebalancing ends.") @Nullable
         Long etaSeconds,
 
-        @JsonPropertyDescription("Nodes that vote in the authority.") @Size(max = 9)
+        @JsonPropertyDescription("The voting nodes of the metadata Raft group (authority).") @Size(max = 9)
         List<@Size(max = 63) String> voters,
 
-        @JsonPropertyDescription("The node that leads the authority, or led it last.") @Size(max = 63) @Nullable
+        @JsonPropertyDescription("The current or last known metadata leader.") @Size(max = 63) @Nullable
         String leader) {
 
     public RingStatus {

@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
 public record KVUserSpec(
         @JsonPropertyDescription("The user's KVCluster.")
         @Required
-        @ValidationRule(value = "self == oldSelf", message = "spec.cluster cannot change; make another KVUser")
+        @ValidationRule(value = "self == oldSelf", message = "spec.cluster cannot change; create another KVUser")
         Cluster cluster,
 
-        @JsonPropertyDescription("The bucket of requests that name none: RESP and /api/v1.")
+        @JsonPropertyDescription("The bucket for requests that name none, as in RESP and /api/v1.")
         @Required
         @Size(min = 1, max = 63)
         @Pattern(NAME)
         String defaultBucket,
 
-        @JsonPropertyDescription("All that the user may do with keys. Absent: read and write on defaultBucket.")
+        @JsonPropertyDescription("The user's permissions on keys. Defaults to read and write on defaultBucket.")
         @Size(max = 32)
         @Nullable
         List<Right> rights,
@@ -38,17 +38,17 @@ public record KVUserSpec(
         @Default("None")
         Admin admin,
 
-        @JsonPropertyDescription("Requests that each node takes from the user in a second. Absent: no limit.")
+        @JsonPropertyDescription("Rate limit for the user on each node. If unset, unlimited.")
         @Min(1)
         @Max(10_000_000)
         @Nullable
         Integer requestsPerSecondPerNode,
 
-        @JsonPropertyDescription("Where the password comes from, and how it is replaced.") @Default("{}")
+        @JsonPropertyDescription("Where the password comes from, and how it is rotated.") @Default("{}")
         Password password,
 
-        @JsonPropertyDescription("A URI or DNS name. A client certificate with this name logs in as the user, if the"
-                + " cluster's clientCaSecret verifies it.")
+        @JsonPropertyDescription("A URI or DNS name. A client certificate with this name authenticates"
+                + " as the user, if the cluster's clientCaSecret verifies it.")
         @Size(min = 1, max = 253)
         @Pattern("^[!-~]+$")
         @Nullable
@@ -70,10 +70,10 @@ public record KVUserSpec(
     /** Names a KVCluster. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Cluster(
-            @JsonPropertyDescription("Its name.") @Required @Size(min = 1, max = 63) @Pattern(NAME)
+            @JsonPropertyDescription("The KVCluster's name.") @Required @Size(min = 1, max = 63) @Pattern(NAME)
             String name,
 
-            @JsonPropertyDescription("Its namespace. Absent: that of the KVUser.")
+            @JsonPropertyDescription("The KVCluster's namespace. Defaults to that of the KVUser.")
             @Size(min = 1, max = 63)
             @Pattern(NAME)
             @Nullable
@@ -85,9 +85,7 @@ public record KVUserSpec(
             @JsonPropertyDescription("A bucket of the cluster.") @Required @Size(min = 1, max = 63) @Pattern(NAME)
             String bucket,
 
-            @JsonPropertyDescription("Only keys that begin with this text. Absent: all keys.")
-            @Size(max = 256)
-            @Nullable
+            @JsonPropertyDescription("Limits the permission to keys with this prefix.") @Size(max = 256) @Nullable
             String prefix,
 
             @JsonPropertyDescription("read, write or both. A write that reveals a value, such as INCR, needs both.")
@@ -121,18 +119,19 @@ public record KVUserSpec(
     /** The source of a password, and how long it outlives its replacement. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Password(
-            @JsonPropertyDescription("Secret in the KVUser's namespace with the key password. Absent: it is generated.")
+            @JsonPropertyDescription(
+                    "Secret in the KVUser's namespace with the key password. If unset, a password is generated.")
             @Size(min = 1, max = 253)
             @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
             @Nullable
             String secretName,
 
-            @JsonPropertyDescription("How long the former password counts once the binding shows a new one.")
+            @JsonPropertyDescription("How long the old password stays valid after the user's Secret shows a new one.")
             @Default(OVERLAP)
             @Size(min = 2, max = 16)
             @ValidationRule(
                     value = "self.matches('^([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$')",
-                    message = "spec.password.overlap must be a time such as 24h, 1h30m or 0s, with at most 999h")
+                    message = "spec.password.overlap must be a duration such as 24h, 1h30m or 0s, with at most 999h")
             String overlap) {
 
         private static final String OVERLAP = "24h";

@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** What the operator reports about a user. {@code binding} is where Service Binding looks for the Secret. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record KVUserStatus(
-        @JsonPropertyDescription("Generation of the spec that this status answers.") @Nullable
+        @JsonPropertyDescription("The generation of the spec that this status describes.") @Nullable
         Long observedGeneration,
 
-        @JsonPropertyDescription("The Secret with all that a client needs; absent until it is written.") @Nullable
+        @JsonPropertyDescription("The Secret with the address and credentials for clients, once it is written.")
+        @Nullable
         Binding binding,
 
         @JsonPropertyDescription("The condition Ready.") @Size(max = 4)
@@ -27,6 +28,6 @@ public record KVUserStatus(
 
     /** Names a Secret in the namespace of the KVUser. */
     public record Binding(
-            @JsonPropertyDescription("Its name.") @Required @Size(max = 253)
+            @JsonPropertyDescription("The Secret's name.") @Required @Size(max = 253)
             String name) {}
 }

@@ -61,7 +61,7 @@ class MistakesTest {
 
     private static void check(Ground ground, Row row) {
         switch (row.outcome) {
-            case "final" -> assertThat(String.valueOf(FIELDS.get(row.field))).contains("is final");
+            case "final" -> assertThat(String.valueOf(FIELDS.get(row.field))).contains("cannot be undone");
             case "refused" ->
                 assertThat(SCHEMA.findParents("rule"))
                         .filteredOn(rule -> rule.path("rule").asText().contains("oldSelf"))
