@@ -119,7 +119,7 @@ class OperatorE2E {
         Awaitility.await().atMost(REPAIR_LIMIT).until(ground::operator, now -> !now.isEmpty() && !now.equals(leader));
         Duration took = Duration.ofNanos(System.nanoTime() - askedNs);
         System.out.println("another operator led " + took.toMillis() + " ms after the leader was asked to stop");
-        assertThat(log.toItsEnd()).contains("gave the Lease " + OPERATORS + "/kvorum-operator back");
+        assertThat(log.toItsEnd()).contains("released the Lease " + OPERATORS + "/kvorum-operator");
     }
 
     @Test

@@ -62,7 +62,7 @@ class ReplaceE2E {
 
     @Test
     void aCordonedHostCausesNoDeletion() throws Exception {
-        assertVolumesOutlast("cordoned", "its machine is not proven gone", hosts -> {
+        assertVolumesOutlast("cordoned", "its host is not proven gone", hosts -> {
             hosts.cordon(cluster.seen().hostOf(POD));
             ground.kubectl("delete", "pod", POD, "--wait=false").mustSucceed();
         });

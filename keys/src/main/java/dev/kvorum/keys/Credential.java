@@ -23,7 +23,8 @@ public record Credential(PrivateKey key, List<X509Certificate> chain) {
                                 .map(fit -> new Credential(fit, ordered(leaf, all)))
                                 .stream())
                 .findFirst()
-                .orElseThrow(() -> new InvalidKeys("the key does not fit the certificate, or is neither RSA nor EC"));
+                .orElseThrow(() ->
+                        new InvalidKeys("the private key does not match the certificate, or is neither RSA nor EC"));
     }
 
     private static List<X509Certificate> ordered(X509Certificate leaf, List<X509Certificate> all) {

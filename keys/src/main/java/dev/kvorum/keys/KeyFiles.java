@@ -41,7 +41,7 @@ public final class KeyFiles {
             var files = new TreeMap<String, byte[]>();
             for (Path file : used(Files.isDirectory(version) ? version.toRealPath() : directory, names)) {
                 if (!Files.isRegularFile(file) || Files.size(file) > MOST_BYTES) {
-                    throw new InvalidKeys(name(file) + " is no file of at most 1 MiB");
+                    throw new InvalidKeys(name(file) + " is not a regular file of at most 1 MiB");
                 }
                 files.put(name(file), Files.readAllBytes(file));
             }

@@ -61,7 +61,7 @@ public final class Pem {
         try {
             return Base64.getDecoder().decode(block.group(2).replaceAll("\\s", ""));
         } catch (IllegalArgumentException e) {
-            throw new InvalidKeys("a block " + block.group(1) + " is no Base64");
+            throw new InvalidKeys("a block " + block.group(1) + " is not valid Base64");
         }
     }
 

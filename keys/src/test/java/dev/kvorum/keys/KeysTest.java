@@ -80,7 +80,7 @@ class KeysTest {
 
     @Test
     void badFileIsNamedWithItsCause() {
-        assertRefused("tls.key", CA.keyPem(), "does not fit");
+        assertRefused("tls.key", CA.keyPem(), "does not match");
         assertRefused("peer-1.crt", PEER.chainPem().substring(0, 100), "cut off");
         assertRefused("client-ca.crt", "", "no certificate");
         assertRefused("policy.yaml", "{accept: [1], use: 1, tls: Optional}", "anonymous");

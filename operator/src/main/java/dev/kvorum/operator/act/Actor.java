@@ -121,7 +121,9 @@ public class Actor {
         String why = name(action) + ": " + e.getMessage();
         if (e.isSuperseded()) {
             sessions.superseded(clusterId(seen), why);
-            LOG.errorf("another operator took over cluster %s, so this one leaves it alone: %s", clusterId(seen), why);
+            LOG.errorf(
+                    "another operator has taken over cluster %s, so this one stops managing it: %s",
+                    clusterId(seen), why);
             return new Finding(ConditionType.DEGRADED, Reason.SESSION_SUPERSEDED, why);
         }
         if (e.isSessionUnknown()) {
@@ -216,7 +218,7 @@ public class Actor {
         if (!replace.isAsked()
                 && nodes.members(witness).stream()
                         .anyMatch(member -> member.id().equals(replace.order().id()) && member.isHeard())) {
-            throw new NodeAdminException(node.name() + " hears it", CONFLICT);
+            throw new NodeAdminException(node.name() + " can still reach it", CONFLICT);
         }
     }
 
@@ -225,7 +227,7 @@ public class Actor {
         try {
             api.overwrite(patch);
         } catch (KubernetesClientException e) {
-            LOG.warnf("%s was not annotated: %s", name(patch), ServerWords.of(e));
+            LOG.warnf("could not annotate %s: %s", name(patch), ServerWords.of(e));
         }
     }
 
@@ -252,7 +254,7 @@ public class Actor {
     private void open(Action.OpenSession open, Observed seen) {
         long number = nodes.openSession(door(open.address(), seen), ownName());
         sessions.opened(open.clusterId(), number);
-        LOG.infof("opened session %d with the authority of cluster %s", number, open.clusterId());
+        LOG.infof("opened session %d with the metadata leader (authority) of cluster %s", number, open.clusterId());
     }
 
     private NodeAdmin.Door door(String address, Observed seen) {
@@ -302,7 +304,9 @@ public class Actor {
         try {
             api.overwrite(patch);
         } catch (KubernetesClientException e) {
-            LOG.warnf("%s may get its keys up to 90 s late: %s", name(patch), ServerWords.of(e));
+            LOG.warnf(
+                    "could not annotate %s, so it may get its new keys up to 90 s late: %s",
+                    name(patch), ServerWords.of(e));
         }
     }
 

@@ -61,7 +61,7 @@ public class Announcer {
         try {
             api.create(event(resource, news, Instant.now().truncatedTo(ChronoUnit.SECONDS)));
         } catch (KubernetesClientException e) {
-            LOG.warnf("event %s was not written: %s", news.reason(), ServerWords.of(e));
+            LOG.warnf("could not write event %s: %s", news.reason(), ServerWords.of(e));
         }
     }
 

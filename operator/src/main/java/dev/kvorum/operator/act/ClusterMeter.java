@@ -54,8 +54,9 @@ public class ClusterMeter {
     private Shown begin(Place place, KVClusterStatus status) {
         Shown begun = new Shown(status);
         Tags tags = Tags.of("namespace", place.namespace(), "cluster", place.name());
-        begun.gauges.add(gauge("nodes", "Nodes asked for", tags, begun, now -> number(now.replicas())));
-        begun.gauges.add(gauge("ready.nodes", "Nodes that serve", tags, begun, now -> number(now.readyReplicas())));
+        begun.gauges.add(gauge("nodes", "Desired number of nodes", tags, begun, now -> number(now.replicas())));
+        begun.gauges.add(
+                gauge("ready.nodes", "Number of ready nodes", tags, begun, now -> number(now.readyReplicas())));
         for (Condition condition : status.conditions()) {
             String type = condition.type();
             Tags named = tags.and("condition", type);
@@ -71,13 +72,13 @@ public class ClusterMeter {
     private void addScaling(Shown begun, Tags tags) {
         begun.gauges.add(gauge(
                 "remaining.moves",
-                "Moves left of the ring change",
+                "Shard moves remaining in the current ring change",
                 tags,
                 begun,
                 now -> now.ring() == null ? 0 : number(now.ring().movesRemaining())));
         begun.gauges.add(gauge(
                 "autoscaler.nodes",
-                "Nodes that the autoscaler wants",
+                "Number of nodes that the autoscaler wants or recommends",
                 tags,
                 begun,
                 now -> now.autoscaler() == null ? 0 : number(now.autoscaler().targetReplicas())));
@@ -94,14 +95,22 @@ public class ClusterMeter {
     private void addBackups(Shown begun, Tags tags) {
         begun.gauges.add(gauge(
                 "backup.timestamp.seconds",
-                "Start of the last backup",
+                "When the newest completed backup started",
                 tags,
                 begun,
                 time(BackupStatus::lastCompleted)));
         begun.gauges.add(gauge(
-                "backup.overdue.timestamp.seconds", "When one is overdue", tags, begun, time(BackupStatus::overdueAt)));
+                "backup.overdue.timestamp.seconds",
+                "When the next backup becomes overdue",
+                tags,
+                begun,
+                time(BackupStatus::overdueAt)));
         begun.gauges.add(gauge(
-                "rehearsal.timestamp.seconds", "Last good rehearsal", tags, begun, time(BackupStatus::lastRehearsed)));
+                "rehearsal.timestamp.seconds",
+                "When the last successful restore test (rehearsal) started",
+                tags,
+                begun,
+                time(BackupStatus::lastRehearsed)));
         begun.gauges.add(gauge(
                 "rehearsal.failed",
                 "Whether the last rehearsal failed",

@@ -51,7 +51,7 @@ public class KubernetesApi implements Api, UserApi {
                 .adapt(KubernetesClient.class);
         this.fence = fence;
         this.writes = Counter.builder("kvorum.operator.writes")
-                .description("Writes to the API server; none while nothing changes")
+                .description("Writes to the API server; constant while nothing changes")
                 .register(meters);
     }
 

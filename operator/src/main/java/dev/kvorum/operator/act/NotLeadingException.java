@@ -6,6 +6,6 @@ public final class NotLeadingException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public NotLeadingException() {
-        super("this operator does not lead");
+        super("this operator is not the leader");
     }
 }

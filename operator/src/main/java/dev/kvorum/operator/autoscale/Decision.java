@@ -30,7 +30,7 @@ public record Decision(
 
     private String explain(String figures) {
         return reason.word() + ": " + reason.explanation() + " (" + figures
-                + (silent.isEmpty() ? "" : "; " + silent.size() + " silent") + ")";
+                + (silent.isEmpty() ? "" : "; " + silent.size() + " not responding") + ")";
     }
 
     /**

@@ -133,7 +133,7 @@ public final class BackupPass {
 
     /** No job is asked for before a status has been written. One whose end cannot be noted would run again. */
     private void acknowledge(Wish wish, Instant now) {
-        attempt(() -> actor.report(wish, wish.heldUp(new Remark(Reason.JOB_WAITS, "is about to begin"), now)));
+        attempt(() -> actor.report(wish, wish.heldUp(new Remark(Reason.JOB_WAITS, "is about to start"), now)));
     }
 
     private void ask(Wish wish, Instant now) {
@@ -175,7 +175,9 @@ public final class BackupPass {
         } catch (KubernetesClientException e) {
             // These two only say that the watch is behind.
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-                LOG.warnf("backups of %s: %s", seen.cluster().name(), ServerWords.of(e));
+                LOG.warnf(
+                        "could not reconcile the backups of %s: %s",
+                        seen.cluster().name(), ServerWords.of(e));
                 refusal = Optional.of(new Remark(Reason.API_REFUSED, ServerWords.of(e)));
             }
         }

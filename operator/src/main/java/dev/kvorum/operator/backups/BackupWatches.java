@@ -102,7 +102,7 @@ public class BackupWatches {
         try {
             actor.report(wish, wish.heldUp(why, Instant.now().truncatedTo(ChronoUnit.SECONDS)));
         } catch (KubernetesClientException | NotLeadingException e) {
-            LOG.debugf("a status was not written, and is tried again within a minute: %s", e.getMessage());
+            LOG.debugf("could not write a status; retrying within a minute: %s", e.getMessage());
         }
     }
 

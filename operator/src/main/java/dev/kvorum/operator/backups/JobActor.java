@@ -56,7 +56,7 @@ public class JobActor {
 
     JobReport submit(NodeAdmin.Door door, String clusterId, JobOrder order) {
         if (!(session(clusterId) instanceof Session.Open(long number))) {
-            throw new NodeAdminException("the operator has no session with the authority", 0);
+            throw new NodeAdminException("the operator has no session with the metadata leader (authority) yet", 0);
         }
         var answer = new ArrayList<JobReport>();
         try {

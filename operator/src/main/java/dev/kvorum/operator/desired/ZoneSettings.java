@@ -306,7 +306,7 @@ public record ZoneSettings(
         addIf(names, !pod.equals(wanted.pod), isRestart ? "a restart was requested" : "pod");
         addIf(names, !storeClaims.equals(wanted.storeClaims), "store.claimName");
         addIf(names, !selectors().equals(wanted.selectors()) && sameZones(wanted), "zones[].nodeSelector");
-        addIf(names, users != wanted.users, "the user of pods");
+        addIf(names, users != wanted.users, "the pods' user ID");
         IntStream.range(Math.min(rendering, wanted.rendering), Math.max(rendering, wanted.rendering))
                 .forEach(earlier -> names.add(novelty(earlier + 1)));
         return names;

@@ -51,7 +51,7 @@ public final class Leadership implements Fence {
     private final Thread tries = Thread.ofVirtual().name("lease").unstarted(this::tryUntilOver);
     private final Thread guard = Thread.ofVirtual().name("lease-guard").unstarted(this::guardUntilOver);
     private volatile Runnable listener = () -> {};
-    private volatile String trouble = "it has not asked for the Lease yet";
+    private volatile String trouble = "it has not tried to acquire the Lease yet";
     private volatile boolean isStopping;
 
     @Inject
@@ -67,7 +67,7 @@ public final class Leadership implements Fence {
         this.election = new Election(identity, settings.lease().renewDeadline());
         this.door = new LeaseDoor(client, settings, identity);
         Gauge.builder("kvorum.operator.leading", () -> leads() ? 1 : 0)
-                .description("Whether this operator is the one that acts")
+                .description("Whether this operator is the leader")
                 .register(meters);
     }
 
@@ -131,7 +131,7 @@ public final class Leadership implements Fence {
         Thread last = Thread.ofVirtual().name("lease-last").start(this::giveBack);
         try {
             if (!last.join(PATIENCE)) {
-                LOG.warnf("the Lease %s could not be given back within %s and will run out", door, PATIENCE);
+                LOG.warnf("could not release the Lease %s within %s; it will expire", door, PATIENCE);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -153,10 +153,10 @@ public final class Leadership implements Fence {
                 writes.writeLock().unlock();
             }
             if (led && door.giveBack()) {
-                LOG.infof("gave the Lease %s back", door);
+                LOG.infof("released the Lease %s", door);
             }
         } catch (KubernetesClientException e) {
-            LOG.warnf("the Lease %s was not given back and will run out: %s", door, ServerWords.of(e));
+            LOG.warnf("could not release the Lease %s, which will expire: %s", door, ServerWords.of(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -182,17 +182,17 @@ public final class Leadership implements Fence {
             };
             tell("");
             if (isWritten && election.onWritten(askedMs)) {
-                LOG.infof("this operator leads");
+                LOG.infof("this operator is now the leader");
                 listener.run();
             }
         } catch (KubernetesClientException e) {
-            tell("the Lease %s cannot be had: %s".formatted(door, ServerWords.of(e)));
+            tell("cannot acquire the Lease %s: %s".formatted(door, ServerWords.of(e)));
         }
     }
 
     private void tell(String news) {
         if (!news.equals(trouble) && !news.isEmpty()) {
-            LOG.warnf("%s; nobody may act without it, so this operator keeps trying", news);
+            LOG.warnf("%s; this operator does nothing without the Lease, and keeps trying", news);
         }
         trouble = news;
     }
@@ -217,12 +217,12 @@ public final class Leadership implements Fence {
 
     private void end() {
         if (isStopping) {
-            LOG.warnf("the Lease %s was lost while this operator stops", door);
+            LOG.warnf("lost the Lease %s while shutting down", door);
             return;
         }
         LOG.errorf(
-                "the Lease %s was lost: another operator may act now, so this process ends; look why the API server"
-                        + " could not be reached for %s",
+                "lost the Lease %s; exiting, because another operator may now"
+                        + " be the leader. Check why the API server was unreachable for %s",
                 door, settings.lease().renewDeadline());
         exit.run();
     }

@@ -272,7 +272,8 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
         try {
             return json.readValue(body, type);
         } catch (JsonProcessingException e) {
-            throw new NodeAdminException(door + path + " answered no " + type.getSimpleName() + ": " + brief(body), 0);
+            throw new NodeAdminException(
+                    door + path + " did not return a valid " + type.getSimpleName() + ": " + brief(body), 0);
         }
     }
 
@@ -305,7 +306,7 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
             throw new NodeAdminException(door + " does not answer: " + said(e), 0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NodeAdminException(door + " was not asked to the end", 0);
+            throw new NodeAdminException(door + ": the request was interrupted", 0);
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 public final class NodeAdminException extends RuntimeException {
 
     /** The whole message for a node that speaks no TLS, in a cluster that allows nothing else. */
-    public static final String NO_TLS = "speaks no TLS: its image is too old for this cluster";
+    public static final String NO_TLS = "does not support TLS: its image is too old for this cluster";
 
     private static final long serialVersionUID = 1;
 

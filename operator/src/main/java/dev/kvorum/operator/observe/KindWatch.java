@@ -88,7 +88,7 @@ public final class KindWatch<T extends HasMetadata> implements Runnable {
             byUid = null;
             if (lastPause.equals(FIRST_PAUSE) && !Thread.currentThread().isInterrupted()) {
                 LOG.warnf(
-                        "the kind %s is ignored until it is installed, and the operator may list and watch it: %s",
+                        "ignoring the kind %s until its CRD is installed and the operator may list and watch it: %s",
                         HasMetadata.getKind(type), e.getMessage());
             }
             return Collections.min(List.of(lastPause.multipliedBy(2), LONGEST_PAUSE));

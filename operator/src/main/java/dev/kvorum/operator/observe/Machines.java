@@ -62,7 +62,7 @@ public record Machines(
                     ? "the API server does not answer"
                     : e.getStatus().getMessage();
             LOG.warnf(
-                    "whether a machine of %s is gone stays unknown: %s",
+                    "cannot check whether a host of %s is gone: %s",
                     seen.cluster().name(), why);
             return new Machines(claims, hosts, Map.of(), Optional.of(String.valueOf(why)), Map.of());
         }
@@ -142,7 +142,7 @@ public record Machines(
         try {
             return Optional.of(view.host(host).map(HostSeen::machine).orElse(""));
         } catch (KubernetesClientException e) {
-            LOG.debugf("the machine id of %s stays unknown: %s", host, e.getMessage());
+            LOG.debugf("cannot read the machine ID of %s: %s", host, e.getMessage());
             return e.getCode() == FORBIDDEN ? Optional.of("") : Optional.empty();
         }
     }

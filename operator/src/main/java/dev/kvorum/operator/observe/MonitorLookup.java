@@ -34,7 +34,7 @@ public final class MonitorLookup {
             refusals.put(
                     KIND,
                     e.getCode() == NOT_FOUND
-                            ? "the kind ServiceMonitor is not installed; install the Prometheus Operator"
+                            ? "the ServiceMonitor CRD is not installed; install the Prometheus Operator"
                             : "the operator cannot list resource \"servicemonitors\" (status " + e.getCode() + ")");
             return seen.explained(refusals);
         }

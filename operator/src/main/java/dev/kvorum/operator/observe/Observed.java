@@ -196,7 +196,7 @@ public record Observed(
 
     /** Why this pod does not exist, as the end of a sentence in the status. */
     public String absence(String pod) {
-        return isRefused(pod) ? "cannot be made: " + refusals.get(setOf(pod)) : "is not there yet";
+        return isRefused(pod) ? "cannot be created: " + refusals.get(setOf(pod)) : "does not exist yet";
     }
 
     private static String setOf(String pod) {

@@ -141,7 +141,7 @@ public record PodSeen(
 
     private String words() {
         if (isHostDown) {
-            return "does not serve: its host is not ready";
+            return "is down: its host is not ready";
         }
         if (cordonedHost != null) {
             return "cannot start: its host is cordoned";
@@ -150,13 +150,13 @@ public record PodSeen(
             return "is stopping";
         }
         if (unscheduled != null) {
-            return "no host found: " + unscheduled;
+            return "cannot be scheduled: " + unscheduled;
         }
         if (waiting != null) {
             return waiting;
         }
         return switch (answer) {
-            case NodeAnswer.NotAsked _ -> "not asked yet";
+            case NodeAnswer.NotAsked _ -> "has not been polled yet";
             case NodeAnswer.Silent(String why) -> why;
             case NodeAnswer.Answered answered -> words(answered.report());
         };
@@ -170,7 +170,7 @@ public record PodSeen(
             return "is " + report.state().name().toLowerCase(Locale.ROOT);
         }
         return ready
-                ? "serves, but is no member yet"
+                ? "is ready, but is not a cluster member yet"
                 : "has started, but its pod does not pass the readiness probe yet";
     }
 
@@ -260,7 +260,7 @@ public record PodSeen(
         String reason = String.valueOf(state.getWaiting().getReason());
         return switch (reason) {
             case "ErrImagePull", "ImagePullBackOff" -> "cannot pull image " + status.getImage();
-            case "CrashLoopBackOff" -> "ends right after its start" + lastWords(status);
+            case "CrashLoopBackOff" -> "crashes right after starting" + lastWords(status);
             case "ContainerCreating", "PodInitializing" -> BEING_CREATED;
             default ->
                 state.getWaiting().getMessage() == null

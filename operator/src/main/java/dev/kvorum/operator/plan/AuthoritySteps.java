@@ -40,8 +40,9 @@ final class AuthoritySteps {
                 Step.blocked(
                         "check the session",
                         Reason.SESSION_SUPERSEDED,
-                        "another operator has taken over these nodes, so this one changes nothing any more; let one"
-                                + " of them go, and restart this one if it is to stay. It was told: " + why);
+                        "another operator has taken over these nodes, so this one"
+                                + " has stopped changing them; remove one of the operators,"
+                                + " and restart this one if you keep it. The nodes answered: " + why);
         };
     }
 
@@ -77,7 +78,7 @@ final class AuthoritySteps {
                 ? Step.waiting(
                         "declare buckets",
                         Reason.AUTHORITY_SILENT,
-                        "no node that serves knows one that leads, so these buckets wait: "
+                        "there is no metadata leader (authority), so these buckets cannot be created or changed yet: "
                                 + Stream.concat(fresh.stream(), altered.stream())
                                         .map(Bucket::name)
                                         .collect(Collectors.joining(", ")))

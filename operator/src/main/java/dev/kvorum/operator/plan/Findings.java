@@ -91,7 +91,7 @@ final class Findings {
     static List<Finding> paused(Observed seen) {
         return seen.spec().paused()
                 ? List.of(new Finding(
-                        ConditionType.PAUSED, Reason.PAUSED_BY_SPEC, "spec.paused is true; set it to false to go on"))
+                        ConditionType.PAUSED, Reason.PAUSED_BY_SPEC, "spec.paused is true; set it to false to resume"))
                 : List.of();
     }
 
@@ -109,9 +109,9 @@ final class Findings {
                                             + live.getMetadata().getName())
                                     .collect(Collectors.joining(", "))
                             + (taken.size() == 1 ? " was" : " were")
-                            + " not made for this KVCluster; delete it, or give the KVCluster another name"
+                            + " not created for this KVCluster; delete it, or give the KVCluster another name"
                             + (Planner.wouldUseForeign(seen, desired)
-                                    ? ". Until then no StatefulSet is made or changed"
+                                    ? ". Until then no StatefulSet is created or changed"
                                     : ""));
         }
     }
@@ -139,11 +139,10 @@ final class Findings {
             say(
                     ConditionType.DEGRADED,
                     Reason.CLAIM_DELETED,
-                    "deleted, but still in use: claim " + claims
-                            + ". Such a volume goes when its pod ends, and the node"
-                            + " then copies its data from the other replicas. Delete one such pod at a time, while all"
-                            + " other nodes serve; to keep a volume, first set its"
-                            + " persistentVolumeReclaimPolicy to Retain");
+                    "deleted, but still in use: PVC " + claims
+                            + ". Such a volume is removed when its pod stops, and the node then copies its data"
+                            + " from the other replicas. Delete one such pod at a time, while all other nodes are"
+                            + " ready; to keep a volume, first set its persistentVolumeReclaimPolicy to Retain");
         }
     }
 
@@ -153,10 +152,12 @@ final class Findings {
             say(
                     ConditionType.DEGRADED,
                     Reason.NO_LEADER,
-                    "no node that serves knows who leads the authority: "
-                            + (RingHealth.of(seen, desired.running()).isServing() ? "reads and writes go on, " : "")
-                            + "what only it decides waits until more than half of status.ring.voters are back"
-                            + " and see each other"
+                    "there is no metadata leader (authority): "
+                            + (RingHealth.of(seen, desired.running()).isServing()
+                                    ? "reads and writes continue, but "
+                                    : "")
+                            + "changes to nodes, buckets and users wait until more than"
+                            + " half of status.ring.voters are up and can reach each other"
                             + Planner.now(troubles));
         }
     }
@@ -196,7 +197,7 @@ final class Findings {
         Restarts.progress(seen, desired).ifPresent(progress -> {
             List<String> pods = desired.running().pods(seen.cluster());
             String trouble = Others.trouble(seen, pods)
-                    .map(why -> ". Now: " + why + new Remedies(seen, desired.roster()).ifStuck(pods))
+                    .map(why -> ". Currently: " + why + new Remedies(seen, desired.roster()).ifStuck(pods))
                     .orElse("");
             say(ConditionType.PROGRESSING, Reason.ROLLING, progress + trouble);
         });
@@ -206,10 +207,7 @@ final class Findings {
     private void saySettings() {
         String missing = desired.live().missing(seen);
         if (!missing.isEmpty()) {
-            say(
-                    ConditionType.PROGRESSING,
-                    Reason.SETTINGS_WAIT,
-                    "nodes are told settings that need no restart: " + missing);
+            say(ConditionType.PROGRESSING, Reason.SETTINGS_WAIT, "applying settings that need no restart: " + missing);
         }
     }
 
@@ -258,7 +256,8 @@ final class Findings {
                         say(
                                 ConditionType.SCALING_LIMITED,
                                 Reason.UNSCHEDULABLE,
-                                "no shard moves until all new pods run, or fewer are asked for: " + why.message());
+                                "no shard moves until all new pods run, or you lower the number of nodes: "
+                                        + why.message());
                     }
                     if (why.reason() == Reason.VOLUME_ELSEWHERE || why.reason() == Reason.VOLUME_MISSING) {
                         say(ConditionType.DEGRADED, why.reason(), why.message());
@@ -300,8 +299,8 @@ final class Findings {
             say(
                     ConditionType.SCALING_LIMITED,
                     Reason.ZONES_SHARE_A_HOST,
-                    "the loss of one host would be that of several zones: " + together
-                            + "; give each zone in spec.zones a nodeSelector that no host of another has");
+                    "losing one host would take down several zones: " + together
+                            + "; give each zone in spec.zones a nodeSelector that matches no host of another zone");
         }
     }
 
@@ -312,8 +311,8 @@ final class Findings {
             say(
                     ConditionType.DEGRADED,
                     Reason.INVALID_SPEC,
-                    "the spec is refused, and the cluster is cared for as it was before: " + why);
-            say(ConditionType.UPDATE_AVAILABLE, Reason.INVALID_SPEC, "the spec is refused: " + why);
+                    "the spec is invalid, so the operator keeps the previous configuration: " + why);
+            say(ConditionType.UPDATE_AVAILABLE, Reason.INVALID_SPEC, "the spec is invalid: " + why);
         }
     }
 
@@ -326,7 +325,7 @@ final class Findings {
                         ConditionType.SCALING_LIMITED,
                         Reason.RING_CHANGE_UNAVAILABLE,
                         "replication.factor (" + ring.factor() + " → " + asked
-                                + ") cannot change; set it back, or make a new cluster"));
+                                + ") cannot change; revert it, or create a new cluster"));
     }
 
     private void sayGrowthWaits() {
@@ -346,14 +345,16 @@ final class Findings {
             say(
                     ConditionType.UPDATE_AVAILABLE,
                     Reason.BUCKETS_FIXED,
-                    "buckets stay as they were declared: " + String.join(", ", fixed)
-                            + "; set spec.buckets back, or declare another bucket and copy"
+                    "these bucket settings cannot be changed: " + String.join(", ", fixed)
+                            + "; revert spec.buckets, or add another bucket and copy the keys"
                             + alsoTemplate());
         }
     }
 
     private String alsoTemplate() {
-        return desired.fixed().isEmpty() ? "" : "; these stay, too: " + String.join(", ", desired.fixed());
+        return desired.fixed().isEmpty()
+                ? ""
+                : "; these cannot be changed either: " + String.join(", ", desired.fixed());
     }
 
     private void sayTemplate() {
@@ -361,14 +362,15 @@ final class Findings {
             say(
                     ConditionType.UPDATE_AVAILABLE,
                     Reason.TEMPLATE_CHANGED,
-                    "this release cannot change these, so they stay: " + String.join(", ", desired.fixed()));
+                    "the nodes' release cannot change these settings, so they stay as they are: "
+                            + String.join(", ", desired.fixed()));
         }
         if (!desired.later().isEmpty()) {
             say(
                     ConditionType.UPDATE_AVAILABLE,
                     Reason.OPERATOR_CHANGED,
-                    "this version of the operator makes nodes otherwise: " + String.join(", ", desired.later())
-                            + "; they take it with the next change of the spec that restarts them");
+                    "this operator version has a newer pod template: " + String.join(", ", desired.later())
+                            + "; the nodes get it with the next spec change that restarts them");
         }
     }
 

@@ -149,8 +149,10 @@ final class Growth {
     private String until(List<Node> nodes) {
         List<String> pods = nodes.stream().map(Node::name).toList();
         String first = pods.getFirst();
-        return "until " + String.join(", ", pods) + (pods.size() == 1 ? " is" : " are") + " back. Now: "
-                + (serves(first) ? "the leader of the authority does not reach " + first : Planner.trouble(seen, first))
+        return "until " + String.join(", ", pods) + (pods.size() == 1 ? " is" : " are") + " back. Currently: "
+                + (serves(first)
+                        ? "the metadata leader (authority) cannot reach " + first
+                        : Planner.trouble(seen, first))
                 + new Remedies(seen, roster).ifStuck(pods);
     }
 

@@ -38,7 +38,7 @@ record Holdups(Observed seen, Roster roster) {
             return Optional.empty();
         }
         if (seen.leader().isEmpty()) {
-            return Optional.of("moves stand still: " + ofLeader());
+            return Optional.of("shard moves are stalled: " + ofLeader());
         }
         if (!seen.moves().isEmpty()) {
             return waitFor("moves", seen.moves().stream().flatMap(Move::needs));
@@ -53,7 +53,8 @@ record Holdups(Observed seen, Roster roster) {
 
     /** What to say while the authority decides nothing. */
     String ofLeader() {
-        return "no leader of the authority answers; more than half of status.ring.voters must run and see each other"
+        return "no metadata leader (authority) responds; more than half of"
+                + " status.ring.voters must be up and able to reach each other"
                 + Planner.now(Planner.troubles(
                         seen, roster.members().stream().map(Node::name).toList()));
     }
@@ -90,9 +91,9 @@ record Holdups(Observed seen, Roster roster) {
                 rows().filter(Row::hasPossibleLoss).map(Row::shard).toList();
         return shards.isEmpty()
                 ? Optional.empty()
-                : Optional.of(shards.size() + " shards, the first is " + shards.getFirst()
-                        + ", have lost so many volumes that acknowledged writes may be gone. They neither serve"
-                        + " nor move until a person accepts that: POST /admin/v1/shards/N/accept-loss");
+                : Optional.of(shards.size() + " shards, starting with shard " + shards.getFirst()
+                        + ", have lost so many volumes that acknowledged writes may be gone. They are unavailable"
+                        + " and cannot move until you accept the loss: POST /admin/v1/shards/N/accept-loss");
     }
 
     /** Names all of these nodes that cannot do their part, but explains only the first: a message is limited. */
@@ -121,13 +122,13 @@ record Holdups(Observed seen, Roster roster) {
                     : Optional.empty();
         }
         if (seen.advice().full().contains(node.id())) {
-            return Optional.of("the disk of " + pod + " is full. Enlarge the claim " + ClusterRef.claimOf(pod)
-                    + ", delete data, or take the change of the spec back");
+            return Optional.of("the disk of " + pod + " is full. Expand the PVC " + ClusterRef.claimOf(pod)
+                    + ", delete data, or revert the spec change");
         }
         return member.filter(peer -> peer.isDead() || peer.unlinked())
                 .flatMap(cutOff -> seen.pod(pod).filter(there -> Roster.is(there, NodeReport.State.READY)))
-                .map(there -> pod + " runs, but the leader of the authority does not reach it. Look at the network"
-                        + " between their hosts, and at network policies");
+                .map(there -> pod + " is running, but the metadata leader (authority) cannot reach it."
+                        + " Check the network between their hosts, and the NetworkPolicies");
     }
 
     private Stream<Row> rows() {

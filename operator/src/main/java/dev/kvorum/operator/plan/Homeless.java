@@ -41,7 +41,7 @@ final class Homeless {
             return finding(
                     Reason.VOLUME_MISSING,
                     pod,
-                    "has no volume; look at `kubectl describe pvc " + claim + "` and at spec.storage.storageClassName");
+                    "has no volume; check `kubectl describe pvc " + claim + "` and spec.storage.storageClassName");
         }
         if (FULL.matcher(words).find()) {
             return finding(
@@ -50,7 +50,7 @@ final class Homeless {
                     "finds no host" + hosts + " with enough room; add hosts there, or lower spec.resources.requests");
         }
         return finding(
-                Reason.NO_NODE_IN_ZONE, pod, "finds no host" + hosts + "; look at `kubectl get nodes --show-labels`");
+                Reason.NO_NODE_IN_ZONE, pod, "finds no host" + hosts + "; check `kubectl get nodes --show-labels`");
     }
 
     /** A volume on which a member has run was in the right place then, so it is its host that has changed. */
@@ -60,13 +60,13 @@ final class Homeless {
                         node -> seen.claim(pod.name()).filter(claim -> node.id().equals(claim.nodeId())))
                 .isPresent();
         if (hasRun) {
-            return " that reaches its volume: the host of this volume is gone, or does not take the pod. "
+            return " that reaches its volume: the volume's host is gone, or does not accept the pod. "
                     + new Remedies(seen, roster).of(pod.name());
         }
         String claim = ClusterRef.claimOf(pod.name());
-        return " that reaches its volume, which is in another zone. If the volume is of an earlier cluster and its data"
-                + " may go, delete the claim " + claim + " and the pod; if it is new, its storage class must bind late"
-                + " (volumeBindingMode: WaitForFirstConsumer)";
+        return " that reaches its volume, which is in another zone. If the volume belongs"
+                + " to an earlier cluster whose data you no longer need, delete the PVC " + claim
+                + " and the pod; if it is new, its storage class needs volumeBindingMode: WaitForFirstConsumer";
     }
 
     private static Finding finding(Reason reason, PodSeen pod, String what) {

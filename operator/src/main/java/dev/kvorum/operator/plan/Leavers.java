@@ -95,7 +95,9 @@ final class Leavers {
                                         .filter(ClaimSeen::isGivenUp)
                                         .isPresent())
                         .map(pod -> new Action.Remove(
-                                PodRef.withoutGrace(seen.cluster(), pod), Reason.REMOVED, "its node was given up"))
+                                PodRef.withoutGrace(seen.cluster(), pod),
+                                Reason.REMOVED,
+                                "its volume was declared lost"))
                         .toList());
     }
 
@@ -107,8 +109,8 @@ final class Leavers {
                 .map(Node::name)
                 .collect(Collectors.joining(", "));
         if (!copied.isEmpty()) {
-            String message = "given up: " + copied
-                    + "; the shards have a copy less until they are copied from the other replicas";
+            String message = "declared lost: " + copied
+                    + "; the shards have one replica fewer until they are copied from the other replicas";
             findings.add(new Finding(ConditionType.DEGRADED, Reason.NODE_GIVEN_UP, message));
         }
         return findings;

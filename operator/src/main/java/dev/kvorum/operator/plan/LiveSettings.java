@@ -98,7 +98,7 @@ record LiveSettings(Map<String, @Nullable String> wanted, Map<String, @Nullable 
                         + wanted.entrySet().stream()
                                 .filter(each -> !Objects.equals(settings(pod).get(each.getKey()), each.getValue()))
                                 .map(each -> each.getKey() + " "
-                                        + Objects.requireNonNullElse(each.getValue(), "as by default"))
+                                        + Objects.requireNonNullElse(each.getValue(), "at its default"))
                                 .collect(Collectors.joining(", "))
                         + ")")
                 .collect(Collectors.joining("; "));

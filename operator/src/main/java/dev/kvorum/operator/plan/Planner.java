@@ -211,9 +211,9 @@ public final class Planner {
                 Step.blocked(
                         "compare volumes",
                         Reason.FOREIGN_VOLUMES,
-                        "the volumes hold data of different clusters, and nothing is written until one is left: "
+                        "the volumes hold data of different clusters, so the operator changes nothing: "
                                 + mixture
-                                + "; delete the claims that do not belong here, or the KVCluster");
+                                + "; delete the PVCs that do not belong here, or the KVCluster");
         };
     }
 
@@ -316,7 +316,7 @@ public final class Planner {
                 .map(pod -> Step.blocked(
                         "found the ring",
                         Reason.NODES_TOO_OLD,
-                        pod.name() + " is too old for spec.security, and would admit everybody; update spec.image"));
+                        pod.name() + " is too old for spec.security, and would accept any client; update spec.image"));
     }
 
     private static Step foundNew(Observed seen, DesiredState desired) {
@@ -331,13 +331,13 @@ public final class Planner {
             return Step.waiting(
                     "found the ring",
                     Reason.NODES_STARTING,
-                    "waits until every first node answers; then it hands them the ring. Now: "
+                    "waiting for all initial nodes to respond before bootstrapping. Currently: "
                             + String.join("; ", silent));
         }
         BootstrapDocument document = desired.document().get();
         if (!seen.document().equals(desired.document())) {
             return Step.waiting(
-                    "found the ring", Reason.FOUNDING, "writes the bootstrap document down before it sends it");
+                    "found the ring", Reason.FOUNDING, "saving the bootstrap document before sending it to the nodes");
         }
         return Step.proceed("found the ring", sendTo(seen, desired, document));
     }
@@ -354,7 +354,7 @@ public final class Planner {
                     Reason.NODES_STARTING,
                     new LostVolumes(seen, desired.running().pods(seen.cluster()))
                                     .advice()
-                                    .orElse("the volumes hold data; waits for nodes that say which ring")
+                                    .orElse("the volumes hold data; waiting for the nodes to report their ring")
                             + now(troubles(seen, desired)));
         }
         Optional<String> missing = desired.document().isPresent() ? Optional.empty() : Adoption.missingVoters(seen);
@@ -420,12 +420,12 @@ public final class Planner {
         String why = troubles
                 + new Remedies(seen, desired.roster()).ifStuck(desired.running().pods(seen.cluster()));
         return Restarts.progress(seen, desired)
-                .map(progress -> Step.waiting("await nodes", Reason.ROLLING, progress + ". Now: " + why))
-                .orElseGet(() -> Step.waiting("await nodes", Reason.NODES_STARTING, "waits for: " + why));
+                .map(progress -> Step.waiting("await nodes", Reason.ROLLING, progress + ". Currently: " + why))
+                .orElseGet(() -> Step.waiting("await nodes", Reason.NODES_STARTING, "waiting for nodes: " + why));
     }
 
     static String now(String troubles) {
-        return troubles.isEmpty() ? "" : ". Now: " + troubles;
+        return troubles.isEmpty() ? "" : ". Currently: " + troubles;
     }
 
     /**

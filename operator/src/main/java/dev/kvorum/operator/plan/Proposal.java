@@ -49,7 +49,7 @@ record Proposal(Observed seen, Roster roster, RingOrder.Change change, Advice.Es
                         Reason.TOO_LITTLE_DISK,
                         "with " + change.nodes().size() + " nodes, " + node + " needs " + mib(neededBytes(node))
                                 + " free and has " + mib(disk(node).freeBytes())
-                                + "; keep more nodes, delete data, or enlarge the volume claims"));
+                                + "; keep more nodes, delete data, or expand the PVCs"));
     }
 
     private DiskUse disk(String node) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 record Rebuilds(Observed seen, DesiredState desired, Instant now) {
 
-    private static final String NO_SOURCE = "; no node that answers has data; bring the others back with their volumes";
+    private static final String NO_SOURCE = "; no responding node has data; bring the others back with their volumes";
     private static final String CAME_BACK_EMPTY = " came back with an empty volume: ";
 
     /**
@@ -125,7 +125,7 @@ record Rebuilds(Observed seen, DesiredState desired, Instant now) {
 
     private String words(PodSeen pod) {
         if (isTakingItsPlace(pod)) {
-            return pod.name() + CAME_BACK_EMPTY + "restarts once, to take the id that it had";
+            return pod.name() + CAME_BACK_EMPTY + "it restarts once to take its former node ID";
         }
         boolean isEmpty = pod.answer().heard().filter(NodeReport::isEmpty).isPresent();
         return pod.name() + (isEmpty ? CAME_BACK_EMPTY : " ") + pod.trouble();

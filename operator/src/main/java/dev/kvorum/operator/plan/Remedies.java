@@ -25,12 +25,14 @@ record Remedies(Observed seen, Roster roster) {
         }
         Optional<Node> member = roster.member(pod);
         if (member.isEmpty()) {
-            return "Let " + pod + " start (see `" + kubectl() + " describe pod " + pod + "`), or ask for fewer nodes";
+            return "Get " + pod + " to start (see `" + kubectl() + " describe pod " + pod
+                    + "`), or lower the number of nodes";
         }
         boolean isLeaving = roster.leavers().isLeaving(pod);
         return new Copies(seen, seen.ring().orElseThrow())
                 .risk(member.get().id())
-                .map(risk -> "Bring " + pod + " back with its volume. It is not given up while that could lose writes: "
+                .map(risk -> "Bring " + pod
+                        + " back with its volume. The operator does not declare it lost while that could lose writes: "
                         + risk)
                 .orElseGet(() -> "Bring " + pod + " back, or " + (isLeaving ? giveUp(pod) : rebuild(pod)));
     }
@@ -59,16 +61,16 @@ record Remedies(Observed seen, Roster roster) {
     }
 
     private String giveUp(String pod) {
-        return "give it up, since it is leaving and the other replicas hold all data: "
+        return "declare it lost, since it is leaving and the other replicas hold all data: "
                 + Replacement.command(seen.cluster(), pod);
     }
 
     private String rebuild(String pod) {
         if (Replacement.isSupported(seen)) {
-            return "if its volume is gone for good, replace it, since the other replicas hold all data: "
+            return "if its volume is permanently lost, replace it, since the other replicas hold all data: "
                     + Replacement.command(seen.cluster(), pod);
         }
-        return "if its volume is gone for good, delete the claim " + ClusterRef.claimOf(pod)
+        return "if its volume is permanently lost, delete the PVC " + ClusterRef.claimOf(pod)
                 + " and the pod to rebuild it: the other replicas hold all data";
     }
 

@@ -82,9 +82,9 @@ final class Restarts {
                 .map(why -> Step.waiting(
                         "restart nodes",
                         Reason.ROLLING,
-                        "restarts nodes " + (most == 1 ? "one" : "up to " + most)
-                                + " at a time, so that they take the changed template: " + names(due)
-                                + "; the next goes when all others do well. Now: " + why))
+                        "restarting nodes " + (most == 1 ? "one" : "up to " + most)
+                                + " at a time to apply the new spec: " + names(due)
+                                + "; the next restart waits until all other nodes are healthy. Currently: " + why))
                 .orElseGet(() -> Step.proceed("restart nodes", List.of(restart(seen, next))));
     }
 
@@ -136,7 +136,7 @@ final class Restarts {
                         && budget.getStatus() != null
                         && Integer.valueOf(0).equals(budget.getStatus().getDisruptionsAllowed()))
                 .findFirst()
-                .map(budget -> "the disruption budget lets no node go; `kubectl describe pdb "
+                .map(budget -> "the PodDisruptionBudget allows no eviction; `kubectl describe pdb "
                         + seen.cluster().name() + "` says why");
     }
 
@@ -163,8 +163,8 @@ final class Restarts {
         long done = seen.pods().stream()
                 .filter(pod -> pod.ready() && pods.contains(pod.name()) && isMadeAsWanted(seen, desired, pod))
                 .count();
-        return Optional.of("nodes take a changed template one after the other, " + done + " of " + pods.size()
-                + " serve from it" + (changes.isEmpty() ? "" : "; to come: " + String.join(", ", changes)));
+        return Optional.of("rolling update in progress: " + done + " of " + pods.size() + " nodes are updated and ready"
+                + (changes.isEmpty() ? "" : "; pending changes: " + String.join(", ", changes)));
     }
 
     /**

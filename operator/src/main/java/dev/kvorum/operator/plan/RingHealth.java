@@ -61,7 +61,7 @@ public final class RingHealth {
         Stream<String> full = seen.pods().stream().filter(Shards::isFull).map(pod -> pod.name() + " has a full disk");
         String why = Stream.concat(notServing().or(this::notConfirmed).stream(), full)
                 .collect(Collectors.joining("; "));
-        return why.isEmpty() ? "no node says which ring it holds" : why;
+        return why.isEmpty() ? "no node has reported its ring" : why;
     }
 
     /** Which nodes do not serve and why, as text for the status; empty if all serve. */
@@ -78,7 +78,7 @@ public final class RingHealth {
         String doubts = seen.pods().stream()
                 .filter(pod -> running.pods(seen.cluster()).contains(pod.name()))
                 .flatMap(pod -> switch (pod.answer()) {
-                    case NodeAnswer.NotAsked _ -> Optional.of(pod.name() + " was not asked yet").stream();
+                    case NodeAnswer.NotAsked _ -> Optional.of(pod.name() + " has not been polled yet").stream();
                     case NodeAnswer.Silent(String why) -> Optional.of(pod.name() + " " + why).stream();
                     case NodeAnswer.Answered answered ->
                         unconfirmed(answered).map(doubt -> pod.name() + " " + doubt).stream();

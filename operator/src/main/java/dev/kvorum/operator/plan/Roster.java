@@ -184,10 +184,14 @@ final class Roster {
         long zones =
                 Math.min(factor, owners().stream().map(Node::zone).distinct().count());
         if (wanted.size() < factor) {
-            return refused(Reason.TOO_FEW_NODES, "the ring keeps " + factor + " copies; raise spec.replicas to that");
+            return refused(
+                    Reason.TOO_FEW_NODES,
+                    "the replication factor is " + factor + "; raise spec.replicas to at least that");
         }
         if (Pools.zonesOf(seen, wanted) < zones) {
-            return refused(Reason.TOO_FEW_ZONES, "more copies would share a zone; keep " + zones + " in spec.zones");
+            return refused(
+                    Reason.TOO_FEW_ZONES,
+                    "more replicas of a shard would share a zone; keep " + zones + " zones in spec.zones");
         }
         return hasOldNodes()
                 ? refused(Reason.RING_CHANGE_UNAVAILABLE, "some nodes are too old to move shards; update spec.image")
@@ -195,8 +199,8 @@ final class Roster {
     }
 
     private Optional<Finding> refused(Reason reason, String why) {
-        return Optional.of(new Finding(
-                ConditionType.SCALING_LIMITED, reason, "the nodes do not change to " + wanted + ": " + why));
+        return Optional.of(
+                new Finding(ConditionType.SCALING_LIMITED, reason, "cannot scale to " + wanted + ": " + why));
     }
 
     /**

@@ -142,12 +142,14 @@ record Scaling(Observed seen, Roster roster, Growth growth) {
         List<Action> restarts = seen.pods().stream()
                 .filter(pod -> awaited.contains(pod.name()) && roster.isOnItsWayOut(pod))
                 .<Action>map(pod -> new Action.Remove(
-                        PodRef.of(seen.cluster(), pod), Reason.PODS_REPLACED, "it was leaving and is wanted again"))
+                        PodRef.of(seen.cluster(), pod),
+                        Reason.PODS_REPLACED,
+                        "it was being removed, but is needed again"))
                 .toList();
         String who = awaited.stream().map(pod -> Planner.trouble(seen, pod)).collect(Collectors.joining("; "));
         return Optional.of(Turn.of(
                 Reason.NODES_JOINING,
-                "shards move when all of " + growth.topology() + " serve. Now: " + who
+                "shards move when all of " + growth.topology() + " are ready. Currently: " + who
                         + new Remedies(seen, roster).ifStuck(awaited),
                 restarts));
     }
@@ -164,7 +166,7 @@ record Scaling(Observed seen, Roster roster, Growth growth) {
                     case Advice.Estimate.Missing(String why) ->
                         Turn.of(
                                 Reason.SHARDS_MOVING,
-                                "waits for a plan for " + growth.topology() + ": " + why,
+                                "waiting for a rebalancing plan for " + growth.topology() + ": " + why,
                                 List.of());
                     case Advice.Estimate.Made made ->
                         begin(new Proposal(seen, roster, dueChange().orElseThrow(), made));
@@ -189,7 +191,9 @@ record Scaling(Observed seen, Roster roster, Growth growth) {
                                 + roster.topology(roster.owners()) + "; "
                                 + new Holdups(seen, roster)
                                         .ofMoves()
-                                        .orElse((change.yieldsToClients() ? "the moves yield to clients, and " : "")
+                                        .orElse((change.yieldsToClients()
+                                                        ? "the moves are slowed down in favor of clients, and "
+                                                        : "")
                                                 + "status.ring shows what is left"),
                         List.of()));
     }
@@ -223,20 +227,20 @@ record Scaling(Observed seen, Roster roster, Growth growth) {
         }
         String who = leavers.stream().map(this::leaver).collect(Collectors.joining(", "));
         return Optional.of(
-                Turn.of(Reason.NODES_LEAVING, "nodes without shards are taken out: " + who + leaderless(), actions));
+                Turn.of(Reason.NODES_LEAVING, "removing nodes that hold no shards: " + who + leaderless(), actions));
     }
 
     /** The name of a member without shards, and what its retirement waits for. */
     private String leaver(Node node) {
         Optional<PodSeen> ready = seen.pod(node.name()).filter(PodSeen::ready);
         if (ready.isPresent() && ready.get().answer().heard().isEmpty()) {
-            return node.name() + " (cannot be drained: " + ready.get().trouble() + "; delete its pod if that lasts)";
+            return node.name() + " (cannot be drained: " + ready.get().trouble() + "; delete its pod if this persists)";
         }
         if (ready.isPresent()) {
-            return node.name() + " (waits until its pod is unready)";
+            return node.name() + " (waiting for its pod to become unready)";
         }
         return seen.member(node.id()).filter(MemberReport::votes).isPresent()
-                ? node.name() + " (hands over its vote, which needs more than half of the new voters)"
+                ? node.name() + " (handing over its metadata vote, which needs more than half of the new voters)"
                 : node.name();
     }
 
@@ -253,13 +257,13 @@ record Scaling(Observed seen, Roster roster, Growth growth) {
         if (shards > seen.spec().shards() || shards < LEAST_TO_SPLIT || roster.hasOldNodes()) {
             String why = roster.hasOldNodes()
                     ? "some nodes are too old to split shards; update spec.image"
-                    : "only 8 or more shards can split, and none can merge; make a new cluster for that";
+                    : "splitting needs at least 8 shards, and shards cannot be merged; create a new cluster instead";
             // The API server lets nobody lower spec.shards again, so a split that can never happen must not end Ready.
             Reason reason = shards < Math.min(LEAST_TO_SPLIT, seen.spec().shards())
                     ? Reason.TOO_FEW_SHARDS
                     : Reason.RING_CHANGE_UNAVAILABLE;
-            return Optional.of(
-                    Turn.refused(new Finding(ConditionType.SCALING_LIMITED, reason, change + " stay: " + why)));
+            return Optional.of(Turn.refused(
+                    new Finding(ConditionType.SCALING_LIMITED, reason, change + " cannot change: " + why)));
         }
         var split = new Action.Order(new RingOrder.Split(2 * shards), shards + " shards into " + 2 * shards);
         return Optional.of(
@@ -280,6 +284,6 @@ record Scaling(Observed seen, Roster roster, Growth growth) {
                 .map(report -> new Action.Order(
                         wanted,
                         "rebalance: " + wanted.maxConcurrentMovesPerNode() + " moves at once, "
-                                + wanted.bytesPerSecondPerNode() + " bytes a second"));
+                                + wanted.bytesPerSecondPerNode() + " bytes per second"));
     }
 }

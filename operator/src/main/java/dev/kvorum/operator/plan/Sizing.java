@@ -163,13 +163,13 @@ final class Sizing {
 
     private static Finding silence(Observed seen, List<String> silent) {
         String effect = seen.leader().isEmpty()
-                ? "no node is added or removed until a leader of the authority answers"
-                : "no node is removed, and the others decide about growth while they are the majority";
+                ? "no node is added or removed until a metadata leader (authority) responds"
+                : "no node is removed, and scaling up follows the other nodes' load while they are the majority";
         return new Finding(
                 ConditionType.SCALING_LIMITED,
                 Reason.AUTOSCALER_LIMITED,
-                Cause.NODE_SILENT.word() + ": the autoscaler gets no load from " + String.join(", ", silent) + "; "
-                        + effect);
+                Cause.NODE_SILENT.word() + ": the autoscaler gets no load figures from " + String.join(", ", silent)
+                        + "; " + effect);
     }
 
     private static boolean wereReplicasChanged(Observed seen) {

@@ -62,7 +62,7 @@ final class CachedView implements ClusterView {
                     .list()
                     .getItems();
         } catch (KubernetesClientException e) {
-            LOG.warnf("what keeps pods from being made stays unknown: %s", ServerWords.of(e));
+            LOG.warnf("cannot read why pods are not being created: %s", ServerWords.of(e));
             return List.of();
         }
     }

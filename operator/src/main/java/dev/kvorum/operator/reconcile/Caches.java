@@ -31,7 +31,7 @@ final class Caches {
                 .toList();
         if (!missing.isEmpty()) {
             throw new PassFailedException("the operator could not list " + String.join(", ", missing)
-                    + " yet, so it cannot tell what is there: may its service account list and watch them?");
+                    + " yet; check that its ServiceAccount may list and watch them");
         }
     }
 

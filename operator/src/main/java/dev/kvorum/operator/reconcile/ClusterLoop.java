@@ -131,7 +131,7 @@ public final class ClusterLoop {
      * created.
      */
     private PassFailedException unread(KVCluster resource, Observed seen, Draft draft, KubernetesClientException e) {
-        String why = "looking for what the caches lack: " + ServerWords.of(e);
+        String why = "cannot check whether objects exist: " + ServerWords.of(e);
         var failure = new Finding(ConditionType.DEGRADED, Reason.API_REFUSED, why);
         tell(
                 resource,

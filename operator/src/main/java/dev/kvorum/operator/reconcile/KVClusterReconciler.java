@@ -74,7 +74,7 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
         try {
             loop.pass(resource, new CachedView(context)).ifPresent(done::rescheduleAfter);
         } catch (NotLeadingException e) {
-            LOG.infof("a pass over %s ended: %s", ResourceID.fromResource(resource), e.getMessage());
+            LOG.infof("stopped reconciling %s: %s", ResourceID.fromResource(resource), e.getMessage());
         }
         return done;
     }

@@ -36,13 +36,13 @@ public class OperatorMetrics implements Metrics {
         this.succeeded = passes(meters, "succeeded");
         this.failed = passes(meters, "failed");
         this.duration = Timer.builder("kvorum.operator.reconcile")
-                .description("Time of one pass over one cluster")
+                .description("Duration of one reconcile of a KVCluster")
                 .register(meters);
     }
 
     private static Counter passes(MeterRegistry meters, String outcome) {
         return Counter.builder("kvorum.operator.reconcile.passes")
-                .description("Passes over a cluster")
+                .description("Reconciles of KVClusters")
                 .tag("outcome", outcome)
                 .register(meters);
     }

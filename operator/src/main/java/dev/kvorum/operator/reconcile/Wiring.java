@@ -86,7 +86,7 @@ public class Wiring {
      */
     private static void onInformerStopped(SharedIndexInformer<?> informer, @Nullable Throwable cause) {
         if (cause != null) {
-            LOG.errorf("the operator ends, to be started anew: it hears no more of %s: %s", informer, cause);
+            LOG.errorf("watch on %s failed; exiting to restart: %s", informer, cause);
             Quarkus.asyncExit(FAILED);
         }
     }

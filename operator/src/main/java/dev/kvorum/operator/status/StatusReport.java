@@ -100,11 +100,11 @@ public final class StatusReport {
         judgeProgress();
         raise(ConditionType.DEGRADED, Reason.HEALTHY, "nothing is wrong");
         judgeRing();
-        raise(ConditionType.SCALING_LIMITED, Reason.AS_ASKED, "nothing limits the number or the places of the nodes");
-        raise(ConditionType.UPDATE_AVAILABLE, Reason.UP_TO_DATE, "the nodes were made from this spec");
-        raise(ConditionType.PAUSED, Reason.RUNNING, "the operator acts");
+        raise(ConditionType.SCALING_LIMITED, Reason.AS_ASKED, "nothing limits the number or placement of nodes");
+        raise(ConditionType.UPDATE_AVAILABLE, Reason.UP_TO_DATE, "the nodes match the spec");
+        raise(ConditionType.PAUSED, Reason.RUNNING, "the operator is reconciling this cluster");
         judgeSecure();
-        raise(ConditionType.ASLEEP, Reason.AWAKE, "the nodes are meant to run");
+        raise(ConditionType.ASLEEP, Reason.AWAKE, "spec.asleep is not set");
     }
 
     private void judgeAsleep(Finding sleep) {
@@ -114,7 +114,7 @@ public final class StatusReport {
 
     private void judgeSecure() {
         Finding found = finding(ConditionType.SECURE)
-                .orElse(new Finding(ConditionType.SECURE, Reason.INVALID_SPEC, "the spec is refused"));
+                .orElse(new Finding(ConditionType.SECURE, Reason.INVALID_SPEC, "the spec is invalid"));
         String status = switch (found.reason()) {
             case CLOSED -> "True";
             case NODES_MISSING, INVALID_SPEC, NAME_TAKEN -> "Unknown";
@@ -131,7 +131,7 @@ public final class StatusReport {
         Optional<String> missing = ring.notServing();
         Optional<String> doubt = ring.notConfirmed();
         if (!ring.isFounded()) {
-            conditions.add(ConditionType.READY, "False", Reason.NOT_FOUNDED, "the nodes hold no ring yet");
+            conditions.add(ConditionType.READY, "False", Reason.NOT_FOUNDED, "the cluster is not bootstrapped yet");
         } else if (ringChange().isPresent() && ring.doNeededNodesServe()) {
             conditions.add(ConditionType.READY, "False", Reason.SPEC_WAITS, waiting());
         } else if (missing.isPresent()) {
@@ -147,8 +147,8 @@ public final class StatusReport {
                     "True",
                     Reason.ALL_NODES_SERVE,
                     plan.running().size() == 1
-                            ? "the node serves"
-                            : "all " + plan.running().size() + " nodes serve, and all peers see them alive");
+                            ? "the node is ready"
+                            : "all " + plan.running().size() + " nodes are ready, and see each other alive");
         }
     }
 
@@ -191,7 +191,7 @@ public final class StatusReport {
         } else if (ring.isFounded()) {
             conditions.add(ConditionType.AVAILABLE, "False", Reason.QUORUM_MISSING, ring.whyNotServing());
         } else {
-            conditions.add(ConditionType.AVAILABLE, "False", Reason.NOT_FOUNDED, "the nodes hold no ring yet");
+            conditions.add(ConditionType.AVAILABLE, "False", Reason.NOT_FOUNDED, "the cluster is not bootstrapped yet");
         }
     }
 
@@ -201,7 +201,7 @@ public final class StatusReport {
         if (wait.isPresent()) {
             conditions.raise(ConditionType.PROGRESSING, wait, Reason.NOTHING_TO_DO, "");
         } else if (creating) {
-            conditions.add(ConditionType.PROGRESSING, "True", Reason.CREATING, "objects are being made or repaired");
+            conditions.add(ConditionType.PROGRESSING, "True", Reason.CREATING, "objects are being created or repaired");
         } else {
             conditions.add(ConditionType.PROGRESSING, "False", Reason.NOTHING_TO_DO, "there is nothing to do");
         }
@@ -209,15 +209,19 @@ public final class StatusReport {
 
     private void judgeRing() {
         if (finding(ConditionType.ASLEEP).isPresent()) {
-            conditions.add(ConditionType.RING_STABLE, "Unknown", Reason.ASLEEP, "the ring stays as it was");
+            conditions.add(
+                    ConditionType.RING_STABLE,
+                    "Unknown",
+                    Reason.ASLEEP,
+                    "the ring does not change while the cluster is asleep");
         } else if (!ring.isFounded()) {
-            conditions.add(ConditionType.RING_STABLE, "Unknown", Reason.NOT_FOUNDED, "the nodes hold no ring yet");
+            conditions.add(
+                    ConditionType.RING_STABLE, "Unknown", Reason.NOT_FOUNDED, "the cluster is not bootstrapped yet");
         } else if (ringChange().isPresent()) {
             Finding change = ringChange().orElseThrow();
             conditions.add(ConditionType.RING_STABLE, "False", change.reason(), change.message());
         } else if (seen.ring().isEmpty()) {
-            conditions.add(
-                    ConditionType.RING_STABLE, "Unknown", Reason.NODES_MISSING, "no node says which ring it holds");
+            conditions.add(ConditionType.RING_STABLE, "Unknown", Reason.NODES_MISSING, "no node has reported its ring");
         } else if (ring.agrees()) {
             conditions.add(
                     ConditionType.RING_STABLE, "True", Reason.RING_AGREED, "all nodes that answer hold the same ring");

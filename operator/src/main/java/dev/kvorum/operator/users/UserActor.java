@@ -58,7 +58,7 @@ public class UserActor {
             try {
                 answers.put(pod, nodes.users(door));
             } catch (NodeAdminException e) {
-                LOG.debugf("%s does not tell its users: %s", pod, e.getMessage());
+                LOG.debugf("cannot list the users of %s: %s", pod, e.getMessage());
             }
         });
         return NodeUsers.of(cluster, session(cluster), answers);
@@ -79,7 +79,7 @@ public class UserActor {
 
     private void change(ClusterSeen cluster, ObjLongConsumer<Door> request) {
         if (!(session(cluster) instanceof Session.Open(long number))) {
-            throw new NodeAdminException("the operator has no session with the authority", 0);
+            throw new NodeAdminException("the operator has no session with the metadata leader (authority) yet", 0);
         }
         try {
             fence.during(() -> request.accept(
@@ -104,7 +104,7 @@ public class UserActor {
             api.applyUserStatus(told);
             return true;
         } catch (KubernetesClientException e) {
-            LOG.warnf("the status of a KVUser was not written: %s", ServerWords.of(e));
+            LOG.warnf("could not write the status of a KVUser: %s", ServerWords.of(e));
             return false;
         }
     }

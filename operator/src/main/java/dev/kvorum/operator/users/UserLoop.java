@@ -130,7 +130,7 @@ final class UserLoop {
                         return;
                     }
                 }
-                report(user, UserReason.API_REFUSED.because("the binding does not stay as it is written"));
+                report(user, UserReason.API_REFUSED.because("something else keeps changing the user's Secret"));
             } catch (KubernetesClientException e) {
                 report(user, UserReason.API_REFUSED.because(ServerWords.of(e)));
             } catch (NodeAdminException e) {
@@ -171,7 +171,7 @@ final class UserLoop {
             try {
                 delete(name);
             } catch (NodeAdminException e) {
-                LOG.warnf("the user %s is not deleted yet: %s", name, e.getMessage());
+                LOG.warnf("could not delete the user %s yet: %s", name, e.getMessage());
                 lookAgainWithin(AFTER_FAILURE);
             }
         }

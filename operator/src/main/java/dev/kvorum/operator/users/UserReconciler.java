@@ -146,7 +146,7 @@ public class UserReconciler {
         } catch (NotLeadingException e) {
             return Optional.empty();
         } catch (RuntimeException e) {
-            LOG.warnf(e, "a pass over the users of %s failed, and will be repeated", id);
+            LOG.warnf(e, "reconciling the users of %s failed, and will be retried", id);
             return Optional.of(UserLoop.AFTER_FAILURE);
         }
     }

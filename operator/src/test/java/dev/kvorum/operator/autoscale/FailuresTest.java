@@ -21,7 +21,7 @@ class FailuresTest {
             assertThat(cluster.run(900, 1500).silent()).containsExactly("n2");
             assertThat(cluster.sizes).isEmpty();
 
-            assertThat(cluster.run(70, 2400).message()).contains("High", "2400 ops/s", "1 silent");
+            assertThat(cluster.run(70, 2400).message()).contains("High", "2400 ops/s", "1 not responding");
             assertThat(cluster.sizes).containsExactly(6);
         }
     }

@@ -165,7 +165,7 @@ class HttpNodeAdminIT {
     void answerThatIsNoReportNamesTheDoor() {
         answer = "<html>";
 
-        assertThat(failure()).hasMessageContaining(door() + "/admin/v1/node answered no NodeReport: <html>");
+        assertThat(failure()).hasMessageContaining(door() + "/admin/v1/node did not return a valid NodeReport: <html>");
     }
 
     @Test

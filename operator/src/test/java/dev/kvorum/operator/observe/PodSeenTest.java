@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what the status quotes from the log of a container that keeps exiting. The logs are those of Java 25. */
 class PodSeenTest {
 
-    private static final String EXITS = "ends right after its start with exit code 1";
+    private static final String EXITS = "crashes right after starting with exit code 1";
     private static final String NO_JAVA = EXITS + ": Java does not start, check JAVA_TOOL_OPTIONS: ";
 
     @Test

@@ -165,8 +165,8 @@ class AuthorityStepsTest {
 
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("BucketsFixed");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
-                .contains("orders (conflict siblings, asked lww; write quorum, asked all)")
-                .contains("set spec.buckets back");
+                .contains("orders (conflict siblings, requested lww; write quorum, requested all)")
+                .contains("revert spec.buckets");
         assertThat(ground.nodes.authority().buckets())
                 .filteredOn(bucket -> bucket.name().equals("orders"))
                 .extracting(Bucket::write)
@@ -220,7 +220,7 @@ class AuthorityStepsTest {
 
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("BucketsFixed");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
-                .contains("orders (write two_zones, asked one)");
+                .contains("orders (write two_zones, requested one)");
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
         assertThat(ground.nodes.authority().buckets())
                 .filteredOn(bucket -> bucket.name().equals("orders"))
@@ -327,7 +327,8 @@ class AuthorityStepsTest {
         ground.change(TWO_BUCKETS);
         ground.runUntilIdle();
         assertThat(ground.condition(ConditionType.PROGRESSING).reason()).isEqualTo("AuthoritySilent");
-        assertThat(ground.condition(ConditionType.PROGRESSING).message()).endsWith("these buckets wait: orders");
+        assertThat(ground.condition(ConditionType.PROGRESSING).message())
+                .endsWith("cannot be created or changed yet: orders");
 
         ground.nodes.authority().findLeader();
         ground.runUntilIdle();

@@ -30,7 +30,7 @@ class CausesTest {
         ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("PodsRefused");
-        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("cannot be made: " + QUOTA);
+        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("cannot be created: " + QUOTA);
         assertThat(ground.condition(ConditionType.PROGRESSING).message()).contains(QUOTA);
 
         ground.allowPods();
@@ -48,7 +48,7 @@ class CausesTest {
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodeFails");
         assertThat(ground.condition(ConditionType.DEGRADED).message())
-                .contains("demo-zone-a-0 ends right after its start with exit code 2: kv-node: colour is no setting");
+                .contains("demo-zone-a-0 crashes right after starting with exit code 2: kv-node: colour is no setting");
     }
 
     @Test
@@ -62,7 +62,7 @@ class CausesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            VolumeElsewhere | delete the claim data-demo-zone-a-0 | 1 node(s) had volume node affinity conflict
+            VolumeElsewhere | delete the PVC data-demo-zone-a-0   | 1 node(s) had volume node affinity conflict
             VolumeMissing   | describe pvc data-demo-zone-a-0     | pod has unbound immediate PersistentVolumeClaims
             NoRoom          | lower spec.resources.requests       | 1 Insufficient cpu, 2 node(s) didn't match
             NoNodeInZone    | kubectl get nodes --show-labels     | 3 node(s) didn't match Pod's node affinity/selector
@@ -88,7 +88,7 @@ class CausesTest {
         ground.passOnce();
 
         assertThat(ground.condition(ConditionType.DEGRADED).message())
-                .contains("the host of this volume is gone", "delete the claim data-demo-zone-c-0 and the pod")
+                .contains("the volume's host is gone", "delete the PVC data-demo-zone-c-0 and the pod")
                 .contains("the other replicas hold all data")
                 .doesNotContain("another zone");
     }
@@ -202,7 +202,7 @@ class CausesTest {
         ground.change("shards: 4");
         ground.runUntilIdle().change("shards: 8");
         assertThat(ground.runUntilIdle().cluster().getStatus().phase()).isEqualTo("Ready");
-        assertThat(ground.condition(ConditionType.SCALING_LIMITED).message()).contains("only 8 or more shards");
+        assertThat(ground.condition(ConditionType.SCALING_LIMITED).message()).contains("at least 8 shards");
     }
 
     private static PodStatus unscheduled(String why) {

@@ -106,7 +106,7 @@ class GivingUpTest {
         loseLeavingZone(ground);
         ground.end("demo-zone-b-0");
         ground.giveUp(OLD);
-        assertIsKept("fewer than 2 other replicas that serve and are complete");
+        assertIsKept("fewer than 2 other replicas that are ready and complete");
 
         ground.start("demo-zone-b-0");
 
@@ -119,7 +119,7 @@ class GivingUpTest {
         ring.lack("demo-zone-b-0");
         ground.giveUp(OLD);
 
-        assertIsKept("fewer than 2 other replicas that serve and are complete");
+        assertIsKept("fewer than 2 other replicas that are ready and complete");
     }
 
     @ParameterizedTest
@@ -182,7 +182,7 @@ class GivingUpTest {
     private void assertIsKept(String rule) {
         ground.runUntilIdle();
         assertThat(ring.orders()).noneMatch(RingOrder.Lose.class::isInstance);
-        assertThat(limit()).contains(OLD, "not given up", rule).doesNotContain("annotate");
+        assertThat(limit()).contains(OLD, "does not declare it lost", rule).doesNotContain("annotate");
     }
 
     private void assertIsGone(String pod) {

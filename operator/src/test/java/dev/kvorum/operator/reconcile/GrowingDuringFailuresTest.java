@@ -40,7 +40,7 @@ class GrowingDuringFailuresTest {
         ground.loseHost(C0);
         serve(100);
         assertThat(decision()).startsWith("3 NodeSilent");
-        assertThat(limit()).startsWith("AutoscalerLimited").contains("no load from " + C0);
+        assertThat(limit()).startsWith("AutoscalerLimited").contains("no load figures from " + C0);
 
         serve(250);
         assertThat(ring().holders()).containsExactly(A0, A1, B0, B1, C0);
@@ -163,7 +163,7 @@ class GrowingDuringFailuresTest {
         serve(250);
 
         assertThat(ring().holders()).hasSize(6);
-        assertThat(limit()).contains("no load from " + C0);
+        assertThat(limit()).contains("no load figures from " + C0);
     }
 
     @Test
@@ -176,7 +176,7 @@ class GrowingDuringFailuresTest {
         serve(900);
 
         assertThat(ground.api.all(Pod.class)).hasSize(3);
-        assertThat(limit()).contains(B0 + ", " + C0, "until a leader of the authority answers");
+        assertThat(limit()).contains(B0 + ", " + C0, "until a metadata leader (authority) responds");
     }
 
     @Test

@@ -45,8 +45,8 @@ class LinksTest {
 
         assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("False");
         assertThat(ground.condition(ConditionType.DEGRADED).message())
-                .contains("who leads")
-                .doesNotContain("reads and writes go on");
+                .contains("no metadata leader")
+                .doesNotContain("reads and writes continue");
     }
 
     @ParameterizedTest

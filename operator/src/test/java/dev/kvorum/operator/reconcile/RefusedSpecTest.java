@@ -60,7 +60,7 @@ class RefusedSpecTest {
         assertThat(ground.api.has(Service.class, "demo-kv")).isTrue();
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("InvalidSpec");
-        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("cared for as it was before: ");
+        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("keeps the previous configuration: ");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("InvalidSpec");
         assertThat(running(ground)).filteredOn(set -> !set.contains("zone-b")).isSubsetOf(before);
     }

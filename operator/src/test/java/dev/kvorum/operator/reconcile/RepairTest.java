@@ -198,7 +198,7 @@ class RepairTest {
             ground.runUntilIdle();
 
             assertThat(ground.api.all(StatefulSet.class)).isEmpty();
-            assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("no StatefulSet is made");
+            assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("no StatefulSet is created");
         }
     }
 

@@ -85,7 +85,7 @@ class RollingTest {
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
         assertThat(ground.condition(ConditionType.PROGRESSING).reason()).isEqualTo("Rolling");
         assertThat(ground.condition(ConditionType.PROGRESSING).message())
-                .contains("0 of 3 serve from it", "image " + PRESENT + " → " + NEXT);
+                .contains("0 of 3 nodes are updated", "image " + PRESENT + " → " + NEXT);
         assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
         assertThat(ground.cluster().getStatus().phase()).isEqualTo("Updating");
     }

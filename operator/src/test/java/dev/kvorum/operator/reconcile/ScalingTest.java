@@ -42,10 +42,10 @@ class ScalingTest {
         assertThat(ground.cluster().getStatus().ring())
                 .extracting("movesRemaining", "bytesRemaining", "etaSeconds")
                 .containsExactly(12, 1_000L, 10L);
-        assertThat(ground.condition(ConditionType.RING_STABLE).message()).doesNotContain("yield");
+        assertThat(ground.condition(ConditionType.RING_STABLE).message()).doesNotContain("slowed down");
         ring.yieldToClientsOf(FOURTH);
         ground.runOnce();
-        assertThat(ground.condition(ConditionType.RING_STABLE).message()).contains("the moves yield to clients");
+        assertThat(ground.condition(ConditionType.RING_STABLE).message()).contains("slowed down in favor of clients");
 
         ring.finish();
 
@@ -128,7 +128,7 @@ class ScalingTest {
         change("replicas: 3\nstorage: {whenScaled: Delete}");
 
         assertThat(podUids()).hasSize(4);
-        assertThat(ground.condition(ConditionType.RING_STABLE).message()).contains("no leader");
+        assertThat(ground.condition(ConditionType.RING_STABLE).message()).contains("no metadata leader");
     }
 
     @Test
@@ -209,7 +209,7 @@ class ScalingTest {
     @Test
     void tooFewZonesOrNodesAreRefused() {
         change("zones: [{name: zone-a}, {name: zone-b}]");
-        assertLimited("TooFewZones", "keep 3 in spec.zones");
+        assertLimited("TooFewZones", "keep 3 zones in spec.zones");
         change("replicas: 2\nreplication: {factor: 1}");
         assertLimited("TooFewNodes", "raise spec.replicas");
 

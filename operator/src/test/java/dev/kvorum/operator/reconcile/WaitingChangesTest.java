@@ -71,7 +71,7 @@ class WaitingChangesTest {
 
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("BucketsFixed");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
-                .contains("default (read quorum, asked one; write quorum, asked all)");
+                .contains("default (read quorum, requested one; write quorum, requested all)");
     }
 
     @ParameterizedTest

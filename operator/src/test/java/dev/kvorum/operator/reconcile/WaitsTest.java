@@ -39,7 +39,7 @@ class WaitsTest {
         ring.standIn(stage, SOURCE, TARGET, OTHER);
         ground.end(down);
 
-        assertStandsStill("moves wait for " + down, "delete the claim data-" + down + " and the pod");
+        assertStandsStill("moves wait for " + down, "delete the PVC data-" + down + " and the pod");
 
         ground.start(down);
         ground.runUntilIdle();
@@ -72,8 +72,8 @@ class WaitsTest {
         ground.nodes.report(() -> FakeStats.withFreeBytes(400L << 20));
         ground.change("image: other:1");
 
-        assertStandsStill("the disk of " + TARGET + " is full", "Enlarge the claim data-" + TARGET);
-        assertThat(message(ConditionType.PROGRESSING)).contains("restarts nodes", "the disk of " + TARGET);
+        assertStandsStill("the disk of " + TARGET + " is full", "Expand the PVC data-" + TARGET);
+        assertThat(message(ConditionType.PROGRESSING)).contains("restarting nodes", "the disk of " + TARGET);
     }
 
     @Test
@@ -93,7 +93,7 @@ class WaitsTest {
 
         assertThat(message(ConditionType.DEGRADED))
                 .contains("rebuilds wait for " + OTHER, "Bring " + OTHER + " back with its volume")
-                .doesNotContain("delete the claim");
+                .doesNotContain("delete the PVC");
     }
 
     @Test
@@ -101,7 +101,7 @@ class WaitsTest {
         ground.end(TARGET);
         ground.change("replicas: 4");
         ground.runUntilIdle();
-        assertThat(message(ConditionType.RING_STABLE)).contains("describe pod " + TARGET, "ask for fewer nodes");
+        assertThat(message(ConditionType.RING_STABLE)).contains("describe pod " + TARGET, "lower the number of nodes");
 
         ground.change("image: other:1");
         ground.runUntilIdle();

@@ -59,8 +59,9 @@ public record BackedUp(Observed seen, JobsSeen jobs, Timetable timetable, Backup
     }
 
     private Remark age() {
-        String why =
-                jobs.obstacle().map(obstacle -> ". Now: " + obstacle.message()).orElse("");
+        String why = jobs.obstacle()
+                .map(obstacle -> ". Currently: " + obstacle.message())
+                .orElse("");
         if (status.lastCompleted() == null) {
             return new Remark(Reason.NO_BACKUP, "no backup has completed yet" + why);
         }

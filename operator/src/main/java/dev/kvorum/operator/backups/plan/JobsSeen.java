@@ -23,15 +23,15 @@ import java.util.stream.Stream;
  */
 public record JobsSeen(Optional<JobsReport> report, Optional<Remark> obstacle, Wishes wishes, Instant now) {
 
-    public static final Remark SILENT =
-            new Remark(Reason.AUTHORITY_SILENT, "waits until the nodes serve and have a leader");
+    public static final Remark SILENT = new Remark(
+            Reason.AUTHORITY_SILENT, "waiting for the nodes to be ready and to elect a metadata leader (authority)");
     public static final Remark TOO_OLD =
             new Remark(Reason.NODES_TOO_OLD, "the nodes are too old for backups; update spec.image");
 
     public static final Remark SURVEYING =
-            new Remark(Reason.STORE_AWAITED, "the nodes look for backups of other clusters under the prefix");
-    private static final Remark LOST = new Remark(
-            Reason.JOB_LOST, "the cluster no longer knows the job, which may have been done in part or whole");
+            new Remark(Reason.STORE_AWAITED, "the nodes are checking the prefix for backups of other clusters");
+    private static final Remark LOST =
+            new Remark(Reason.JOB_LOST, "the cluster no longer knows the job, which may have run partly or completely");
 
     /** Each look at a running job writes its status, so long jobs are looked at seldom. */
     private static final long SLOWEST_LOOK_SECONDS = 20;
@@ -40,7 +40,7 @@ public record JobsSeen(Optional<JobsReport> report, Optional<Remark> obstacle, W
     public static Optional<Remark> obstacle(Observed seen, Optional<Remark> ofAuthority) {
         var stores = new Stores(seen);
         List<String> awaited = stores.awaited();
-        String lack = "these nodes lack the store's settings or mount so far: " + String.join(", ", awaited);
+        String lack = "these nodes do not have the backup store's settings or mount yet: " + String.join(", ", awaited);
         return when(seen.spec().backup() == null, Reason.STORE_MISCONFIGURED, "the KVCluster has no spec.backup")
                 .or(() -> stores.backupProblem().map(why -> new Remark(Reason.STORE_MISCONFIGURED, why)))
                 .or(() -> when(seen.spec().paused(), Reason.PAUSED_BY_SPEC, "the KVCluster is paused"))

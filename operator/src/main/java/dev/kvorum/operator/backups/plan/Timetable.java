@@ -114,14 +114,16 @@ public final class Timetable {
                         isDue(backups, former.scheduledUntil())
                                 && jobs.wishes().backups().isEmpty(),
                         Reason.KIND_MISSING,
-                        "the schedule needs the kind KVBackup, and the right to list and watch it; update the chart"));
+                        "scheduled backups need the KVBackup CRD,"
+                                + " and permission to list and watch it; upgrade the chart"));
     }
 
     private static Optional<Remark> invalid(String field, @Nullable String text, Optional<Schedule> read) {
         return JobsSeen.when(
                 text != null && read.isEmpty(),
                 Reason.SCHEDULE_INVALID,
-                "spec.backup.%s \"%s\" names no time; use minute, hour, day, month and weekday".formatted(field, text));
+                "spec.backup.%s \"%s\" is invalid or never fires; use minute, hour, day, month and weekday"
+                        .formatted(field, text));
     }
 
     /** The next {@code status.backup}, once these have been asked for. What no leader has reported stays as it was. */

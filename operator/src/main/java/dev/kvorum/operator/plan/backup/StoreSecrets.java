@@ -73,7 +73,7 @@ record StoreSecrets(Observed seen) {
 
     private <T> T read(String secret, Function<Map<String, byte[]>, T> reading) {
         try {
-            return switch (seen.keys().supplied().getOrDefault(secret, new Supplied.Unread("the spec is refused"))) {
+            return switch (seen.keys().supplied().getOrDefault(secret, new Supplied.Unread("the spec is invalid"))) {
                 case Supplied.Read(Map<String, byte[]> files) -> reading.apply(files);
                 case Supplied.Unread(String why) -> throw new InvalidKeys(why);
             };

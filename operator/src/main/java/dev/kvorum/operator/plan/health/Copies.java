@@ -40,7 +40,7 @@ public record Copies(Observed seen, RingReport ring) {
                 .map(bucket -> "bucket " + bucket.name() + (bucket.sloppy() ? " is sloppy, and" : "")
                         + " acknowledges writes that only one replica holds")
                 .orElseGet(() -> "some of its shards have fewer than " + needed()
-                        + " other replicas that serve and are complete"));
+                        + " other replicas that are ready and complete"));
     }
 
     private Optional<Bucket> weakest() {

@@ -66,8 +66,9 @@ public final class Links {
 
     private static String message(PodSeen pod, List<PodSeen> others) {
         String remedy = others.stream().anyMatch(other -> differ(pod, other))
-                ? "the first release replicates with no later one, so all nodes need the same image"
-                : "they run, but no link opens; look at the nodes' logs, and at network policies for the peer port";
+                ? "the first release cannot replicate with later ones, so all nodes need the same image"
+                : "they are running, but cannot connect; check the nodes' logs,"
+                        + " and the NetworkPolicies for the peer port";
         return named(pod) + " cannot replicate with "
                 + others.stream().limit(MOST_NAMED).map(Links::named).collect(Collectors.joining(", "))
                 + (others.size() > MOST_NAMED ? " and " + (others.size() - MOST_NAMED) + " more" : "")

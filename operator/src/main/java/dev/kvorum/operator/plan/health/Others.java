@@ -31,7 +31,7 @@ public final class Others {
             return Optional.of(seen.absence(name));
         }
         if (pod.get().terminating()) {
-            return Optional.of("is about to end");
+            return Optional.of("is about to stop");
         }
         boolean isApart = Links.isApartByRelease(seen, pod.get());
         if (!(pod.get().ready() || isApart) || !(pod.get().answer() instanceof Answered answered)) {

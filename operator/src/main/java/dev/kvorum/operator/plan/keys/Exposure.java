@@ -51,9 +51,9 @@ final class Exposure {
         if (!keyless.isEmpty()) {
             say(
                     Reason.NODES_TOO_OLD,
-                    "nodes without keys admit everybody: " + String.join(", ", keyless)
-                            + ". Update spec.image; if it is new already,"
-                            + " restart them by a change of spec.pod.annotations");
+                    "nodes without keys accept any client: " + String.join(", ", keyless)
+                            + ". Update spec.image; if it is already current,"
+                            + " restart them by changing spec.pod.annotations");
         }
     }
 
@@ -66,7 +66,7 @@ final class Exposure {
         if (set.policy().tls() == Policy.Tls.OPTIONAL) {
             say(Reason.PLAIN_ALLOWED, "clients need no TLS until spec.security.tls is Required");
         } else {
-            sayLate(Reason.PLAIN_ALLOWED, "plain clients", KeysReport::acceptsPlainClients);
+            sayLate(Reason.PLAIN_ALLOWED, "plaintext clients", KeysReport::acceptsPlainClients);
         }
     }
 
@@ -74,11 +74,11 @@ final class Exposure {
         if (PeerKeys.awaitsLevel(seen, set)) {
             say(
                     Reason.PEERS_PLAIN,
-                    "nodes speak plain to each other until the feature level is " + PeerKeys.FEATURE_LEVEL);
+                    "traffic between nodes is unencrypted until the feature level is " + PeerKeys.FEATURE_LEVEL);
         } else if (set.policy().accept().contains(Policy.PLAIN)) {
-            say(Reason.PEERS_PLAIN, "nodes still accept plain peers");
+            say(Reason.PEERS_PLAIN, "nodes still accept plaintext peers");
         } else {
-            sayLate(Reason.PEERS_PLAIN, "plain peers", KeysReport::acceptsPlainPeers);
+            sayLate(Reason.PEERS_PLAIN, "plaintext peers", KeysReport::acceptsPlainPeers);
         }
     }
 
@@ -88,7 +88,7 @@ final class Exposure {
                 .map(NodeReport::name)
                 .collect(Collectors.joining(", "));
         if (!late.isEmpty()) {
-            say(reason, whom + " are admitted until the new policy reaches " + late);
+            say(reason, whom + " are accepted until the new policy reaches " + late);
         }
     }
 
@@ -97,7 +97,7 @@ final class Exposure {
         if (gaps.isEmpty()
                 && !wasClosed()
                 && (seen.ring().isEmpty() || !Delivery.silent(seen).isEmpty())) {
-            say(Reason.NODES_MISSING, "not every member has said yet that it is closed");
+            say(Reason.NODES_MISSING, "not every node has confirmed that it requires TLS and authentication");
         } else if (gaps.isEmpty()) {
             say(Reason.CLOSED, "clients need TLS and credentials, and peers need the cluster's key");
         }
@@ -110,7 +110,7 @@ final class Exposure {
             return "";
         }
         List<String> awaited = Delivery.awaited(seen);
-        return "; " + PeerKeys.describe(set) + (awaited.isEmpty() ? "" : "; waits for " + String.join(", ", awaited));
+        return "; " + PeerKeys.describe(set) + (awaited.isEmpty() ? "" : "; waiting for " + String.join(", ", awaited));
     }
 
     private boolean wasClosed() {

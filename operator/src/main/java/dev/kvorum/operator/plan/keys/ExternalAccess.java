@@ -49,7 +49,8 @@ public record ExternalAccess(Observed seen) {
     public Optional<String> obstacle() {
         if (granted().isEmpty()) {
             String late = String.join(", ", open().isEmpty() ? Delivery.silent(seen) : open());
-            return asked().map(_ -> "not every node has said that it is closed" + (late.isEmpty() ? "" : ": " + late));
+            return asked().map(_ -> "not every node has confirmed that it requires TLS and authentication"
+                    + (late.isEmpty() ? "" : ": " + late));
         }
         return address(Doors.RESP)
                 .map(this::unannounced)
@@ -118,7 +119,7 @@ public record ExternalAccess(Observed seen) {
         }
         return stored.map(set -> set.keys().doors())
                 .filter(doors -> !names(doors.leaf(), address.host()))
-                .map(_ -> "the doors' certificate does not name " + address.host()
+                .map(_ -> "the server certificate does not name " + address.host()
                         + "; add that to the one in spec.security.certificateSecret");
     }
 

@@ -37,7 +37,8 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
     public static KeysPlan of(Observed seen, List<String> pods, Lifetimes lifetimes, Instant now) {
         Optional<String> taken = takenName(seen);
         if (taken.isPresent()) {
-            String why = "keys are neither made nor renewed while Secret " + taken.get() + " belongs to somebody else";
+            String why = "keys cannot be created or renewed while Secret " + taken.get()
+                    + " does not belong to this KVCluster";
             return new KeysPlan(
                     onlyTheToken(seen), new Finding(ConditionType.SECURE, Reason.NAME_TAKEN, why), Optional.empty());
         }

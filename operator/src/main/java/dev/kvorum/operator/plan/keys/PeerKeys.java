@@ -89,7 +89,7 @@ final class PeerKeys {
     static String describe(KeySet set) {
         String verb = List.of("accept", "use", "accept only").get(step(set) - 1);
         return "step " + step(set) + " of 3: nodes " + verb + " peer key "
-                + set.keys().peers().lastKey() + (set.policy().use() == Policy.PLAIN ? ", and speak plain" : "");
+                + set.keys().peers().lastKey() + (set.policy().use() == Policy.PLAIN ? ", and send plaintext" : "");
     }
 
     private static KeySet at(KeySet set, List<Integer> accept, int use, Map<Integer, Credential> added) {

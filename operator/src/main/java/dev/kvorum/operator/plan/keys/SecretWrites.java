@@ -37,7 +37,8 @@ final class SecretWrites {
     private static final Map<Reason, String> NEW_STORES = Map.of(Reason.UPDATED, "the nodes' files for backups");
 
     private static final Map<Reason, String> LOCKED_OUT = Map.of(
-            Reason.CA_REPLACED, "the CA was replaced without an overlap; applications must reload their binding");
+            Reason.CA_REPLACED,
+            "the CA was replaced without an overlap; applications must reload ca.crt from their Secret");
 
     private final Observed seen;
     private final ClusterRef cluster;
@@ -148,7 +149,8 @@ final class SecretWrites {
         if (former.keys().doors() == null || !former.keys().doors().leaf().equals(shown)) {
             changes.put(
                     Reason.CERTIFICATE_CHANGED,
-                    "the doors' new certificate ends at " + shown.getNotAfter().toInstant());
+                    "the new server certificate expires at "
+                            + shown.getNotAfter().toInstant());
         }
         if (!Set.copyOf(former.trusted()).equals(Set.copyOf(next.trusted()))) {
             changes.put(

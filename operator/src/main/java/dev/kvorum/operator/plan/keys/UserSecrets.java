@@ -53,7 +53,7 @@ final class UserSecrets {
             if (hasCas
                     && credential.chain().stream()
                             .noneMatch(link -> cas.stream().anyMatch(ca -> vouches(ca, link)))) {
-                throw new InvalidKeys("no certificate of ca.crt has signed one of tls.crt");
+                throw new InvalidKeys("tls.crt is not signed by any certificate in ca.crt");
             }
             return new Certificate(credential, cas);
         });
@@ -65,13 +65,13 @@ final class UserSecrets {
 
     private <T> Optional<T> checked(String field, String secret, Function<Map<String, byte[]>, T> check) {
         try {
-            return switch (seen.keys().supplied().getOrDefault(secret, new Supplied.Unread("the spec is refused"))) {
+            return switch (seen.keys().supplied().getOrDefault(secret, new Supplied.Unread("the spec is invalid"))) {
                 case Supplied.Read(Map<String, byte[]> files) -> Optional.of(check.apply(files));
                 case Supplied.Unread(String why) -> throw new InvalidKeys(why);
             };
         } catch (InvalidKeys e) {
             problems.add("Secret " + secret + " of spec.security." + field
-                    + " is not used, and the nodes keep what they have: " + e.getMessage());
+                    + " is not used, and the nodes keep their current certificates: " + e.getMessage());
             return Optional.empty();
         }
     }

@@ -72,12 +72,14 @@ public final class Reach {
         Optional<Finding> external = new ExternalAccess(seen)
                 .obstacle()
                 .map(why -> new Finding(
-                        ConditionType.UPDATE_AVAILABLE, Reason.EXTERNAL_WAITS, "spec.external waits: " + why));
+                        ConditionType.UPDATE_AVAILABLE,
+                        Reason.EXTERNAL_WAITS,
+                        "spec.external is not usable yet: " + why));
         Optional<Finding> monitor = MonitorLookup.obstacle(seen)
                 .map(why -> new Finding(
                         ConditionType.UPDATE_AVAILABLE,
                         Reason.NO_SERVICE_MONITOR,
-                        "spec.monitoring.serviceMonitor waits: " + why));
+                        "cannot create the ServiceMonitor: " + why));
         return Stream.concat(external.stream(), monitor.stream()).toList();
     }
 

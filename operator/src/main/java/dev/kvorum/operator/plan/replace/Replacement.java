@@ -144,7 +144,7 @@ public final class Replacement {
                 .map(claim -> claim.isMarkedForDeletion() && Machines.isBegun(claim))
                 .orElseGet(it::isLost);
         if (isReplaced) {
-            pod(it).ifPresent(pod -> deletions.add(new Action.Remove(pod, Reason.REMOVED, "its claim was replaced")));
+            pod(it).ifPresent(pod -> deletions.add(new Action.Remove(pod, Reason.REMOVED, "its PVC was replaced")));
         }
     }
 
@@ -159,7 +159,7 @@ public final class Replacement {
         } else if (it.isAsked() || isGone(it)) {
             var rules = new SafetyRules(seen, machines, it, now);
             (leaves ? rules.againstGivingUp() : rules.againstReplacing())
-                    .or(() -> deletions.stream().findAny().map(_ -> "another replacement or rebuild runs"))
+                    .or(() -> deletions.stream().findAny().map(_ -> "another replacement or rebuild is running"))
                     .ifPresentOrElse(rule -> sayHeld(it, rule), () -> begin(it));
         } else if (it.isDead() && it.isLost() && !it.hasRunOnClaim()) {
             sayReplaced(it);
@@ -228,19 +228,19 @@ public final class Replacement {
 
     private void sayHeld(Candidate it, String rule) {
         if (!it.isAsked() && it.isLost() && !it.hasRunOnClaim()) {
-            say(it.name() + " is being replaced, and its new pod has not started. The new claim stays: " + rule);
+            say(it.name() + " is being replaced, and its new pod has not started. The new PVC is kept: " + rule);
             return;
         }
         String command = command(seen.cluster(), it.name());
         say(it.name() + " is not replaced: " + rule
                 + (it.isAsked()
                         ? ". To withdraw the request: " + command.replace("=true", "-")
-                        : ". By hand, without the wait and the proof: " + command));
+                        : ". To replace it without the delay and the host check: " + command));
     }
 
     private void sayReplaced(Candidate it) {
         boolean lingers = it.anyClaim().isPresent() && it.claim().isEmpty();
-        say(it.name() + " is being replaced" + (lingers ? "; its deleted claim waits for its finalizers" : ""));
+        say(it.name() + " is being replaced" + (lingers ? "; its deleted PVC is waiting for its finalizers" : ""));
     }
 
     private void say(String message) {

@@ -39,7 +39,7 @@ record SafetyRules(Observed seen, Machines machines, Candidate it, Instant now) 
 
     private Optional<String> standstill() {
         return when(seen.spec().paused(), "spec.paused is true")
-                .or(() -> when(seen.leader().isEmpty(), "no leader of the authority answers"));
+                .or(() -> when(seen.leader().isEmpty(), "no metadata leader (authority) responds"));
     }
 
     /** Whether an earlier pass came as far as to declare the volume lost. To wait for it is of no use any more. */
@@ -78,9 +78,9 @@ record SafetyRules(Observed seen, Machines machines, Candidate it, Instant now) 
         }
         NodeSelector reach = machines.reach().get(ClusterRef.claimOf(it.name()));
         if (reach == null) {
-            return Optional.of("its machine is not proven gone: its claim has no volume that is tied to a host");
+            return Optional.of("its host is not proven gone: its PVC has no volume that is tied to a host");
         }
-        return reachingHost(reach).or(() -> unknownLabel(reach)).map(why -> "its machine is not proven gone: " + why);
+        return reachingHost(reach).or(() -> unknownLabel(reach)).map(why -> "its host is not proven gone: " + why);
     }
 
     /** The scheduler translates the labels of volumes that were migrated to CSI, so these may seem to match no host. */
@@ -121,7 +121,8 @@ record SafetyRules(Observed seen, Machines machines, Candidate it, Instant now) 
     private Optional<String> zone() {
         return isHalfDone()
                 ? Optional.empty()
-                : noHost().or(() -> when(isZoneDead(), "its whole zone is dead, and may only be cut off"));
+                : noHost().or(() ->
+                        when(isZoneDead(), "its whole zone is down, which may be only a network partition"));
     }
 
     /** Only a person's request comes here while the hosts are unknown. */
@@ -169,7 +170,8 @@ record SafetyRules(Observed seen, Machines machines, Candidate it, Instant now) 
                         .map(risk -> "writes could be lost: " + risk))
                 .or(this::voters)
                 .or(() -> named(
-                        "another replacement or rebuild runs: ", it.others().filter(SafetyRules::isRebuilt)))
+                        "another replacement or rebuild is running: ",
+                        it.others().filter(SafetyRules::isRebuilt)))
                 .or(this::tooOld);
     }
 
@@ -178,7 +180,7 @@ record SafetyRules(Observed seen, Machines machines, Candidate it, Instant now) 
         long serving = others.stream().filter(Candidate::serves).count();
         return when(
                 votes(it) && 2 * serving <= others.size() + 1L,
-                "the authority would have no majority without its vote");
+                "the metadata group (authority) would have no majority without its vote");
     }
 
     private static boolean votes(Candidate node) {
@@ -195,7 +197,7 @@ record SafetyRules(Observed seen, Machines machines, Candidate it, Instant now) 
     private Optional<String> tooOld() {
         return when(
                 !Replacement.isSupported(seen),
-                "below feature level 10 the authority cannot check that this is safe; delete the claim "
+                "below feature level 10 the cluster cannot check that this is safe; delete the PVC "
                         + ClusterRef.claimOf(it.name()) + " and the pod yourself");
     }
 

@@ -80,12 +80,12 @@ public final class Restoring {
     public Step holdup() {
         return obstacle()
                 .or(this::failure)
-                .orElseGet(() -> waiting(origin().map(this::progress).orElse("looks for the backup in the store")));
+                .orElseGet(() -> waiting(origin().map(this::progress).orElse("looking for the backup in the store")));
     }
 
     private String progress(Origin origin) {
         int percent = current().mapToInt(LoadReport::percent).sum() / pods.size();
-        return "the nodes load the backup " + origin.backup() + ": " + percent + " %";
+        return "the nodes are loading backup " + origin.backup() + ": " + percent + " %";
     }
 
     private Optional<Step> obstacle() {
@@ -98,7 +98,8 @@ public final class Restoring {
                 .map(Restoring::refused)
                 .or(() -> awaited.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(waiting("waits until the store's settings reach " + String.join(", ", awaited))));
+                        : Optional.of(waiting(
+                                "waiting for the backup store's settings to reach " + String.join(", ", awaited))));
     }
 
     private Optional<Step> failure() {

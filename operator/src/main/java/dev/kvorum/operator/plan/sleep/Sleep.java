@@ -95,7 +95,7 @@ public final class Sleep {
         if (isOn(seen)) {
             return Stream.concat(state(seen), awake.stream().filter(finding -> TOLD_ASLEEP.contains(finding.reason())));
         }
-        String why = "spec.asleep waits, because the volume of a deleted claim would go with its pod";
+        String why = "spec.asleep is postponed, because stopping a pod whose PVC was deleted would remove its volume";
         return seen.spec().asleep() && !seen.spec().paused()
                 ? Stream.concat(
                         awake.stream(), Stream.of(new Finding(ConditionType.DEGRADED, Reason.CLAIM_DELETED, why)))
@@ -107,10 +107,10 @@ public final class Sleep {
             return Stream.of(new Finding(
                     ConditionType.ASLEEP,
                     Reason.ASLEEP,
-                    "no node runs, and the volumes are kept; spec.asleep: false wakes the cluster"));
+                    "no node is running, and the volumes are kept; set spec.asleep to false to start the cluster"));
         }
         String pods = seen.pods().stream().map(PodSeen::name).collect(Collectors.joining(", "));
         return Stream.of(ConditionType.ASLEEP, ConditionType.PROGRESSING)
-                .map(type -> new Finding(type, Reason.FALLING_ASLEEP, "waits for the end of " + pods));
+                .map(type -> new Finding(type, Reason.FALLING_ASLEEP, "waiting for pods to stop: " + pods));
     }
 }

@@ -46,12 +46,13 @@ public final class Adoption {
         if (voters.size() - absent.size() >= quorum) {
             return Optional.empty();
         }
-        return Optional.of("the volumes hold data; waits for " + quorum + " of its " + voters.size()
-                + " voters before it goes on. Missing: "
-                + ring.nodes().stream()
-                        .filter(node -> absent.contains(node.id()))
-                        .map(Node::name)
-                        .collect(Collectors.joining(", ")));
+        return Optional.of(
+                "the volumes hold data of an existing cluster; waiting for " + quorum + " of its " + voters.size()
+                        + " metadata voters. Missing: "
+                        + ring.nodes().stream()
+                                .filter(node -> absent.contains(node.id()))
+                                .map(Node::name)
+                                .collect(Collectors.joining(", ")));
     }
 
     private static List<String> voters(Observed seen, RingReport ring) {

@@ -203,7 +203,7 @@ public final class Buckets {
     private static Stream<String> difference(Bucket held, Bucket asked) {
         String settings = SETTINGS.entrySet().stream()
                 .filter(setting -> isOther(setting.getValue(), held, asked))
-                .map(setting -> setting.getKey() + " " + word(setting.getValue(), held) + ", asked "
+                .map(setting -> setting.getKey() + " " + word(setting.getValue(), held) + ", requested "
                         + word(setting.getValue(), asked))
                 .collect(Collectors.joining("; "));
         return settings.isEmpty() ? Stream.empty() : Stream.of(held.name() + " (" + settings + ")");

@@ -25,7 +25,7 @@ final class SpecCheck {
             try {
                 JSON.convertValue(spec.pod().affinity(), Affinity.class);
             } catch (IllegalArgumentException e) {
-                broken.add("spec.pod.affinity is no affinity; write it as in a pod");
+                broken.add("spec.pod.affinity is invalid; write it as in a pod");
             }
         }
         return broken;

@@ -91,7 +91,7 @@ record PoolVolumes(
                 .filter(volume -> volume.keepsFailedRequest(bytes))
                 .findFirst()
                 .map(volume -> volume.claim().name() + " requests "
-                        + ClaimSize.text(volume.size().askedBytes()) + ", and the least possible size is "
+                        + ClaimSize.text(volume.size().askedBytes()) + ", and the smallest possible size is "
                         + ClaimSize.text((volume.bytes() / MIB + 1) * MIB));
     }
 
@@ -122,7 +122,7 @@ record PoolVolumes(
                         && volume.obstacle(bytes, now).isEmpty())
                 .filter(volume -> volume.pod().isPresent() || !volume.has(bytes))
                 .map(volume -> words(volume, bytes)
-                        + (volume.needsRestart(now) ? " (its pod restarts once all other nodes do well)" : ""));
+                        + (volume.needsRestart(now) ? " (its pod restarts once all other nodes are healthy)" : ""));
     }
 
     private static String words(Volume volume, long bytes) {

@@ -81,7 +81,7 @@ public final class Remake {
                 .withFinalizers("orphan")
                 .endMetadata()
                 .build();
-        String why = "for claims of " + ClaimSize.text(claimBytes(next));
+        String why = "for PVCs of " + ClaimSize.text(claimBytes(next));
         return Optional.of(
                 stored(seen, zone(seen, set))
                                 .filter(note ->

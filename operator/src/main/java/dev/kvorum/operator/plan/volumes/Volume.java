@@ -141,11 +141,12 @@ record Volume(ClaimSeen claim, Optional<PodSeen> pod, Optional<DiskUse> disk, bo
         boolean isLate = askedAt.map(longAgo::isAfter).orElse(!size().isGrowing());
         if (!has(size().askedBytes())) {
             return size().error()
-                    .or(() -> Optional.of("its driver does not enlarge it").filter(_ -> isLate));
+                    .or(() -> Optional.of("the storage driver has not expanded it")
+                            .filter(_ -> isLate));
         }
         boolean isMounted = pod.map(PodSeen::made).filter(longAgo::isAfter).isPresent();
         return isLate && isMounted && (size().isGrowing() || lags()) && !needsRestart(now)
-                ? size().error().or(() -> Optional.of("its file system stays smaller"))
+                ? size().error().or(() -> Optional.of("its file system has not been expanded"))
                 : Optional.empty();
     }
 }

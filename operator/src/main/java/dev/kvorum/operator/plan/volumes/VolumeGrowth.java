@@ -100,7 +100,8 @@ public final class VolumeGrowth {
                 .flatMap(pool -> seen.claims().stream()
                         .filter(claim -> claim.place().zone().equals(pool.name()) && isOversized(claim)))
                 .flatMap(this::podAndClaim)
-                .<Action>map(object -> new Action.Remove(object, Reason.REMOVED, "the pending PVC has a former size"))
+                .<Action>map(
+                        object -> new Action.Remove(object, Reason.REMOVED, "the pending PVC has an outdated size"))
                 .toList();
         return Step.proceed("remove oversized claims", removals);
     }
@@ -171,7 +172,7 @@ public final class VolumeGrowth {
                 pools.stream().flatMap(pool -> pool.growing(now)),
                 pools.stream()
                         .filter(this::isRemade)
-                        .map(pool -> "the StatefulSet of " + pool.name() + " is made anew"));
+                        .map(pool -> "the StatefulSet of " + pool.name() + " is being recreated"));
         Stream<String> larger = pools.stream()
                 .filter(pool -> pool.autoGrow().isEmpty() && pool.inForceBytes() > pool.specBytes())
                 .map(pool -> pool.name() + " keeps " + ClaimSize.text(pool.inForceBytes()));
@@ -179,22 +180,23 @@ public final class VolumeGrowth {
                         say(
                                 ConditionType.DEGRADED,
                                 Reason.VOLUME_CANNOT_GROW,
-                                "volumes cannot grow; fix the cause, correct the size, "
-                                        + "or add a pool and remove the old one: ",
+                                "volumes cannot be expanded; fix the cause,"
+                                        + " correct the size, or add a pool and remove the old one: ",
                                 pools.stream().flatMap(pool -> pool.obstacle(now).stream())),
-                        say(ConditionType.PROGRESSING, Reason.VOLUMES_GROWING, "volumes grow: ", growing),
+                        say(ConditionType.PROGRESSING, Reason.VOLUMES_GROWING, "expanding volumes: ", growing),
                         say(
                                 ConditionType.UPDATE_AVAILABLE,
                                 Reason.VOLUME_REQUEST_STAYS,
-                                "Kubernetes lowers a failed request only to above the volume's capacity, so the driver"
-                                        + " may still grant it. To replace it, set storage.size: ",
+                                "Kubernetes cannot lower a failed expansion request to"
+                                        + " the volume's current capacity, so the driver may still"
+                                        + " grant it. To replace the request, set storage.size: ",
                                 pools.stream().flatMap(pool -> pool.failedRequest().stream())),
                         say(
                                 ConditionType.UPDATE_AVAILABLE,
                                 Reason.VOLUME_SIZES_KEPT,
                                 "remove the annotation " + ClusterRef.KEEP_VOLUME_SIZES + " to let these grow: ",
                                 keepsSizes() ? allPools().flatMap(pool -> pool.growing(now)) : Stream.empty()),
-                        say(ConditionType.UPDATE_AVAILABLE, Reason.VOLUMES_LARGER, "no volume can shrink: ", larger))
+                        say(ConditionType.UPDATE_AVAILABLE, Reason.VOLUMES_LARGER, "volumes cannot shrink: ", larger))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -80,7 +80,7 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
     Optional<Verdict> hindrance(KVUser user) {
         if (stored(user).filter(held -> !isMarked(held)).isPresent()) {
             return Optional.of(UserReason.NAME_TAKEN.because("the user " + name(user)
-                    + " was made through the admin API; delete it there, or use another name"));
+                    + " was created through the admin API; delete it there, or use another name"));
         }
         return lack(user, user.getSpec().defaultBucket());
     }
@@ -105,11 +105,11 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
     Optional<Verdict> omission(KVUser user) {
         if (!isLocal(user) && user.getSpec().admin() != KVUserSpec.Admin.NONE) {
             return Optional.of(UserReason.NOT_GRANTED.because(
-                    "a user from another namespace is never an admin; remove spec.admin"));
+                    "a user from another namespace cannot have an admin role; remove spec.admin"));
         }
         if (isCertificateTaken(user)) {
             return Optional.of(UserReason.CERTIFICATE_NAME_TAKEN.because(
-                    "another user has this spec.certificateName, so only the password logs in"));
+                    "another user has this spec.certificateName, so this one can authenticate only by password"));
         }
         return user.getSpec().askedRights().stream()
                 .flatMap(right -> lack(user, right.bucket()).stream())

@@ -35,7 +35,8 @@ public record NodeUsers(
     private static Optional<Verdict> obstacle(
             ClusterSeen cluster, Session session, Map<String, Optional<List<UserReport>>> answers) {
         if (cluster.isPaused()) {
-            return Optional.of(UserReason.CLUSTER_PAUSED.because("no user changes while the KVCluster is paused"));
+            return Optional.of(
+                    UserReason.CLUSTER_PAUSED.because("users cannot be changed while the KVCluster is paused"));
         }
         // With users stored, an old node cannot be a member. It must not hold up a revocation.
         if (answers.containsValue(Optional.empty())
@@ -46,7 +47,7 @@ public record NodeUsers(
                         && cluster.leader().filter(answers::containsKey).isPresent()
                 ? Optional.empty()
                 : Optional.of(UserReason.CLUSTER_UNAVAILABLE.because(
-                        "the cluster's authority does not answer; see the status of the KVCluster"));
+                        "the metadata leader (authority) does not respond; see the status of the KVCluster"));
     }
 
     public NodeUsers with(UserReport user) {

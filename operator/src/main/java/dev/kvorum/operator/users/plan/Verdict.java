@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 /** Whether a KVUser is ready, and why. The message never holds a password. */
 public record Verdict(UserReason reason, String message) {
 
-    static final Verdict ACTIVE =
-            UserReason.ACTIVE.because("the nodes know the user, and the binding has its password");
+    static final Verdict ACTIVE = UserReason.ACTIVE.because("the nodes know the user, and its Secret has the password");
     static final Verdict TOO_OLD =
             UserReason.NODES_TOO_OLD.because("some nodes are too old to have users; update the cluster's image");
 

@@ -130,13 +130,13 @@ class DoorCertificateTest {
         assertRefused(files(signed(List.of("other.example"), YEAR)), "does not name demo-kv.default.svc");
         assertRefused(files(signed(List.of("*.default.svc"), YEAR)), "does not name demo-zone-a-0.demo-nodes");
         assertRefused(files(signed(NAMES, Duration.ofSeconds(1))), "expired");
-        assertRefused(Map.of("tls.crt", good.chainPem(), "tls.key", company.keyPem()), "fit");
+        assertRefused(Map.of("tls.crt", good.chainPem(), "tls.key", company.keyPem()), "does not match");
         assertRefused(Map.of("tls.crt", good.chainPem()), "has no tls.key");
         assertRefused(Map.of("tls.crt", "x".repeat(200_000), "tls.key", good.keyPem()), "larger than");
         assertRefused(Map.of("tls.crt", good.chainPem(), "tls.key", good.keyPem(), "ca.crt", "text"), "ca.crt");
         assertRefused(
                 Map.of("tls.crt", good.chainPem(), "tls.key", good.keyPem(), "ca.crt", Pem.text(List.of(firstCa))),
-                "has signed");
+                "is not signed by");
 
         supply(files(good));
         assertThat(ground.runAfter(REREAD).condition(ConditionType.SECURE).status())

@@ -197,7 +197,7 @@ class PeerKeysTest {
         ground.annotate("replace-peer-key", "now");
         ground.runUntilIdle();
         assertPeers(1, 1, 2);
-        assertThat(ground.condition(ConditionType.SECURE).message()).endsWith("waits for " + LAST);
+        assertThat(ground.condition(ConditionType.SECURE).message()).endsWith("waiting for " + LAST);
 
         ground.end(LAST);
         catchUp();

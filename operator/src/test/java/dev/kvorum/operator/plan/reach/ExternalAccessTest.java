@@ -43,7 +43,7 @@ class ExternalAccessTest {
                 """);
         assertThat(ground.api.has(Service.class, SERVICE)).isFalse();
         assertThat(rules()).hasSize(3);
-        assertThat(ground.condition(ConditionType.READY).message()).contains("closed: demo-zone-b-0");
+        assertThat(ground.condition(ConditionType.READY).message()).contains("authentication: demo-zone-b-0");
 
         ground.nodes.keys.catchUp();
         ground.runUntilIdle();

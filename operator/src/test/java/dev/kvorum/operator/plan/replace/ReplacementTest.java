@@ -128,7 +128,7 @@ class ReplacementTest {
     void cordonedHostKeepsItsVolumeUntilItIsOutOfService() {
         hosts.cordon(POD);
         hosts.switchOff(POD);
-        assertHeld("its machine is not proven gone: Node " + POD);
+        assertHeld("its host is not proven gone: Node " + POD);
 
         hosts.taint(POD, HostSeen.OUT_OF_SERVICE);
         assertReplaced();
@@ -138,14 +138,14 @@ class ReplacementTest {
     void networkDiskIsKept() {
         hosts.tie(POD, "topology.kubernetes.io/zone", "zone-c");
         hosts.vanish(POD);
-        assertHeld("its machine is not proven gone: Node zone-c");
+        assertHeld("its host is not proven gone: Node zone-c");
 
         hosts.tie(POD, "failure-domain.beta.kubernetes.io/zone", "zone-c");
         assertHeld("no Node at all has the label");
 
         hosts.tie(POD, "topology.kubernetes.io/zone", "renamed");
         ground.api.edit(Pod.class, POD, pod -> pod.getSpec().setNodeName("zone-c"));
-        assertHeld("its machine is not proven gone: Node zone-c");
+        assertHeld("its host is not proven gone: Node zone-c");
 
         ground.api.edit(PersistentVolume.class, POD, volume -> volume.getSpec().setNodeAffinity(null));
         assertHeld("no volume that is tied to a host");
@@ -174,7 +174,7 @@ class ReplacementTest {
         ground.nodes.stop(ground.address(POD));
         ground.runUntilIdle();
 
-        assertHeld("its whole zone is dead");
+        assertHeld("its whole zone is down");
     }
 
     @Test
@@ -183,7 +183,7 @@ class ReplacementTest {
         ground.runUntilIdle().loseHost("demo-zone-c-1");
         hosts.vanish(POD);
 
-        assertHeld("its whole zone is dead");
+        assertHeld("its whole zone is down");
     }
 
     @Test
@@ -216,7 +216,7 @@ class ReplacementTest {
         ground.runUntilIdle().nodes.authority().loseLeader();
         ground.giveUp(POD);
         pass(1);
-        assertThat(degraded()).contains(POD + " is not replaced: no leader");
+        assertThat(degraded()).contains(POD + " is not replaced: no metadata leader");
         assertKept();
 
         ground.nodes.authority().findLeader();
@@ -230,7 +230,7 @@ class ReplacementTest {
         ring.lack("demo-zone-a-1");
         hosts.vanish(POD);
 
-        assertHeld("another replacement or rebuild runs: demo-zone-a-1");
+        assertHeld("another replacement or rebuild is running: demo-zone-a-1");
     }
 
     @Test
@@ -305,7 +305,7 @@ class ReplacementTest {
 
         ground.start(OTHER, POD);
         ground.passOnce();
-        assertThat(degraded()).contains("hears it");
+        assertThat(degraded()).contains("can still reach it");
         assertKept();
     }
 

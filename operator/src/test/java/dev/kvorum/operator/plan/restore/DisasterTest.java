@@ -96,7 +96,7 @@ class DisasterTest {
         ground.runAfter(Duration.ofSeconds(30));
 
         assertThat(events("Warning"))
-                .filteredOn(text -> text.contains("applications must reload their binding"))
+                .filteredOn(text -> text.contains("applications must reload ca.crt"))
                 .hasSize(1);
     }
 

@@ -73,7 +73,7 @@ class RestoringTest {
 
         ground.nodes.keys.delay(ground.address("demo-zone-a-0"));
         restore(STORE.replace("backups", "others") + ", ifNone: Empty");
-        assertWaits(PROGRESSING, "Restoring", "settings reach demo-zone-a-0");
+        assertWaits(PROGRESSING, "Restoring", "settings to reach demo-zone-a-0");
 
         ground.nodes.keys.catchUp();
         assertFounded("empty");

@@ -146,7 +146,7 @@ class SleepTest {
         change(ASLEEP);
 
         assertThat(images()).hasSize(3);
-        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("spec.asleep waits");
+        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("spec.asleep is postponed");
     }
 
     @Test
@@ -155,7 +155,8 @@ class SleepTest {
         change(ASLEEP);
 
         assertThat(ground.cluster().getStatus().phase()).isEqualTo("Stopping");
-        assertThat(ground.condition(ConditionType.ASLEEP).message()).isEqualTo("waits for the end of demo-zone-c-0");
+        assertThat(ground.condition(ConditionType.ASLEEP).message())
+                .isEqualTo("waiting for pods to stop: demo-zone-c-0");
     }
 
     @Test

@@ -87,7 +87,7 @@ class VolumeGrowthTest {
         assertThat(reason(ConditionType.DEGRADED)).isEqualTo("Healthy");
 
         ground.runAfter(Duration.ofMinutes(15));
-        assertCannotGrow("its driver does not enlarge it");
+        assertCannotGrow("the storage driver has not expanded it");
     }
 
     @Test
@@ -148,7 +148,7 @@ class VolumeGrowthTest {
 
         datePod();
         assertThat(Sizes.podUids(ground.runAfter(Duration.ofHours(1)))).isEqualTo(after);
-        assertCannotGrow("its file system stays smaller");
+        assertCannotGrow("its file system has not been expanded");
     }
 
     @Test
