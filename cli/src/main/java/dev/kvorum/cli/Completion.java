@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Completes commands and options, in a shell and for {@code kubectl kvorum}. */
 @Command(
         name = "completion",
-        description = "A script that completes commands and options.",
+        description = "Print a shell completion script.",
         footer = {
             "%nbash, zsh: source <(kvorum completion bash)",
             "kubectl:   save it as the program kubectl_complete-kvorum on your PATH"

@@ -46,7 +46,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 @Command(
         name = "kvorum",
         customSynopsis = "kvorum COMMAND [OPTION…]",
-        description = "Looks at a Kvorum cluster, reads and writes its keys, and acts on it.",
+        description = "Inspect and manage a Kvorum cluster, and read and write its keys.",
         commandListHeading = "%nCommands:%n",
         optionListHeading = "%nOptions of all commands:%n",
         sortOptions = false,
@@ -139,7 +139,8 @@ public final class Main {
         line.getHelpSectionMap()
                 .put(
                         UsageMessageSpec.SECTION_KEY_FOOTER,
-                        help -> help.footer() + "\nkvorum --help lists the options for cluster, login and output.\n");
+                        help -> help.footer()
+                                + "\nkvorum --help lists the options for connection, authentication and output.\n");
         line.getSubcommands().values().forEach(Main::shortenHelp);
     }
 }

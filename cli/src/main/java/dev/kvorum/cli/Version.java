@@ -6,7 +6,7 @@ import java.util.Objects;
 import picocli.CommandLine.Command;
 
 /** Prints the version that the build has written into the jar. */
-@Command(name = "version", description = "The version of this command.")
+@Command(name = "version", description = "Print the version of this command.")
 final class Version extends Subcommand implements Runnable {
 
     @Override

@@ -37,13 +37,13 @@ final class CommandsIT {
     void statusSucceedsOnlyIfThePresentSpecIsReady() throws Exception {
         Run ready = kube.run("status demo -n shop");
         assertThat(ready.code()).isZero();
-        assertThat(ready.out()).startsWith("shop/demo is ready.").contains("4 plain, 2 anonymous");
+        assertThat(ready.out()).startsWith("shop/demo is ready.").contains("4 plaintext, 2 anonymous");
 
         kube.hasCondition("{'type':'Ready','status':'True','observedGeneration':1}");
         Files.delete(directory.resolve("demo-1.port"));
         Run stale = kube.run("status");
         assertThat(stale.code()).isEqualTo(1);
-        assertThat(stale.out()).contains("is not ready", "demo-1 does not answer", "not all nodes tell");
+        assertThat(stale.out()).contains("is not ready", "demo-1 does not answer", "not reported by all nodes");
     }
 
     @Test
@@ -83,7 +83,7 @@ final class CommandsIT {
         kube.has("kvclusters", "{'items':[{'metadata':{'name':'demo'}},{'metadata':{'name':'b'}}]}");
 
         assertThat(kube.run("restart"))
-                .isEqualTo(new Run(2, "", "kvorum: which KVCluster? Give -c with one of b, demo\n"));
+                .isEqualTo(new Run(2, "", "kvorum: there are several KVClusters; give -c with one of b, demo\n"));
     }
 
     @Test
@@ -169,7 +169,7 @@ final class CommandsIT {
         kube.answers.put("demo-1 GET /admin/v1/ring", "200 {'clusterId':'c','generation':1,'applied':9}");
 
         assertThat(kube.run("recover").code()).isEqualTo(1);
-        assertThat(kube.run("recover --yes").out()).endsWith("demo-1 begins generation 2\n");
+        assertThat(kube.run("recover --yes").out()).endsWith("demo-1 starts generation 2\n");
 
         assertThat(kube.requests)
                 .filteredOn(request -> request.contains("POST"))

@@ -47,7 +47,7 @@ final class ConnectionIT {
 
     @Test
     void aMissingLoginNamesTheUsersAndTheirBindingIsEnough() throws Exception {
-        assertThat(kube.run("capacity").err()).contains("needs a login", "Add --user app;");
+        assertThat(kube.run("capacity").err()).contains("requires authentication", "Add --user app;");
         kube.has("secrets_demo-keys.forbidden", "");
         kube.has("secrets_demo-admin.forbidden", "");
 

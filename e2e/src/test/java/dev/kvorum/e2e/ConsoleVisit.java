@@ -45,7 +45,7 @@ final class ConsoleVisit implements AutoCloseable {
         browser.open(root);
         browser.awaitText("main", "The token is missing");
         browser.open(address);
-        browser.awaitText("main", "6 of 6", "All whole", "The ring is at rest");
+        browser.awaitText("main", "6 of 6", "All healthy", "No rebalancing");
     }
 
     void duringTheChange() {
@@ -81,7 +81,7 @@ final class ConsoleVisit implements AutoCloseable {
         browser.awaitText("#values", "merged", "expires in 9 h");
         assertThat(curl(Stream.of(keyAddress()))).isEqualTo("merged");
         turnTo("ring");
-        browser.awaitText("main", "3 of 3", "The ring is at rest");
+        browser.awaitText("main", "3 of 3", "No rebalancing");
         assertThat(browser.errors()).isEmpty();
     }
 

@@ -70,7 +70,7 @@ class UpE2E {
     void theLauncherShowsTheRingAndWhoDecidesIt() {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .until(() -> ground.launcher("ring").mustSucceed().out().contains(" leads"));
+                .until(() -> ground.launcher("ring").mustSucceed().out().contains(" is the metadata leader"));
         assertThat(ground.launcher("ring").mustSucceed().out())
                 .contains("generation ", "demo-zone-a-0  zone-a", "demo-zone-b-0  zone-b", "demo-zone-c-0  zone-c");
         assertThat(ground.launcher("members").mustSucceed().out())

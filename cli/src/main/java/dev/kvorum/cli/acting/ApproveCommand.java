@@ -12,12 +12,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Approves a ring change. The user names the plan, so that none is approved unseen. */
-@Command(name = "approve", description = "Approve the ring change that waits because rebalance.approval is Manual.")
+@Command(name = "approve", description = "Approve the pending rebalancing plan when rebalance.approval is Manual.")
 public final class ApproveCommand extends Subcommand implements Runnable {
 
     private static final Pattern WAITING = Pattern.compile("approved-plan=([^`]+)` approves (.*)");
 
-    @Parameters(arity = "0..1", paramLabel = "PLAN", description = "Its name. Without it, the plan is only shown.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PLAN",
+            description = "The plan's name. Without it, the plan is only shown.")
     String plan = "";
 
     @Override
@@ -25,7 +28,7 @@ public final class ApproveCommand extends Subcommand implements Runnable {
         Matcher waiting =
                 WAITING.matcher(Json.text(Resources.condition(resources().cluster(), "ScalingLimited"), "message"));
         if (!waiting.find()) {
-            throw new FailedException("no plan waits for approval");
+            throw new FailedException("no plan is waiting for approval");
         } else if (!waiting.group(1).equals(plan)) {
             throw new FailedException(
                     "nothing was done; `kvorum approve " + waiting.group(1) + "` approves " + waiting.group(2));

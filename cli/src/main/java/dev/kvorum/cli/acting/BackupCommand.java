@@ -22,9 +22,14 @@ public final class BackupCommand extends JobCommand {
 
     @Command(description = "Take a backup, and wait for it.")
     void now(
-            @Option(names = "--name", paramLabel = "NAME", description = "Default: a random one.") @Nullable
+            @Option(
+                            names = "--name",
+                            paramLabel = "NAME",
+                            description = "The name of the backup job. Default: a random one.")
+                    @Nullable
                     String given,
-            @Option(names = "--full", description = "Even if an incremental one would do.") boolean isFull,
+            @Option(names = "--full", description = "Take a full backup even if an incremental one would do.")
+                    boolean isFull,
             @Mixin Waiting waiting) {
         String name = given == null ? newName() : given;
         ObjectNode backup = Json.object().put("full", isFull);
@@ -35,7 +40,9 @@ public final class BackupCommand extends JobCommand {
         }
     }
 
-    @Command(description = "The backups in the store, oldest first. KEYS includes receipts and pages of collections.")
+    @Command(
+            description = "List the backups in the store, oldest first. KEYS also"
+                    + " counts internal records, such as pages of collections.")
     void list() {
         Answer answer = connection().send(Request.admin("GET", "backups").timeout(Duration.ofMinutes(2)));
         List<String> titles = List.of("ID", "NAME", "PHASE", "PARENT", "KEYS", "SIZE", "CLUSTER");
@@ -55,9 +62,13 @@ public final class BackupCommand extends JobCommand {
                 (Json.text(backup, "clusterName") + " " + Json.text(backup, "clusterId")).strip());
     }
 
-    @Command(description = "Read and check a backup as a restore would, and write nothing.")
+    @Command(description = "Test that a backup can be restored, without writing anything.")
     void rehearse(
-            @Parameters(arity = "0..1", paramLabel = "ID", defaultValue = "latest", description = "Default: latest.")
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "ID",
+                            defaultValue = "latest",
+                            description = "The backup. Default: latest.")
                     String id,
             @Mixin Waiting waiting) {
         order(
@@ -66,7 +77,7 @@ public final class BackupCommand extends JobCommand {
                 waiting);
     }
 
-    @Command(description = "Delete a backup's files, unless it is a parent or the newest.")
+    @Command(description = "Delete a backup's files, unless it is the newest or another depends on it.")
     void delete(@Parameters(paramLabel = "ID") String id, @Mixin Waiting waiting) {
         order(Request.admin("DELETE", "backups/" + Request.escape(id)), waiting);
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "bucket", description = "List buckets, and delete one with all its keys.")
 public final class BucketsCommand extends Subcommand {
 
-    @Command(description = "The buckets that the nodes hold.")
+    @Command(description = "List the buckets.")
     void list() {
         ObjectNode node = connection().admin("node").deepCopy();
         List<String> titles = List.of("NAME", "MODE", "DATABASE", "ID");
@@ -38,15 +38,15 @@ public final class BucketsCommand extends Subcommand {
 
     @Command(description = "Delete a bucket and all its keys permanently.")
     void delete(
-            @Parameters(paramLabel = "NAME", description = "Its name or id.") String bucket,
-            @Option(names = "--yes", description = "Do it.") boolean isAgreed) {
+            @Parameters(paramLabel = "NAME", description = "The bucket's name or ID.") String bucket,
+            @Option(names = "--yes", description = "Confirm the deletion.") boolean isAgreed) {
         JsonNode node = connection().admin("node");
         if (!node.has("bucketIds")) {
             throw new FailedException("these nodes are too old to delete a bucket; update them");
         }
         String id = idOf(node, bucket)
-                .orElseThrow(
-                        () -> new FailedException("there is no bucket " + bucket + "; kvorum bucket list names all"));
+                .orElseThrow(() -> new FailedException(
+                        "there is no bucket " + bucket + "; kvorum bucket list shows the existing ones"));
         String name = id.substring(0, id.indexOf('.'));
         if (connection().resources().isPresent()
                 && resources()

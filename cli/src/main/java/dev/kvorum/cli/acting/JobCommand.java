@@ -36,7 +36,7 @@ abstract class JobCommand extends Subcommand {
     /** Asks the operator for a job, with a KVBackup or a KVRestore. */
     final void create(Kind kind, String name, ObjectNode spec, Waiting waiting) {
         if (!resources().cluster().path("spec").has("backup")) {
-            throw new FailedException(resources().name() + " has no store for backups: set its spec.backup.store");
+            throw new FailedException(resources().name() + " has no backup store: set its spec.backup.store");
         }
         JsonNode created = resources()
                 .create(
@@ -104,7 +104,7 @@ abstract class JobCommand extends Subcommand {
                 return look.get();
             } catch (FailedException e) {
                 if (failures == MOST_SILENT_LOOKS) {
-                    throw new FailedException(e.getMessage() + "; the job may go on, see kvorum status", e);
+                    throw new FailedException(e.getMessage() + "; the job may still be running, see kvorum status", e);
                 }
                 terminal().progress(0, 0, FailedException.describe(e));
                 pause();

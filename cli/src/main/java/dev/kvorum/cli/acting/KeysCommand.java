@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Writes keys and certificates into a directory, or asks the operator for new ones. */
-@Command(name = "keys", description = "Make or replace the nodes' keys and certificates.")
+@Command(name = "keys", description = "Create or rotate the nodes' keys and certificates.")
 public final class KeysCommand extends Subcommand {
 
     @Command(description = "Without Kubernetes: write a CA and the nodes' keys directory.")
@@ -27,7 +27,7 @@ public final class KeysCommand extends Subcommand {
         write(path, new KeysDirectory(path).first(checked(hosts)));
     }
 
-    @Command(description = "Without Kubernetes: sign the doors' certificate for another year.")
+    @Command(description = "Without Kubernetes: renew the server certificate for another year.")
     void renew(
             @Parameters(index = "0", paramLabel = "DIRECTORY") Path path,
             @Parameters(index = "1..*", arity = "1..*", paramLabel = "HOST") List<String> hosts)
@@ -35,20 +35,22 @@ public final class KeysCommand extends Subcommand {
         write(path, new KeysDirectory(path).renewed(checked(hosts)));
     }
 
-    @Command(description = "Without Kubernetes: take the next of three steps to a new peer key.")
+    @Command(description = "Without Kubernetes: take the next of the three steps of a peer key rotation.")
     void rotate(@Parameters(paramLabel = "DIRECTORY") Path path) throws IOException {
         write(path, new KeysDirectory(path).rotated());
     }
 
-    @Command(name = "replace-peer-key", description = "Ask the operator for a new key between the nodes.")
+    @Command(
+            name = "replace-peer-key",
+            description = "Ask the operator to rotate the key that secures traffic between nodes.")
     void replacePeerKey() {
-        ask("replace-peer-key", "The operator replaces the peer key, once all members answer.");
+        ask("replace-peer-key", "The operator will replace the peer key once all nodes respond.");
     }
 
-    @Command(name = "renew-certificate", description = "Ask the operator to renew the doors' certificate.")
+    @Command(name = "renew-certificate", description = "Ask the operator to renew the server certificate.")
     void renewCertificate() {
         requireOperatorsCertificate();
-        ask("renew-certificate", "The operator renews the certificate; kvorum status shows its end.");
+        ask("renew-certificate", "The operator will renew the certificate; kvorum status shows when it expires.");
     }
 
     @Command(name = "replace-ca", description = "Ask the operator for a new CA.")
@@ -60,7 +62,7 @@ public final class KeysCommand extends Subcommand {
     private void requireOperatorsCertificate() {
         String own = Json.text(resources().cluster(), "spec", "security", "certificateSecret");
         if (!own.isEmpty()) {
-            throw new FailedException("the certificate is not the operator's: change the Secret " + own);
+            throw new FailedException("the operator did not issue this certificate: update the Secret " + own);
         }
     }
 

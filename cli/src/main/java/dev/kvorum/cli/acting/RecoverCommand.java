@@ -11,10 +11,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The recovery by force. It prints its plan, and carries it out only with {@code --yes}. */
-@Command(name = "recover", description = "Begin a new generation when most voters are gone for good.")
+@Command(name = "recover", description = "Force recovery after the metadata quorum is permanently lost. May lose data.")
 public final class RecoverCommand extends ClusterCommand implements Runnable {
 
-    @Option(names = "--yes", description = "Do it. Without this, only say what may be lost.")
+    @Option(names = "--yes", description = "Confirm the recovery. Without this, only show what may be lost.")
     boolean isAgreed;
 
     @Override
@@ -24,13 +24,13 @@ public final class RecoverCommand extends ClusterCommand implements Runnable {
                 cluster.each(cluster.nodes(), node -> cluster.admin(node, "ring"), (_, why) -> say(why)));
         say(plan.text().stripTrailing());
         if (!isAgreed) {
-            throw new FailedException(
-                    "nothing was done; " + (checkout().isPresent() ? "./" : "") + "kvorum recover --yes does it");
+            throw new FailedException("nothing was done; " + (checkout().isPresent() ? "./" : "")
+                    + "kvorum recover --yes starts the recovery");
         }
         ObjectNode order = Json.object().put("clusterId", plan.clusterId()).put("generation", plan.generation());
         Answer answer =
                 cluster.send(plan.pod(), Request.admin("POST", "recover").body(order));
-        terminal().show(answer.json(), _ -> plan.pod() + " begins generation " + plan.generation());
+        terminal().show(answer.json(), _ -> plan.pod() + " starts generation " + plan.generation());
     }
 
     private void say(String text) {

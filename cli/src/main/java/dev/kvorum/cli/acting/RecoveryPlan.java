@@ -29,14 +29,14 @@ record RecoveryPlan(String pod, String clusterId, long generation, String text) 
     static RecoveryPlan of(SortedMap<String, JsonNode> rings) {
         for (Map.Entry<String, JsonNode> each : rings.entrySet()) {
             if (each.getValue().hasNonNull("leader")) {
-                throw new FailedException("nothing to recover: " + each.getKey() + " knows a leader, "
+                throw new FailedException("nothing to recover: " + each.getKey() + " knows a metadata leader, "
                         + Json.text(each.getValue(), "leader"));
             }
         }
         Map.Entry<String, JsonNode> newest = rings.entrySet().stream()
                 .max(Comparator.comparingLong((Map.Entry<String, JsonNode> each) -> generation(each.getValue()))
                         .thenComparingLong(each -> applied(each.getValue())))
-                .orElseThrow(() -> new FailedException("no node answers; a recovery needs one"));
+                .orElseThrow(() -> new FailedException("no node responds; recovery needs at least one"));
         String pod = newest.getKey();
         long next = generation(newest.getValue()) + 1;
         return new RecoveryPlan(pod, Json.text(newest.getValue(), "clusterId"), next, describe(pod, next, rings));
@@ -46,11 +46,10 @@ record RecoveryPlan(String pod, String clusterId, long generation, String text) 
         StringBuilder text = new StringBuilder();
         rings.forEach((pod, ring) ->
                 text.append("%s: generation %d, entry %d applied%n".formatted(pod, generation(ring), applied(ring))));
-        text.append("voters that do not answer: %s%n".formatted(String.join(", ", silent(rings))));
-        text.append(
-                "%s would begin generation %d. What was decided after its entry, at voters that are gone, is lost;%n"
-                        .formatted(newest, next));
-        text.append("nodes of the former generation are refused until they have adopted the new one.%n".formatted());
+        text.append("metadata voters that do not respond: %s%n".formatted(String.join(", ", silent(rings))));
+        text.append("%s would start generation %d. Later metadata changes that only the missing voters have are lost;%n"
+                .formatted(newest, next));
+        text.append("nodes of the old generation are rejected until they have adopted the new one.%n".formatted());
         text.append("Shards may have moved since: start every node that still has its volume soon afterwards,%n"
                 .formatted());
         text.append("so that it hands back the writes that only it holds. Declare the others lost.%n".formatted());

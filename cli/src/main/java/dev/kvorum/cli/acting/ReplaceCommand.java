@@ -10,13 +10,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Annotates a node's volume claim, so that the operator replaces the node once that is safe. */
-@Command(name = "replace", description = "Give a node a new volume, which it fills from the other replicas.")
+@Command(name = "replace", description = "Give a node a new volume, and rebuild its data from the other replicas.")
 public final class ReplaceCommand extends Subcommand implements Runnable {
 
-    @Parameters(paramLabel = "NODE", description = "The name of its pod.")
+    @Parameters(paramLabel = "NODE", description = "The name of the node's pod.")
     String node = "";
 
-    @Option(names = "--yes", description = "Do it. The present volume is deleted.")
+    @Option(names = "--yes", description = "Confirm that the current volume is deleted.")
     boolean isAgreed;
 
     @Override
@@ -25,12 +25,15 @@ public final class ReplaceCommand extends Subcommand implements Runnable {
         if (resources().list(Kind.PERSISTENTVOLUMECLAIMS).stream()
                 .map(Resources::nameOf)
                 .noneMatch(claim::equals)) {
-            throw new FailedException(
-                    resources().name() + " has no volume claim " + claim + "; kvorum status lists the nodes");
+            throw new FailedException(resources().name() + " has no PVC " + claim + "; kvorum status lists the nodes");
         } else if (!isAgreed) {
-            throw new FailedException("nothing was done; with --yes the operator deletes the volume claim " + claim);
+            throw new FailedException("nothing was done; with --yes the operator deletes the PVC " + claim);
         }
         JsonNode done = resources().annotate(Kind.PERSISTENTVOLUMECLAIMS, claim, "replace", "true");
-        terminal().show(done, _ -> "The operator replaces " + node + " once that is safe; kvorum status shows it.");
+        terminal()
+                .show(
+                        done,
+                        _ -> "The operator will replace " + node
+                                + " once that is safe; kvorum status shows the progress.");
     }
 }

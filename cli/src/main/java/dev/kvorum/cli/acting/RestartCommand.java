@@ -8,7 +8,7 @@ import java.time.Instant;
 import picocli.CommandLine.Command;
 
 /** Changes an annotation in {@code spec.pod}, so that the operator restarts all nodes in turn. */
-@Command(name = "restart", description = "Restart all nodes in turn, while the cluster serves.")
+@Command(name = "restart", description = "Start a rolling restart of all nodes.")
 public final class RestartCommand extends ClusterCommand implements Runnable {
 
     @Override
@@ -18,7 +18,7 @@ public final class RestartCommand extends ClusterCommand implements Runnable {
         patch.withObject("/spec/pod/annotations")
                 .put("kvorum.dev/restarted-at", Instant.now().toString());
         resources().patch(Kind.KVCLUSTERS, resources().name(), patch);
-        String when = isPaused ? " once spec.paused ends." : "; kvorum status shows it.";
-        terminal().show(patch, _ -> "The operator restarts the nodes in turn" + when);
+        String when = isPaused ? " once spec.paused is false." : "; kvorum status shows the progress.";
+        terminal().show(patch, _ -> "The operator will restart the nodes in turn" + when);
     }
 }

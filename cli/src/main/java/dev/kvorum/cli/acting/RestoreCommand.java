@@ -13,13 +13,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes keys of a backup into the running cluster. */
-@Command(name = "restore", description = "Write a bucket of a backup into the running cluster. Deletes nothing.")
+@Command(name = "restore", description = "Restore a bucket from a backup into the running cluster. Deletes nothing.")
 public final class RestoreCommand extends JobCommand implements Runnable {
 
     @Parameters(arity = "0..1", paramLabel = "ID", description = "The backup. Default: latest.")
     String backup = "latest";
 
-    @Option(names = "--before", paramLabel = "TIME", description = "The latest before, say, 2027-01-05T09:00:00Z.")
+    @Option(
+            names = "--before",
+            paramLabel = "TIME",
+            description = "Use the latest backup before this time, such as 2027-01-05T09:00:00Z.")
     @Nullable
     OffsetDateTime before;
 
@@ -30,15 +33,15 @@ public final class RestoreCommand extends JobCommand implements Runnable {
             description = "The bucket in the backup.")
     String bucket = "";
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys that begin so.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix.")
     @Nullable
     String prefix;
 
-    @Option(names = "--into", paramLabel = "BUCKET", description = "The bucket that gets them. Default: the same.")
+    @Option(names = "--into", paramLabel = "BUCKET", description = "The bucket to restore into. Default: the same.")
     @Nullable
     String into;
 
-    @Option(names = "--overwrite", description = "Also write keys that exist.")
+    @Option(names = "--overwrite", description = "Overwrite existing keys.")
     boolean overwrites;
 
     @Mixin

@@ -24,16 +24,19 @@ public final class SpreadCommand extends ClusterCommand implements Runnable {
     @Option(
             names = "--percent",
             paramLabel = "N",
-            description = "The share of each node's connections; 100 by default.")
+            description = "Percentage of each node's connections to close. Default: 100.")
     int percent = 100;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "How long each node takes for it; 10 by default.")
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description = "Seconds over which each node closes them. Default: 10.")
     int seconds = 10;
 
     @Option(
             names = "--idle-ms",
             paramLabel = "N",
-            description = "How long a connection must be unused; 100 by default.")
+            description = "How long a connection must have been idle. Default: 100.")
     int idleMs = 100;
 
     @Override

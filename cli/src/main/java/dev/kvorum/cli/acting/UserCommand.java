@@ -22,13 +22,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Manages KVUsers or, in a cluster that was named by its address, the users of the admin API. */
-@Command(name = "user", description = "List, create and delete users, and replace their passwords.")
+@Command(name = "user", description = "List, create and delete users, and rotate their passwords.")
 public final class UserCommand extends Subcommand {
 
     private static final int MOST_LOOKS = 60;
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    @Command(description = "The users that the nodes know.")
+    @Command(description = "List the users.")
     void list() {
         List<String> titles = List.of("NAME", "BUCKET", "ADMIN", "RIGHTS");
         terminal()
@@ -54,8 +54,7 @@ public final class UserCommand extends Subcommand {
     void create(
             @Parameters(paramLabel = "NAME") String name,
             @Mixin UserFields fields,
-            @Option(names = "--dry-run", description = "Only print the KVUser's manifest, to keep and apply.")
-                    boolean isDry) {
+            @Option(names = "--dry-run", description = "Only print the KVUser manifest.") boolean isDry) {
         ObjectNode user = fields.document();
         if (isDry || connection().resources().isPresent()) {
             user.putObject("cluster").put("name", resources().name());
@@ -64,8 +63,8 @@ public final class UserCommand extends Subcommand {
                 return;
             }
             resources().create("KVUser", name, user);
-            String text =
-                    "The user %s is ready. Its Secret is %s-kvuser; here, add --user %s.".formatted(name, name, name);
+            String text = "The user %s is ready. Its Secret is %s-kvuser; to use it with this command, add --user %s."
+                    .formatted(name, name, name);
             terminal().show(awaitReady(name), _ -> text);
         } else if (known(name).isPresent()) {
             throw new FailedException("the user " + name + " exists already");
@@ -99,7 +98,9 @@ public final class UserCommand extends Subcommand {
         showPassword(name, password);
     }
 
-    @Command(description = "Replace the password. The former one counts for a day, or the KVUser's overlap.")
+    @Command(
+            description =
+                    "Rotate the password. The old one stays valid for a day, or for the KVUser's password.overlap.")
     void rotate(@Parameters(paramLabel = "NAME") String name) {
         if (connection().resources().isEmpty()) {
             ObjectNode user = unowned(name).deepCopy();
@@ -114,15 +115,15 @@ public final class UserCommand extends Subcommand {
         }
         JsonNode done =
                 resources().annotate(Kind.KVUSERS, name, "rotate", Instant.now().toString());
-        terminal().show(done, _ -> "The operator puts a new password into the Secret " + name + "-kvuser.");
+        terminal().show(done, _ -> "The operator will write a new password to the Secret " + name + "-kvuser.");
     }
 
-    @Command(description = "Revoke a user.")
+    @Command(description = "Delete a user.")
     void delete(@Parameters(paramLabel = "NAME") String name) {
         if (connection().resources().isPresent()) {
             JsonNode user = kvUser(name);
             resources().delete(Kind.KVUSERS, name);
-            terminal().show(user, _ -> "The KVUser " + name + " is deleted; the operator revokes its login.");
+            terminal().show(user, _ -> "The KVUser " + name + " is deleted; the operator will revoke its access.");
         } else {
             JsonNode user = unowned(name);
             connection()

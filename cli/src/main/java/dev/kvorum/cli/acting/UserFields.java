@@ -16,16 +16,16 @@ final class UserFields {
             names = {"-b", "--bucket"},
             required = true,
             paramLabel = "BUCKET",
-            description = "Its default bucket, which it may read and write unless you give --read or --write.")
+            description = "The user's default bucket, which it may read and write unless you give --read or --write.")
     String bucket = "";
 
-    @Option(names = "--read", paramLabel = "BUCKET[/PREFIX]", description = "What it may read. Repeatable.")
+    @Option(names = "--read", paramLabel = "BUCKET[/PREFIX]", description = "Grant read permission. Repeatable.")
     List<String> reads = new ArrayList<>();
 
-    @Option(names = "--write", paramLabel = "BUCKET[/PREFIX]", description = "What it may write. Repeatable.")
+    @Option(names = "--write", paramLabel = "BUCKET[/PREFIX]", description = "Grant write permission. Repeatable.")
     List<String> writes = new ArrayList<>();
 
-    @Option(names = "--admin", paramLabel = "None|View|Full", description = "Its role on the admin API.")
+    @Option(names = "--admin", paramLabel = "None|View|Full", description = "The user's role on the admin API.")
     Role role = Role.NONE;
 
     enum Role {

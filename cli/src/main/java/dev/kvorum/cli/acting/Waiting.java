@@ -5,6 +5,6 @@ import picocli.CommandLine.Option;
 /** The option of all commands that begin a job. */
 final class Waiting {
 
-    @Option(names = "--no-wait", description = "Return as soon as it is asked for.")
+    @Option(names = "--no-wait", description = "Do not wait for the job to finish.")
     boolean returnsAtOnce;
 }

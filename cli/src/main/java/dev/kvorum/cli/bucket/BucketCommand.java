@@ -21,7 +21,7 @@ abstract class BucketCommand extends Subcommand {
     @Option(
             names = {"-b", "--bucket"},
             paramLabel = "NAME",
-            description = "Instead of the user's default bucket.")
+            description = "The bucket. Default: the user's default bucket.")
     @Nullable
     String bucket;
 

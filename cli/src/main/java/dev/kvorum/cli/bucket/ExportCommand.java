@@ -23,14 +23,14 @@ import picocli.CommandLine.Option;
 @Command(name = "export", description = "Write the keys of a bucket as JSON lines or CSV.")
 public final class ExportCommand extends TransferCommand {
 
-    @Option(names = "--to", paramLabel = "FILE", description = "Instead of the standard output.")
+    @Option(names = "--to", paramLabel = "FILE", description = "The output file. Default: standard output.")
     String to = "-";
 
     @Option(names = "--format", paramLabel = "jsonl|csv", description = "By default csv for a file *.csv, else jsonl.")
     @Nullable
     PairFormat format;
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only the keys that begin so.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix.")
     String prefix = "";
 
     @Override

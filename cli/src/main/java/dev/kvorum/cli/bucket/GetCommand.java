@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 @Command(name = "get", description = "Print the value of a key.", preprocessor = KeyCommand.Verbatim.class)
 public final class GetCommand extends KeyCommand implements Runnable {
 
-    @Option(names = "--raw", description = "Add no line end.")
+    @Option(names = "--raw", description = "Do not append a newline.")
     boolean isRaw;
 
     @Override

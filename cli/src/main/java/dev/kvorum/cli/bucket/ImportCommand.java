@@ -41,23 +41,34 @@ public final class ImportCommand extends TransferCommand {
             description = "A file, - for the standard input, or " + ADDRESS + ".")
     String from = "";
 
-    @Option(names = "--resume", paramLabel = "FILE", description = "Keep the progress there, and go on from it.")
+    @Option(
+            names = "--resume",
+            paramLabel = "FILE",
+            description = "Save the progress in this file, and resume from it.")
     @Nullable
     Path progress;
 
     @Option(names = "--dry-run", description = "Store nothing; print what is read as JSON lines.")
     boolean isDry;
 
-    @Option(names = "--encoding", paramLabel = "NAME", description = "Of a file that is not Unicode: windows-1252, …")
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "The encoding of a non-Unicode file, such as windows-1252.")
     Charset encoding = UTF_8;
 
     @Option(names = "--ignore", split = ",", paramLabel = "NAME", description = "Columns or fields to leave out.")
     List<String> ignored = new ArrayList<>();
 
-    @Option(names = "--cluster", description = "Fail unless it is a Redis Cluster. One is also found without this.")
+    @Option(
+            names = "--cluster",
+            description = "Fail unless the source is a Redis Cluster, which is otherwise detected.")
     boolean mustBeCluster;
 
-    @Option(names = "--redis-password-file", paramLabel = "FILE", description = "Instead of REDISCLI_AUTH.")
+    @Option(
+            names = "--redis-password-file",
+            paramLabel = "FILE",
+            description = "File with the Redis password. Default: REDISCLI_AUTH.")
     String passwordFile = "";
 
     @Option(names = "--redis-ca", paramLabel = "FILE", description = "The CA of Redis's certificate.")

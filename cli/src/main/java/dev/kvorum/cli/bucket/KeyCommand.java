@@ -46,7 +46,7 @@ abstract class KeyCommand extends BucketCommand {
 
     final Answer accepted(Answer answer) {
         if (answer.status() == 300) {
-            throw new FailedException(key + " has several values at once; --output json shows them");
+            throw new FailedException(key + " has several concurrent values (siblings); --output json shows them");
         } else if (answer.status() > 300) {
             throw new FailedException(answer.code().equals("not_found") ? "no value under " + key : answer.detail());
         }

@@ -23,15 +23,21 @@ public final class PutCommand extends KeyCommand implements Callable<Integer> {
     @Nullable
     String value;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Holds the value; - is the standard input.")
+    @Option(names = "--file", paramLabel = "FILE", description = "Read the value from this file; - is standard input.")
     @Nullable
     String file;
 
-    @Option(names = "--content-type", paramLabel = "TYPE", description = "By default text/plain, or bytes for a file.")
+    @Option(
+            names = "--content-type",
+            paramLabel = "TYPE",
+            description = "Default: text/plain, or application/octet-stream for a file.")
     @Nullable
     String contentType;
 
-    @Option(names = "--ttl", paramLabel = "TIME", description = "Let the value expire, as in 60s, 5m or 7d.")
+    @Option(
+            names = "--ttl",
+            paramLabel = "TIME",
+            description = "Expire the value after this time, such as 60s, 5m or 7d.")
     @Nullable
     String ttl;
 

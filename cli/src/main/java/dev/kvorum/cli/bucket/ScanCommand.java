@@ -14,13 +14,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code kvorum scan}. */
-@Command(name = "scan", description = "List keys, one on each line, in no order.")
+@Command(name = "scan", description = "List keys, one per line, in no particular order.")
 public final class ScanCommand extends BucketCommand implements Runnable {
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only the keys that begin so.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix.")
     String prefix = "";
 
-    @Option(names = "--limit", paramLabel = "N", description = "Stop after so many keys.")
+    @Option(names = "--limit", paramLabel = "N", description = "Stop after N keys.")
     long limit = Long.MAX_VALUE;
 
     @Override

@@ -36,10 +36,10 @@ public final class WatchCommand extends BucketCommand implements Callable<Intege
     @Parameters(arity = "0..1", paramLabel = "KEY", description = "Only this key.")
     String key = "";
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only the keys that begin so.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix.")
     String prefix = "";
 
-    @Option(names = "--limit", paramLabel = "N", description = "Stop after so many puts and deletes.")
+    @Option(names = "--limit", paramLabel = "N", description = "Stop after N puts and deletes.")
     long limit = Long.MAX_VALUE;
 
     private String cursor = "";

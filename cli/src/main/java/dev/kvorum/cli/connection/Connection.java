@@ -247,11 +247,11 @@ public final class Connection implements AutoCloseable {
     private void check(String node, Request request, Answer answer) {
         if (answer.status() == 401) {
             String what = route.authorization(request.port).isEmpty()
-                    ? "the cluster needs a login"
+                    ? "the cluster requires authentication"
                     : "the cluster refuses the password or token";
             throw new Missed(what + ".\n" + route.loginAdvice(request.port), true);
         } else if (answer.status() == 403 && answer.code().equals("tls_required")) {
-            throw new Missed("the cluster serves only over TLS: use https:// in its address", true);
+            throw new Missed("the cluster requires TLS: use https:// in its address", true);
         } else if (answer.status() >= 500 && !answer.code().equals("backup_store_failed")) {
             boolean isUnapplied =
                     Json.text(Json.parse(answer.text()), "outcome").equals("not_applied");

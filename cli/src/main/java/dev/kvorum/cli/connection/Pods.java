@@ -85,7 +85,7 @@ final class Pods implements Route {
         if (entries.isEmpty()) {
             forget();
             String why = Json.text(Resources.condition(resources.cluster(), "Ready"), "message");
-            throw new FailedException(("no node runs. " + why).strip());
+            throw new FailedException(("no node is running. " + why).strip());
         }
         return entries;
     }
@@ -102,7 +102,7 @@ final class Pods implements Route {
     public Endpoint endpoint(String node, Port port) throws IOException {
         String address = address(pods(), node)
                 .or(() -> address(recentPods(), node))
-                .orElseThrow(() -> new IOException("its pod does not run"));
+                .orElseThrow(() -> new IOException("its pod is not running"));
         String name = node + "." + resources.name() + "-nodes." + resources.namespace() + ".svc";
         Optional<Tls> tls = secrets.tls(port);
         // Only the stand-in gives its pods such addresses, and it cannot forward ports.

@@ -36,8 +36,9 @@ final class Secrets {
             return login;
         }
         if (binding("password").isEmpty()) {
-            throw new FailedException("the Secret " + login.user() + "-kvuser is missing, or is another cluster's, or"
-                    + " you may not read it, and KVORUM_PASSWORD is not set.\n" + advice(Port.HTTP));
+            throw new FailedException("the Secret " + login.user()
+                    + "-kvuser is missing, unreadable or belongs to another cluster, and KVORUM_PASSWORD is not set.\n"
+                    + advice(Port.HTTP));
         }
         return new Login(binding("username"), binding("password"));
     }
@@ -53,8 +54,8 @@ final class Secrets {
         }
         String stored = entry(resources.name() + (port == Port.ADMIN ? "-admin" : "-keys"), "ca.crt");
         if (stored.isEmpty() && port == Port.ADMIN && !given.hasAdminCa()) {
-            throw new FailedException("to verify the admin door you need to read the Secret " + resources.name()
-                    + "-admin, or give its ca.crt as --admin-ca");
+            throw new FailedException("to verify the admin API's certificate you need permission to read the Secret "
+                    + resources.name() + "-admin, or give its ca.crt as --admin-ca");
         }
         return Optional.of(given.tls(port, stored.isEmpty() && port != Port.ADMIN ? binding("ca.crt") : stored));
     }
@@ -77,7 +78,8 @@ final class Secrets {
 
     String advice(Port port) {
         if (port == Port.ADMIN) {
-            return "You need to read the Secret " + resources.name() + "-admin, or a --user with an admin role.";
+            return "You need permission to read the Secret " + resources.name()
+                    + "-admin, or a --user with an admin role.";
         }
         try {
             List<String> users = resources.list(Kind.KVUSERS).stream()
@@ -85,7 +87,7 @@ final class Secrets {
                     .limit(10)
                     .toList();
             return users.isEmpty()
-                    ? "Make a user with: kvorum user create NAME --bucket BUCKET. Then add --user NAME."
+                    ? "Create a user with: kvorum user create NAME --bucket BUCKET. Then add --user NAME."
                     : "Add --user " + String.join(" or --user ", users)
                             + "; the password is read from the user's Secret.";
         } catch (FailedException mayNotList) {

@@ -30,7 +30,7 @@ public final class Target {
             names = {"-n", "--namespace"},
             paramLabel = "NAME",
             scope = ScopeType.INHERIT,
-            description = "Its namespace. Default: that of the context.")
+            description = "The KVCluster's namespace. Default: that of the context.")
     String namespace = "";
 
     @Option(names = "--context", paramLabel = "NAME", scope = ScopeType.INHERIT, description = "As for kubectl.")
@@ -43,70 +43,70 @@ public final class Target {
             names = "--server",
             paramLabel = "URL,…",
             scope = ScopeType.INHERIT,
-            description = "HTTP doors to use instead of Kubernetes.")
+            description = "Addresses of the HTTP API, to connect without Kubernetes.")
     String servers = "";
 
     @Option(
             names = "--admin-server",
             paramLabel = "URL,…",
             scope = ScopeType.INHERIT,
-            description = "Admin doors. Default: port 9600 of --server.")
+            description = "Addresses of the admin API. Default: port 9600 of --server.")
     String adminServers = "";
 
     @Option(
             names = "--resp-port",
             paramLabel = "PORT",
             scope = ScopeType.INHERIT,
-            description = "Of --server, for import and export. Default: 6380.")
+            description = "The Redis port of --server, for import and export. Default: 6380.")
     int respPort = Port.RESP.number;
 
     @Option(
             names = {"-u", "--user"},
             paramLabel = "NAME",
             scope = ScopeType.INHERIT,
-            description = "Log in as this user. Default: KVORUM_USER.")
+            description = "Authenticate as this user. Default: KVORUM_USER.")
     String user = "";
 
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Default: KVORUM_PASSWORD, or the KVUser's Secret.")
+            description = "File with the password. Default: KVORUM_PASSWORD, or the KVUser's Secret.")
     String passwordFile = "";
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "The admin token. Default: KVORUM_TOKEN, or its Secret.")
+            description = "File with the admin token. Default: KVORUM_TOKEN, or its Secret.")
     String tokenFile = "";
 
     @Option(
             names = "--ca",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "The CAs of the doors' certificate.")
+            description = "CA certificates that verify the server certificate.")
     String ca = "";
 
     @Option(
             names = "--admin-ca",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "The certificates of the admin door: peer-N.crt.")
+            description = "Certificates that verify the admin API: peer-N.crt.")
     String adminCa = "";
 
     @Option(
             names = "--client-certificate",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Log in with this certificate.")
+            description = "Authenticate with this client certificate.")
     String certificate = "";
 
     @Option(
             names = "--client-key",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Its key, unless that is in the same file.")
+            description = "The certificate's private key, unless it is in the same file.")
     String key = "";
 
     /** Names the KVCluster, as {@code --kvcluster} does. */
@@ -158,7 +158,7 @@ public final class Target {
         if (found.size() > 1 && api instanceof StandInApi) {
             terminal.note("Using the first KVCluster of " + names + "; -c and -n choose another.");
         } else if (found.size() > 1) {
-            throw new MisuseException("which KVCluster? Give -c with one of " + names);
+            throw new MisuseException("there are several KVClusters; give -c with one of " + names);
         }
         return found.getFirst();
     }

@@ -16,13 +16,13 @@ public final class ConsoleCommand extends ClusterCommand implements Runnable {
     @Option(names = "--write", description = "Allow editing and deleting keys.")
     boolean mayWrite;
 
-    @Option(names = "--port", paramLabel = "PORT", description = "On 127.0.0.1; by default a free one.")
+    @Option(names = "--port", paramLabel = "PORT", description = "The port on 127.0.0.1. Default: a free one.")
     int port;
 
     @Option(
             names = "--operator-namespace",
             paramLabel = "NAME",
-            description = "For the history of the load. Default: kvorum-system.")
+            description = "The operator's namespace, for the load history. Default: kvorum-system.")
     String operatorNamespace = OperatorPort.USUAL_NAMESPACE;
 
     @Override
@@ -34,7 +34,7 @@ public final class ConsoleCommand extends ClusterCommand implements Runnable {
         try (var relay = new Relay(connection(), access, operatorNamespace);
                 var server = new ConsoleServer(port, access, relay::answer)) {
             terminal().show(Json.object().put("address", server.address()), _ -> server.address());
-            terminal().note("Open this address in a browser, and keep it to yourself. Ctrl-C ends the console.");
+            terminal().note("Open this address in a browser, and keep it to yourself. Ctrl-C stops the console.");
             Thread.currentThread().join();
         } catch (IOException e) {
             throw new FailedException("cannot listen on port " + port + ": " + FailedException.describe(e), e);

@@ -89,7 +89,8 @@ final class ConsoleServer implements AutoCloseable {
         }
         byte[] shown = header(exchange, "Authorization").getBytes(UTF_8);
         if (!MessageDigest.isEqual(shown, ("Bearer " + token).getBytes(UTF_8))) {
-            return Reply.refusal(401, "The token is missing or old. Open the address that kvorum console printed.");
+            return Reply.refusal(
+                    401, "The token is missing or outdated. Open the address that kvorum console printed.");
         }
         try {
             return call(exchange, path.substring(API.length()));
@@ -107,7 +108,7 @@ final class ConsoleServer implements AutoCloseable {
             return NOT_FOUND;
         }
         if (access == Access.READ) {
-            return Reply.refusal(403, "The console only reads. Start it with --write to edit keys.");
+            return Reply.refusal(403, "The console is read-only. Start it with --write to edit keys.");
         }
         byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES + 1);
         return body.length > MOST_BODY_BYTES

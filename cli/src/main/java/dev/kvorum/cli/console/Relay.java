@@ -69,7 +69,7 @@ final class Relay implements AutoCloseable {
         }
         return known.contains(node)
                 ? reply(connection.send(node, Request.admin("GET", "stats")))
-                : Reply.refusal(404, "No such node runs.");
+                : Reply.refusal(404, "No such node is running.");
     }
 
     private JsonNode events() {

@@ -21,14 +21,14 @@ public final class Invocation implements AutoCloseable {
             names = {"-o", "--output"},
             paramLabel = "table|json",
             scope = ScopeType.INHERIT,
-            description = "For people, or for programs.")
+            description = "The output format.")
     Terminal.Format format = Terminal.Format.TABLE;
 
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "Explain a command.")
+            description = "Show help for a command.")
     boolean wantsHelp;
 
     final Optional<Path> checkout;

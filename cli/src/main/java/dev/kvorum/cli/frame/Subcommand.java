@@ -37,7 +37,7 @@ public abstract class Subcommand {
         return connection()
                 .resources()
                 .orElseThrow(() -> new MisuseException(
-                        "the operator does this, so name the cluster through Kubernetes, not by its address"));
+                        "this command needs the operator, so connect through Kubernetes instead of by address"));
     }
 
     /** The checkout, if {@code ./kvorum} runs this command. */

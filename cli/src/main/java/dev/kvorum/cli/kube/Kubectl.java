@@ -39,8 +39,9 @@ public record Kubectl(List<String> program) implements KubeApi {
     public String namespace() {
         Said said = run("", "config", "view", "--minify", "--output=jsonpath={..namespace}");
         if (said.code() != 0) {
-            throw new FailedException("no cluster is named: give --server URL, or a kubeconfig with a context, or in a"
-                    + " pod --namespace (kubectl: " + said.err().strip() + ")");
+            throw new FailedException("no cluster was specified: give --server URL,"
+                    + " or a kubeconfig with a context, or in a pod --namespace (kubectl: "
+                    + said.err().strip() + ")");
         }
         return said.out().isBlank() ? "default" : said.out().strip();
     }

@@ -80,7 +80,7 @@ public final class OperatorPort implements AutoCloseable {
         List.copyOf(tunnels.keySet()).stream()
                 .filter(pod -> !pods.contains(pod))
                 .forEach(this::hangUp);
-        IOException failure = pods.isEmpty() ? new IOException("none of its pods runs") : null;
+        IOException failure = pods.isEmpty() ? new IOException("none of its pods is running") : null;
         for (String pod : pods) {
             try {
                 Optional<String> found = fromPod(pod, path);

@@ -21,8 +21,8 @@ public record Resources(KubeApi api, String namespace, String name) {
     /** The KVClusters of a namespace, or of all if that is empty, by name. */
     public static List<Resources> clusters(KubeApi api, String namespace) {
         String list = api.get(Kind.KVCLUSTERS.path(namespace))
-                .orElseThrow(
-                        () -> new FailedException("this Kubernetes cluster knows no KVClusters: install the operator"));
+                .orElseThrow(() -> new FailedException(
+                        "the KVCluster CRD is not installed in this Kubernetes cluster: install the operator"));
         return Json.items(Json.parse(list), "items").stream()
                 .map(each -> new Resources(api, Json.text(each, "metadata", "namespace"), nameOf(each)))
                 .sorted(Comparator.comparing(Resources::name))

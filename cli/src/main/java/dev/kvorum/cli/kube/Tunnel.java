@@ -55,7 +55,7 @@ public final class Tunnel implements AutoCloseable {
 
     /** Reads to the end: kubectl prints a line for each connection, and would block on a full pipe. */
     private void read(int ports) {
-        String last = "it ended";
+        String last = "it exited";
         try (BufferedReader lines = process.inputReader(UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 Matcher found = FORWARDING.matcher(line);

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         name = "capacity",
         sortOptions = false,
         description = {
-            "How many nodes some data and load need.",
+            "Estimate how many nodes a data size and load need.",
             "Figures that you leave out are measured. Write them as 2500, 1e9, 1.5M or 200Gi."
         })
 public final class CapacityCommand extends ClusterCommand implements Runnable {
@@ -32,10 +32,10 @@ public final class CapacityCommand extends ClusterCommand implements Runnable {
     @Option(names = "--value-bytes", paramLabel = "N", description = "Mean size of a value.")
     String valueBytes = "";
 
-    @Option(names = "--ops", paramLabel = "N", description = "Requests a second.")
+    @Option(names = "--ops", paramLabel = "N", description = "Requests per second.")
     String ops = "";
 
-    @Option(names = "--write-percent", paramLabel = "N", description = "How many of a hundred write.")
+    @Option(names = "--write-percent", paramLabel = "N", description = "Percentage of requests that write.")
     String writePercent = "";
 
     @Option(names = "--volume", paramLabel = "N", description = "Bytes of each node's volume.")
@@ -47,7 +47,7 @@ public final class CapacityCommand extends ClusterCommand implements Runnable {
     @Option(names = "--zones", paramLabel = "N", description = "Zones.")
     String zones = "";
 
-    @Option(names = "--factor", paramLabel = "N", description = "Copies of each key.")
+    @Option(names = "--factor", paramLabel = "N", description = "Replicas of each key.")
     String factor = "";
 
     @Override

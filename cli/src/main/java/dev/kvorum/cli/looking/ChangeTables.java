@@ -18,7 +18,7 @@ final class ChangeTables {
     static String plan(JsonNode plan) {
         StringBuilder text = new StringBuilder("%s moves (the fewest possible: %s), about %s, at least %s%n"
                 .formatted(plan.path("moves"), plan.path("lowerBound"), bytes(plan, "bytes"), time(plan, "seconds")));
-        text.append("%s shards get another home; %s move while they lack a replica%n"
+        text.append("%s shards get another coordinating replica (home); %s move while they lack a replica%n"
                 .formatted(plan.path("homeMoves"), plan.path("shardsAtRisk")));
         Json.items(plan, "warnings").forEach(warning -> text.append("warning: %s%n".formatted(warning.asText())));
         List<List<String>> lines = new ArrayList<>(List.of(List.of("NODE", "ZONE", "SHARDS", "IN", "OUT", "PEAK")));
@@ -50,7 +50,7 @@ final class ChangeTables {
                         moves,
                         bytes(change, "bytesLeft"),
                         time(change, "secondsLeft"),
-                        change.path("yielding").isEmpty() ? "" : "; the moves yield to clients");
+                        change.path("yielding").isEmpty() ? "" : "; the moves are slowed down in favor of clients");
     }
 
     static String transitions(JsonNode transitions, JsonNode ring) {

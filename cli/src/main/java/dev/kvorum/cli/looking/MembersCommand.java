@@ -4,7 +4,7 @@ import dev.kvorum.cli.frame.ClusterCommand;
 import picocli.CommandLine.Command;
 
 /** Shows the members as the first node that answers sees them. */
-@Command(name = "members", description = "How the nodes see each other.")
+@Command(name = "members", description = "Show the cluster's members and their health.")
 public final class MembersCommand extends ClusterCommand implements Runnable {
 
     @Override

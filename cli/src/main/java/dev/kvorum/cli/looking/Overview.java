@@ -47,7 +47,7 @@ public final class Overview {
                 .mapToInt(node -> node.at("/clients/anonymous").asInt())
                 .sum();
         return nodes.stream().allMatch(node -> node.has("clients"))
-                ? Optional.of(plain + " plain, " + anonymous + " anonymous")
+                ? Optional.of(plain + " plaintext, " + anonymous + " anonymous")
                 : Optional.empty();
     }
 
@@ -67,7 +67,7 @@ public final class Overview {
                 .map(member -> Json.text(member, "name") + " is " + Json.text(member, "state"))
                 .collect(Collectors.toCollection(ArrayList::new));
         if (members.stream().noneMatch(member -> member.path("leads").asBoolean())) {
-            missing.add("the authority has no leader");
+            missing.add("there is no metadata leader (authority)");
         }
         document.putArray("conditions")
                 .addObject()

@@ -18,14 +18,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Previews a ring change. */
-@Command(name = "plan", description = "What a change of nodes would move. Changes nothing.")
+@Command(name = "plan", description = "Preview the shard moves that a change of nodes would cause. Changes nothing.")
 public final class PlanCommand extends Subcommand implements Runnable {
 
-    @Option(names = "--replicas", paramLabel = "N", description = "So many nodes, evenly over the present zones.")
+    @Option(
+            names = "--replicas",
+            paramLabel = "N",
+            description = "Plan for N nodes, spread evenly over the current zones.")
     @Nullable
     Integer replicas;
 
-    @Parameters(paramLabel = "NODE[=WEIGHT]", description = "Or exactly these nodes.")
+    @Parameters(paramLabel = "NODE[=WEIGHT]", description = "Plan for exactly these nodes.")
     List<String> named = new ArrayList<>();
 
     @Override
@@ -44,7 +47,7 @@ public final class PlanCommand extends Subcommand implements Runnable {
 
     JsonNode target(List<JsonNode> owners) {
         if (owners.isEmpty()) {
-            throw new FailedException("the nodes have no ring yet: kvorum status says what runs");
+            throw new FailedException("the cluster is not bootstrapped yet; see kvorum status");
         }
         ObjectNode target = Json.object();
         ArrayNode nodes = target.putArray("nodes");

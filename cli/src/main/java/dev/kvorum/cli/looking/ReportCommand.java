@@ -20,14 +20,18 @@ import picocli.CommandLine.Option;
 /** Writes a {@link Report} into a new file. */
 @Command(
         name = "report",
-        description = "Zip resources, events, logs and admin documents, without Secrets, keys or values.")
+        description =
+                "Write a support bundle of resources, events, logs and node state, without Secrets, keys or values.")
 public final class ReportCommand extends ClusterCommand implements Callable<Integer> {
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Default: kvorum-report-TIME.zip.")
+    @Option(names = "--file", paramLabel = "FILE", description = "The output file. Default: kvorum-report-TIME.zip.")
     Path file =
             Path.of("kvorum-report-" + Text.moment(System.currentTimeMillis()).replaceAll("[-:]", "") + ".zip");
 
-    @Option(names = "--operator-namespace", paramLabel = "NAME", description = "For its logs. Default: kvorum-system.")
+    @Option(
+            names = "--operator-namespace",
+            paramLabel = "NAME",
+            description = "The operator's namespace, for its logs. Default: kvorum-system.")
     String operatorNamespace = OperatorPort.USUAL_NAMESPACE;
 
     @Override
@@ -44,8 +48,9 @@ public final class ReportCommand extends ClusterCommand implements Callable<Inte
             Files.deleteIfExists(file);
             throw e;
         }
-        String lack =
-                missing.isEmpty() ? "" : " Its missing.txt names " + missing.size() + " parts that could not be had.";
+        String lack = missing.isEmpty()
+                ? ""
+                : " Its missing.txt names " + missing.size() + " parts that could not be collected.";
         terminal().show(result, _ -> "Wrote " + file + "." + lack);
         return 0;
     }

@@ -17,14 +17,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Prints an {@link Overview} on one screen. */
-@Command(name = "status", description = "The cluster on one screen. Exits with 1 unless it is ready.")
+@Command(name = "status", description = "Show a summary of the cluster. Exits with 1 unless it is ready.")
 public final class StatusCommand extends ClusterCommand implements Callable<Integer> {
 
     private static final int MOST_ROWS = 12;
     private static final Set<String> GOOD_IF_FALSE =
             Set.of("Degraded", "Progressing", "ScalingLimited", "UpdateAvailable", "Paused", "Asleep");
 
-    @Option(names = "--all", description = "List each node, also if there are more than " + MOST_ROWS + ".")
+    @Option(names = "--all", description = "List every node, even if there are more than " + MOST_ROWS + ".")
     boolean listsAll;
 
     @Override
@@ -55,7 +55,7 @@ public final class StatusCommand extends ClusterCommand implements Callable<Inte
 
     private static String conditions(List<JsonNode> conditions) {
         if (conditions.isEmpty()) {
-            return "The KVCluster has no status. Does the operator run, and watch this namespace?\n";
+            return "The KVCluster has no status. Check that the operator is running and watches this namespace.\n";
         }
         return Text.columns(conditions.stream()
                 .map(condition -> {
@@ -82,7 +82,7 @@ public final class StatusCommand extends ClusterCommand implements Callable<Inte
         List<String> titles = List.of("NODE", "ZONE", "STATE", "VERSION", "DATA", "FREE", "REQUESTS/S");
         StringBuilder text = new StringBuilder(Text.table(titles, shown, StatusCommand::row));
         if (shown.size() < nodes.size()) {
-            text.append("%d of %d nodes are well; --all lists each.%n"
+            text.append("%d of %d nodes are healthy; --all lists each.%n"
                     .formatted(nodes.stream().filter(isWell).count(), nodes.size()));
         }
         shown.stream()
@@ -136,10 +136,12 @@ public final class StatusCommand extends ClusterCommand implements Callable<Inte
                 .filter(endMs -> endMs > 0)
                 .min()
                 .ifPresent(endMs -> lines.add(List.of("Certificate", "valid until " + Text.moment(endMs))));
-        lines.add(List.of("Clients", Overview.clients(nodes).orElse("not all nodes tell")));
+        lines.add(List.of("Clients", Overview.clients(nodes).orElse("not reported by all nodes")));
         if (!status.has("name")
                 && nodes.stream().anyMatch(node -> Json.text(node, "state").equals("unknown"))) {
-            lines.add(List.of("Hint", "list in --server or --admin-server the nodes that have other addresses here"));
+            lines.add(List.of(
+                    "Hint",
+                    "if nodes have other addresses from this machine, list them in --server or --admin-server"));
         }
         return Text.columns(lines);
     }

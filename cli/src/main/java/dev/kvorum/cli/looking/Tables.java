@@ -47,8 +47,8 @@ final class Tables {
     private static String leader(JsonNode ring, Map<String, String> names) {
         String leader = Json.text(ring, "leader");
         return leader.isEmpty() || leader.equals("null")
-                ? "nobody leads"
-                : names.getOrDefault(leader, leader) + " leads";
+                ? "no metadata leader"
+                : names.getOrDefault(leader, leader) + " is the metadata leader";
     }
 
     private static List<List<String>> holders(JsonNode ring) {

@@ -12,13 +12,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Shows, follows or cancels the running ring change, or lists the past ones. */
-@Command(name = "transitions", description = "How far the running ring change is.")
+@Command(name = "transitions", description = "Show the progress of the running ring change (rebalancing).")
 public final class TransitionsCommand extends ClusterCommand implements Runnable {
 
     @Option(names = "--watch", description = "Print a line each second until it ends.")
     boolean watches;
 
-    @Option(names = "--cancel", description = "Go back to the former nodes.")
+    @Option(names = "--cancel", description = "Cancel the change, and move shards back to the previous nodes.")
     boolean cancels;
 
     @Option(names = "--history", description = "List the last 20 changes.")
@@ -60,10 +60,10 @@ public final class TransitionsCommand extends ClusterCommand implements Runnable
         }
         String advice = connection().resources().isEmpty()
                 ? ""
-                : "Set the KVCluster back too, or the operator asks for its size again.";
+                : "Revert the KVCluster too, or the operator will start the change again.";
         JsonNode back =
                 connection().send(Request.admin("DELETE", "ring/changes/" + id)).json();
-        String text = "Change %s is cancelled; change %s leads back.%n%s".formatted(id, Json.text(back, "id"), advice);
+        String text = "Change %s is cancelled; change %s reverts it.%n%s".formatted(id, Json.text(back, "id"), advice);
         terminal().show(back, _ -> text);
     }
 }

@@ -140,7 +140,7 @@ final class Csv {
         if (cell.startsWith(GUARD)) {
             return cell.substring(1);
         } else if (PairReader.bare(cell).startsWith(GUARD)) {
-            throw new FormatException("blanks stand before the apostrophe of a cell; remove them");
+            throw new FormatException("a cell has spaces before its leading apostrophe; remove them");
         }
         return cell;
     }
@@ -148,7 +148,7 @@ final class Csv {
     private void take(long line, List<String> cells, PairSink sink) {
         try {
             if (isHeader(cells)) {
-                sink.note("line " + line + ": taken for a repeated header");
+                sink.note("line " + line + ": skipped as a repeated header");
             } else if (!cells.stream().allMatch(cell -> PairReader.bare(cell).isEmpty())) {
                 sink.pair(line, Row.read(row(cells)));
             }

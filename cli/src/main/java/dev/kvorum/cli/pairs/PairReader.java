@@ -53,12 +53,13 @@ public final class PairReader {
             Optional<Csv> csv = Csv.under(next, line, hints);
             if (csv.isPresent()) {
                 titles.values().removeIf(title -> title.matches("\\W*(sep=.\\W*)?"));
-                titles.forEach((at, title) -> sink.note("line " + at + ": taken for a title: " + Texts.quoted(title)));
+                titles.forEach((at, title) -> sink.note("line " + at + ": skipped as a title: " + Texts.quoted(title)));
                 csv.get().read(lines, text, sink);
                 return;
             }
             if (titles.isEmpty() && bare(next).matches("(?s)\\[\\s*(\\{.*)?")) {
-                throw new FormatException("line " + line + ": this is a JSON array; make lines of it with jq -c '.[]'");
+                throw new FormatException(
+                        "line " + line + ": this is a JSON array; convert it to lines with jq -c '.[]'");
             }
             titles.put(line, next.substring(0, Math.min(next.length(), 100)));
         }
@@ -77,7 +78,8 @@ public final class PairReader {
 
     private void jsonFrom(String first) throws IOException {
         if (bare(first).strip().equals("{")) {
-            throw new FormatException("line " + line + ": an object must stand on one line; jq -c . makes it so");
+            throw new FormatException(
+                    "line " + line + ": each object must be on one line; convert the file with jq -c .");
         }
         for (String next = first; next != null; next = next()) {
             json(line, next);

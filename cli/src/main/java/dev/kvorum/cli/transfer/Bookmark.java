@@ -46,7 +46,7 @@ final class Bookmark {
         if (!saved.matches()) {
             throw new TransferException(file + " is not the progress of an import; give --resume a new file");
         } else if (!saved.group(1).equals(task)) {
-            throw outdated("the bucket or the source is another, or Redis has restarted or moved slots");
+            throw outdated("the bucket or the source has changed, or Redis has restarted or moved slots");
         }
         tally.add(Long.parseLong(saved.group(4)), Long.parseLong(saved.group(5)), Long.parseLong(saved.group(6)));
         tally.note("resuming after " + tally.keys() + " keys and " + tally.problems() + " problems");
@@ -54,7 +54,7 @@ final class Bookmark {
     }
 
     TransferException outdated(String cause) {
-        return new TransferException("cannot resume: " + cause + "; delete " + file + " to begin again");
+        return new TransferException("cannot resume: " + cause + "; delete " + file + " to start over");
     }
 
     void save(Place place) {

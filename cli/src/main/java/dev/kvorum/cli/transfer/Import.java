@@ -47,7 +47,7 @@ public final class Import {
         long apartMs = Math.abs(redis.nowMs() - session.ask("TIME").timeMs());
         if (apartMs > CLOCKS_APART_MOST_MS) {
             throw new TransferException("the clocks of Redis and the cluster are " + apartMs / 1_000
-                    + " s apart, so keys would expire at the wrong time; set them right");
+                    + " s apart, so keys would expire at the wrong time; synchronize them");
         }
         redis.read(bookmark.open(), batches, place -> {
             batches.flush();

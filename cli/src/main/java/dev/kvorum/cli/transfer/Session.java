@@ -72,7 +72,7 @@ public final class Session implements AutoCloseable {
                 sinceNs = System.nanoTime();
                 failures = 0;
             } else if (!hasAnswered || System.nanoTime() - sinceNs > PATIENCE.toNanos()) {
-                throw new TransferException(name + " does not serve: " + trouble);
+                throw new TransferException(name + " is unavailable: " + trouble);
             } else {
                 // This node may be cut off from the others.
                 close();

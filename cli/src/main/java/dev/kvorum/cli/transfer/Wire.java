@@ -18,7 +18,7 @@ import java.util.List;
 /** One RESP2 connection. Unlike a client library, it skips a reply that is too large instead of holding it. */
 final class Wire implements AutoCloseable {
 
-    static final String TOO_LARGE = "it has more than 8 MB, at 16 bytes more for each element, name and score";
+    static final String TOO_LARGE = "it is larger than 8 MB, counting 16 extra bytes for each element, name and score";
 
     private static final int SILENCE_MOST_MS = 20_000;
     private static final int LINE_MOST_BYTES = 16_384;
@@ -115,7 +115,7 @@ final class Wire implements AutoCloseable {
         try {
             return Integer.parseInt(line.text());
         } catch (NumberFormatException _) {
-            throw new ProtocolException("a length in the answer is no number");
+            throw new ProtocolException("a length in the answer is not a number");
         }
     }
 

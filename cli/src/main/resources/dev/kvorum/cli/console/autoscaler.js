@@ -26,7 +26,7 @@ function loadTile(load, targets, current) {
   const target = current && targetOf(load, current);
   const isAbove = figure != null && target != null && figure > target;
   const note = setting == null ? 'no target'
-    : target == null && load.key === 'ops' ? `target ${count(setting)} a node`
+    : target == null && load.key === 'ops' ? `target ${count(setting)} per node`
     : `target ${load.text(target ?? setting)}`;
   return tile(load.title, figure == null ? '–' : load.text(figure), isAbove ? `above ${note}` : note,
     isAbove ? 'warn' : '');

@@ -72,7 +72,7 @@ export async function addLoads(nodes) {
   const workers = Array.from({length: AT_ONCE - asked.size}, work);
   await Promise.race([Promise.all(workers), new Promise(done => setTimeout(done, WAIT_MS))]);
   for (const node of nodes) {
-    const load = isGone(node) ? {failure: 'No figures while it is away.'} : loads.get(node.name);
+    const load = isGone(node) ? {failure: 'No figures while it is down.'} : loads.get(node.name);
     if (load?.operations) node.load = load;
     else node.silence = load?.failure ?? 'No answer yet.';
   }

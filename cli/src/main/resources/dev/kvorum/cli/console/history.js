@@ -10,7 +10,7 @@ const milliseconds = figure => `${figure < 10 ? +figure.toFixed(1) : count(figur
 
 /** `key` is a column of the history, and `field` one of `spec.autoscaling.targets`. */
 export const LOADS = [
-  {key: 'ops', field: 'opsPerNode', title: 'Requests a second', text: count},
+  {key: 'ops', field: 'opsPerNode', title: 'Requests per second', text: count},
   {key: 'cpu', field: 'cpuUtilization', title: 'CPU for clients', text: percent},
   {key: 'storage', field: 'storageUtilization', title: 'Storage', text: percent},
   {key: 'p99', field: 'p99Milliseconds', title: 'Highest p99', text: milliseconds},

@@ -34,7 +34,7 @@ function listing(bucket, prefix, choose) {
   async function step() {
     foot.replaceChildren(quiet('Scanning …'));
     foot.replaceChildren(await scan().catch(error => problem(error.message)));
-    if (cursor != null) foot.append(html('button', {click: step}, 'Scan on'));
+    if (cursor != null) foot.append(html('button', {click: step}, 'Load more'));
   }
 
   step();
@@ -43,7 +43,7 @@ function listing(bucket, prefix, choose) {
 
 export async function keysPage(parameters, about) {
   const {buckets} = await ask('buckets');
-  if (!buckets.length) return empty('No buckets', 'This user has a right on none.');
+  if (!buckets.length) return empty('No buckets', 'This user has no permissions on any bucket.');
   const shownBucket = parameters.get('bucket') ?? buckets[0].name;
   const bucket = html('select', {'aria-label': 'Bucket', change: list},
     buckets.map(({name}) => html('option', {selected: name === shownBucket}, name)));

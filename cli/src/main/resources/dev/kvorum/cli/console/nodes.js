@@ -15,7 +15,7 @@ function summary(loaded, nodes) {
   const slowest = highest(loaded, node => node.load.p99Us);
   const fullest = highest(loaded, fullness);
   return tiles(
-    tile('Requests a second', count(sum(loaded, node => node.load.perSecond)),
+    tile('Requests per second', count(sum(loaded, node => node.load.perSecond)),
       `${loaded.length} of ${plural(nodes.length, 'node')} answered`),
     tile('Highest p99', latency(slowest.load.p99Us), slowest.load.p99Us ? slowest.name : 'no requests for a minute'),
     tile('Table files', size(sum(loaded, node => node.load.disk.tableBytes)), 'all replicas together'),
@@ -53,11 +53,11 @@ function keysCard(loaded) {
     .map(entry => ({...entry, key: entry.key == null ? entry.keyBase64 : base64Of(entry.key)}));
   const top = busiest(entries, entry => `${entry.bucket} ${entry.shard} ${entry.key}`);
   const name = ({bucket, key}) => key == null
-    ? quiet('not yours to read')
+    ? quiet('no permission to read')
     : html('a.key', {href: link('keys', {bucket, key})}, readable(key));
   return card('busiest-keys', 'Busiest keys', 'sampled over ten seconds', top.length
     ? table(['Key', 'Bucket', '>Requests/s'], top.map(entry => [name(entry), entry.bucket, rate(entry, top)]))
-    : empty('No key stands out', 'A key shows from about 25 requests a second at one node.'));
+    : empty('No key stands out', 'A key shows from about 25 requests per second at one node.'));
 }
 
 function shardsCard(loaded, {ring, node}) {

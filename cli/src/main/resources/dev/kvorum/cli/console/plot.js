@@ -180,7 +180,7 @@ function legend({points, loads, resizes, gaps, limit}) {
     [points.some(point => point.wanted !== point.nodes), line('wanted'), 'nodes wanted'],
     [limit, line('limit'), 'maxReplicas'],
     [resizes.length, box('band'), 'resizing'],
-    [points.some(point => point.silent), box('', 'url(#silent)'), 'silent nodes'],
+    [points.some(point => point.silent), box('', 'url(#silent)'), 'unresponsive nodes'],
     [gaps.length, box('', 'url(#gap)'), 'no samples'],
   ].filter(([isShown]) => isShown)
     .map(([, sample, text]) => html('span', svg('svg', {width: 24, height: 12}, sample), text)));

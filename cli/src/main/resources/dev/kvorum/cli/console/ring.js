@@ -18,8 +18,8 @@ function healthTile({ring, node}) {
   const short = ring.table.filter(row => row.replicas.filter(id => isWhole(row, id)).length < ring.factor).length;
   if (stopped) return tile('Shards', `${count(stopped)} stopped`, 'writes may be lost', 'bad');
   return short
-    ? tile('Shards', `${count(short)} degraded`, 'a replica is away or incomplete', 'warn')
-    : tile('Shards', 'All whole', `each has ${plural(ring.factor, 'live replica')}`, 'good');
+    ? tile('Shards', `${count(short)} degraded`, 'a replica is down or incomplete', 'warn')
+    : tile('Shards', 'All healthy', `each has ${plural(ring.factor, 'live replica')}`, 'good');
 }
 
 function summary(cluster, loaded) {
@@ -29,15 +29,15 @@ function summary(cluster, loaded) {
     tile('Nodes alive', `${alive} of ${nodes.length}`, `in ${plural(zones.length, 'zone')}`,
       alive < nodes.length ? 'bad' : ''),
     healthTile(cluster),
-    loaded.length > 0 && tile('Requests a second', count(sum(loaded, node => node.load.perSecond)),
+    loaded.length > 0 && tile('Requests per second', count(sum(loaded, node => node.load.perSecond)),
       `at ${plural(loaded.length, 'node')}`),
     tile('Epoch', count(ring.epoch),
-      ring.leader ? `${cluster.node(ring.leader).name} leads` : 'the authority has no leader',
+      ring.leader ? `${cluster.node(ring.leader).name} leads` : 'no metadata leader',
       ring.leader ? '' : 'bad'));
 }
 
 function movesCard({change, moves}, {node}) {
-  if (!change) return card('moves', 'Moves', '', empty('The ring is at rest', 'No shard is changing its nodes.'));
+  if (!change) return card('moves', 'Moves', '', empty('No rebalancing', 'No shard is moving between nodes.'));
   const done = change.moves - change.movesLeft;
   const time = change.secondsLeft == null ? '' : `, about ${duration(change.secondsLeft)}`;
   return card('moves', `Changing to ${plural(change.nodes.length, 'node')}`,

@@ -9,7 +9,7 @@ const permission = ({allow, bucket, prefix}) =>
 
 const authentication = ({hasPassword, certificateName, formerPasswordsEndMs = []}) => [
   hasPassword && html('div', 'password'),
-  formerPasswordsEndMs.map(endMs => html('div.quiet', 'a former one expires ', when(endMs))),
+  formerPasswordsEndMs.map(endMs => html('div.quiet', 'an old password expires ', when(endMs))),
   certificateName ? html('div', `certificate ${certificateName}`) : null,
 ];
 
@@ -26,6 +26,6 @@ export async function usersPage() {
   const {users = []} = await ask('users');
   if (!users.length) return empty('No users', 'kvorum user create adds one.');
   return card('users', 'Users', plural(users.length, 'user'),
-    table(['User', 'Permissions', 'Default bucket', 'Admin role', 'Authentication', '>Requests/s a node'],
+    table(['User', 'Permissions', 'Default bucket', 'Admin role', 'Authentication', '>Requests/s per node'],
       users.toSorted((a, b) => byText(a.name, b.name)).map(userRow)));
 }

@@ -25,7 +25,7 @@ class RecoveryPlanTest {
         assertThat(plan.text())
                 .contains("demo-a-0: generation 1, entry 40 applied")
                 .contains("start every node that still has its volume")
-                .contains("voters that do not answer: demo-c-0");
+                .contains("voters that do not respond: demo-c-0");
     }
 
     @Test
@@ -42,7 +42,7 @@ class RecoveryPlanTest {
         rings.put("demo-b-0", ring(1, 41, "\"id-b\""));
         assertThatThrownBy(() -> RecoveryPlan.of(rings))
                 .isInstanceOf(FailedException.class)
-                .hasMessageContaining("demo-b-0 knows a leader, id-b");
+                .hasMessageContaining("demo-b-0 knows a metadata leader, id-b");
     }
 
     private static JsonNode ring(long generation, long applied, String leader) throws IOException {

@@ -25,7 +25,7 @@ class RingCommandsTest {
                 .startsWith("ab [##########--------------------] 3 of 9 moves, about 25 MB and 3 min left")
                 .doesNotContain("yield");
         assertThat(ChangeTables.progress(json("{'change':{'id':'ab','moves':9,'yielding':['5b1f']}}")))
-                .contains("the moves yield to clients");
+                .contains("slowed down in favor of clients");
     }
 
     private static JsonNode json(String text) {

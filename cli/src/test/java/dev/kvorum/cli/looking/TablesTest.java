@@ -23,7 +23,7 @@ final class TablesTest {
         assertThat(Tables.ring(Json.parse(RING))).isEqualToNormalizingNewlines("""
                 cluster c-1, generation 1, epoch 7, hash 0f0f
                 2 shards with 2 replicas each
-                voters demo-zone-a-0, demo-b-0; demo-b-0 leads
+                voters demo-zone-a-0, demo-b-0; demo-b-0 is the metadata leader
 
                 NODE           ZONE    SHARDS  FIRST IN
                 demo-zone-a-0  zone-a  2       1
@@ -40,7 +40,9 @@ final class TablesTest {
                 .replace("\"awaited\": [\"aa\", \"bb\"]", "\"awaited\": []")
                 .replace("possible", "none")
                 .replace("\"leader\": \"bb\"", "\"leader\": null");
-        assertThat(Tables.ring(Json.parse(whole))).contains("; nobody leads").doesNotContain("INCOMPLETE");
+        assertThat(Tables.ring(Json.parse(whole)))
+                .contains("; no metadata leader")
+                .doesNotContain("INCOMPLETE");
     }
 
     @Test

@@ -119,7 +119,7 @@ class PairReaderTest {
         refused(TABLE + "a,\"b", "line 4: a quoted cell");
         refused("key,value\na,1,5\n", "line 2: cell 3");
         refused("key,value,ttl\n", "line 1: \"ttl\" is unknown");
-        refused("'key,'value\n 'a,'b\n", "line 2: blanks");
+        refused("'key,'value\n 'a,'b\n", "line 2: a cell has spaces");
         refused("a,b\nc,d\n", "line 1: the file begins");
         refused("[\n" + LINES, "line 1: this is a JSON array");
         refused(LINES + json("{`key`:`a`,`value`:`b"), "line 3: it ends within");
