@@ -25,7 +25,7 @@ spec:
     limits: {memory: 1Gi}
   backup:
     store:
-      # A claim is deleted with its namespace. In production, use a bucket in its place:
+      # A PVC is deleted with its namespace. In production, use an S3 bucket instead:
       #   s3: {bucket: backups, region: eu-central-1, credentialsSecret: s3-keys}
       #   encryptionSecret: backup-key
       claimName: backups

@@ -1,4 +1,4 @@
-# Three nodes in three zones, three copies of everything; one node or one whole zone may be lost without anyone noticing.
+# Three nodes in three zones, with three replicas of every key. The cluster stays available if one node or zone is lost.
 apiVersion: kvorum.dev/v1alpha1
 kind: KVCluster
 metadata:

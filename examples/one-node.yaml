@@ -1,5 +1,5 @@
-# Three small nodes on one host, for kind, k3s and minikube: logical zones, which no label of a host decides. One node may
-# be lost, the host may not.
+# Three small nodes on one host, for kind, k3s and minikube: the zones are logical, and need no host labels. The
+# cluster survives the loss of one node, but not of the host.
 apiVersion: kvorum.dev/v1alpha1
 kind: KVCluster
 metadata:

@@ -1,4 +1,5 @@
-# A closed cluster in three zones: clients need TLS and a user. The Secret shop-kvuser holds all that the application needs.
+# A cluster in three zones that requires TLS and authentication. The Secret shop-kvuser holds the address, password and CA
+# for the application.
 apiVersion: kvorum.dev/v1alpha1
 kind: KVCluster
 metadata:

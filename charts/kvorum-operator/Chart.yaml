@@ -1,6 +1,6 @@
 apiVersion: v2
 name: kvorum-operator
-description: The operator of Kvorum, a sharded, replicated key-value store that Kubernetes runs by itself
+description: The Kubernetes operator for Kvorum, a sharded, replicated key-value store
 type: application
 version: 0.3.0
 appVersion: 0.3.0

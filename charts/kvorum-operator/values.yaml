@@ -1,4 +1,4 @@
-# Every value, with its default. values.schema.json refuses what is not here, before anything reaches the cluster.
+# All values, with their defaults. values.schema.json rejects unknown ones before anything reaches the cluster.
 
 # Image of the operator. An empty tag is the chart's appVersion.
 image:
@@ -7,16 +7,16 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# Image of the nodes where a KVCluster names none. Empty: kvorum/kv-node with the chart's appVersion.
+# Node image for KVClusters without spec.image. Empty: kvorum/kv-node with the chart's appVersion.
 nodeImage: ""
 
-# How many operators run. One leads, the others stand by and take over.
+# Number of operator pods. One is the leader, and the others are on standby.
 replicas: 2
 
-# Namespaces whose KVClusters and KVUsers are run. Empty: all, with a ClusterRole. Otherwise only a Role in each.
+# Namespaces to watch for KVClusters and KVUsers. Empty: all, with a ClusterRole. Otherwise only a Role in each.
 watchNamespaces: []
 
-# In place of names made from the release and the chart.
+# Override the names derived from the release and the chart.
 nameOverride: ""
 fullnameOverride: ""
 
@@ -26,28 +26,28 @@ crds:
 
 serviceAccount:
   create: true
-  # Empty: the full name. With create: false, the name of one that exists.
+  # Empty: the full name. With create: false, the name of an existing ServiceAccount.
   name: ""
   annotations: {}
 
 rbac:
-  # With false somebody else grants what templates/rbac.yaml lists.
+  # If false, you must grant the permissions in templates/rbac.yaml yourself.
   create: true
   # The only Secrets that the operator may read and change. Empty: any whose name it knows; it can never list them.
   # It needs CLUSTER-admin, CLUSTER-ca, CLUSTER-keys, USER-kvuser, and those that KVClusters and KVUsers name.
   secretNames: []
   # Whether the operator may read Nodes and PersistentVolumes. Without that, it replaces a node only on request.
-  # It takes a ClusterRole, so null means true, but false with watchNamespaces.
+  # This needs a ClusterRole, so null means true, unless watchNamespaces is set.
   readNodes: null
 
 leaderElection:
-  # Only with one replica may it be switched off; an update then stops the old operator before it starts the new one.
+  # Can be disabled only with one replica; an upgrade then stops the old operator before it starts the new one.
   enabled: true
-  # A leader that crashed is replaced after this time; one that is asked to stop hands over at once.
+  # A leader that crashed is replaced after this time; one that shuts down hands over at once.
   leaseDurationSeconds: 15
-  # A leader that could not renew for so long exits. Shorter than the lease.
+  # A leader that cannot renew its Lease for this long exits. Must be below leaseDurationSeconds.
   renewDeadlineSeconds: 10
-  # Pause between two tries. Shorter than the deadline.
+  # Interval between attempts to acquire or renew the Lease. Must be below renewDeadlineSeconds.
   retryPeriodSeconds: 2
 
 polling:
@@ -73,25 +73,25 @@ podDisruptionBudget:
 
 networkPolicy:
   enabled: true
-  # Who may read health and metrics beside the operator's own namespace: a list of NetworkPolicyPeers.
+  # Who may read health and metrics besides the operator's own namespace: a list of NetworkPolicyPeers.
   metricsFrom: []
-  # Ports where the API server answers. Many network plugins judge a request by the port behind the Service kubernetes:
-  # 6443 as a rule, 8443 on minikube, 16443 on MicroK8s. `kubectl get endpoints kubernetes` shows yours.
+  # Ports of the API server. Many network plugins filter on the port behind the Service kubernetes:
+  # usually 6443, 8443 on minikube, 16443 on MicroK8s. `kubectl get endpoints kubernetes` shows yours.
   apiServerPorts: [443, 6443, 8443, 16443]
 
 serviceMonitor:
-  # Tells the Prometheus operator to read the operator's metrics, and those of all nodes (a PodMonitor).
+  # Creates a ServiceMonitor for the operator, and a PodMonitor for all nodes. Needs the Prometheus Operator.
   enabled: false
   interval: 30s
-  # Labels by which your Prometheus picks monitors.
+  # Labels by which your Prometheus selects monitors.
   labels: {}
 
 prometheusRule:
-  # Alerts over the metrics of operator and nodes.
+  # Creates alerts on the metrics of the operator and the nodes.
   enabled: false
-  # Labels by which your Prometheus picks rules.
+  # Labels by which your Prometheus selects rules.
   labels: {}
-  # Where the pages of docs/runbooks are read; each alert links to <runbooks>/<its name>.md.
+  # Base URL of the pages in docs/runbooks; each alert links to <runbooks>/<its name>.md.
   runbooks: docs/runbooks
 
 dashboard:

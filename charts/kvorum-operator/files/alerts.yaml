@@ -1,4 +1,4 @@
-# Alerts over what nodes and operator expose; docs/reference/metrics.md and operator-settings.md list it. RUNBOOKS is a value.
+# Alerts on the metrics in docs/reference/metrics.md and operator-settings.md. RUNBOOKS becomes prometheusRule.runbooks.
 groups:
 - name: kvorum-clusters
   rules:
@@ -9,14 +9,14 @@ groups:
     for: 1m
     labels: {severity: critical}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: some shard has too few nodes to read or write'
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: a shard has too few replicas available to read or write'
       runbook_url: RUNBOOKS/KvorumUnavailable.md
   - alert: KvorumDegraded
     expr: 'kvorum_cluster_condition{condition="Degraded"} == 1'
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.cluster }} needs somebody: the condition Degraded says why'
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }} is degraded; the condition Degraded in kubectl describe kvc says why'
       runbook_url: RUNBOOKS/KvorumDegraded.md
   - alert: KvorumBackupOld
     expr: |-
@@ -25,14 +25,14 @@ groups:
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: scheduled backups do not complete'
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: scheduled backups are not completing'
       runbook_url: RUNBOOKS/KvorumBackupOld.md
   - alert: KvorumRehearsalFailed
     expr: kvorum_cluster_rehearsal_failed == 1
     for: 1m
     labels: {severity: warning}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: a backup could not be restored in a rehearsal'
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: a backup failed its restore test (rehearsal)'
       runbook_url: RUNBOOKS/KvorumRehearsalFailed.md
   - alert: KvorumNotReady
     expr: |-
@@ -49,7 +49,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: some nodes do not serve'
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: some nodes are not ready'
       runbook_url: RUNBOOKS/KvorumNodesMissing.md
 - name: kvorum-nodes
   rules:
@@ -60,14 +60,14 @@ groups:
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: nodes hold rings of different epochs'
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: nodes disagree on the version of the shard assignment (ring epoch)'
       runbook_url: RUNBOOKS/KvorumRingsDiffer.md
   - alert: KvorumCertificateEnds
     expr: min by (namespace, cluster) (kvorum_certificate_end_timestamp_seconds > 0) - time() < 14 * 86400
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: the certificate of the doors ends within 14 days, or has ended'
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: the TLS certificate expires within 14 days, or has expired'
       runbook_url: RUNBOOKS/KvorumCertificateEnds.md
   - alert: KvorumRequestsFail
     expr: |-
@@ -85,7 +85,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: {{ $value | humanizePercentage }} of the requests end unknown'
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: {{ $value | humanizePercentage }} of the requests have an unknown outcome'
       runbook_url: RUNBOOKS/KvorumOutcomesUnknown.md
   - alert: KvorumRequestsSlow
     expr: |-
@@ -93,7 +93,7 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: one in a hundred {{ $labels.operation }} takes over half a second'
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: the p99 latency of {{ $labels.operation }} is above 500 ms'
       runbook_url: RUNBOOKS/KvorumRequestsSlow.md
   - alert: KvorumDiskFillsUp
     expr: kvorum_storage_free_bytes / kvorum_storage_volume_bytes < 0.15
@@ -117,14 +117,14 @@ groups:
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.pod }}: a sync of the disk takes {{ $value | humanize }} µs on average'
+      summary: '{{ $labels.namespace }}/{{ $labels.pod }}: a disk sync takes {{ $value | humanize }} µs on average'
       runbook_url: RUNBOOKS/KvorumSyncsSlow.md
   - alert: KvorumNodeSlow
     expr: kvorum_node_score_percent < 80
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.pod }} judges itself slow: {{ $value }} of 100'
+      summary: '{{ $labels.namespace }}/{{ $labels.pod }} is slow; its health score is {{ $value }} of 100'
       runbook_url: RUNBOOKS/KvorumNodeSlow.md
   - alert: KvorumLoopsLate
     expr: kvorum_loop_lag_ms > 500
@@ -138,7 +138,7 @@ groups:
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: '{{ $labels.namespace }}/{{ $labels.pod }} drops messages to peers that do not read'
+      summary: '{{ $labels.namespace }}/{{ $labels.pod }} is dropping messages because other nodes read them too slowly'
       runbook_url: RUNBOOKS/KvorumMessagesDropped.md
   - alert: KvorumFewDescriptors
     expr: |-
@@ -156,26 +156,26 @@ groups:
     for: 5m
     labels: {severity: critical}
     annotations:
-      summary: 'no Kvorum operator leads'
+      summary: 'no Kvorum operator is running as the leader'
       runbook_url: RUNBOOKS/KvorumOperatorGone.md
   - alert: KvorumOperatorsTwice
     expr: sum by (namespace) (kvorum_operator_leading) > 1
     for: 1m
     labels: {severity: critical}
     annotations:
-      summary: '{{ $value }} operators lead at once in {{ $labels.namespace }}'
+      summary: '{{ $value }} operators act as the leader at the same time in {{ $labels.namespace }}'
       runbook_url: RUNBOOKS/KvorumOperatorsTwice.md
   - alert: KvorumPassesFail
     expr: 'rate(kvorum_operator_reconcile_passes_total{outcome="failed"}[10m]) > 0'
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: 'the operator cannot finish its passes'
+      summary: 'reconciling a KVCluster keeps failing'
       runbook_url: RUNBOOKS/KvorumPassesFail.md
   - alert: KvorumOperatorRestless
     expr: rate(kvorum_operator_writes_total[30m]) > 0.1 unless on () kvorum_cluster_remaining_moves > 0
     for: 1h
     labels: {severity: warning}
     annotations:
-      summary: 'the operator writes {{ $value | humanize }} times per second for an hour'
+      summary: 'the operator has written to the API server {{ $value | humanize }} times per second for an hour'
       runbook_url: RUNBOOKS/KvorumOperatorRestless.md

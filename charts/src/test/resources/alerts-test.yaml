@@ -12,7 +12,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'orders', condition: 'Available', severity: 'critical'}
       exp_annotations:
-        summary: 'shop/orders: some shard has too few nodes to read or write'
+        summary: 'shop/orders: a shard has too few replicas available to read or write'
         runbook_url: RUNBOOKS/KvorumUnavailable.md
 - name: KvorumUnavailable is silent
   interval: 1m
@@ -36,7 +36,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'orders', condition: 'Available', severity: 'critical'}
       exp_annotations:
-        summary: 'shop/orders: some shard has too few nodes to read or write'
+        summary: 'shop/orders: a shard has too few replicas available to read or write'
         runbook_url: RUNBOOKS/KvorumUnavailable.md
 - name: KvorumDegraded fires
   interval: 1m
@@ -48,7 +48,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'orders', condition: 'Degraded', severity: 'warning'}
       exp_annotations:
-        summary: 'shop/orders needs somebody: the condition Degraded says why'
+        summary: 'shop/orders is degraded; the condition Degraded in kubectl describe kvc says why'
         runbook_url: RUNBOOKS/KvorumDegraded.md
 - name: KvorumDegraded is silent
   interval: 1m
@@ -89,7 +89,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'orders', severity: 'warning'}
       exp_annotations:
-        summary: 'shop/orders: some nodes do not serve'
+        summary: 'shop/orders: some nodes are not ready'
         runbook_url: RUNBOOKS/KvorumNodesMissing.md
 - name: KvorumNodesMissing is silent
   interval: 1m
@@ -111,7 +111,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'orders', severity: 'warning'}
       exp_annotations:
-        summary: 'shop/orders: nodes hold rings of different epochs'
+        summary: 'shop/orders: nodes disagree on the version of the shard assignment (ring epoch)'
         runbook_url: RUNBOOKS/KvorumRingsDiffer.md
 - name: KvorumRingsDiffer is silent
   interval: 1m
@@ -155,7 +155,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'orders', severity: 'warning'}
       exp_annotations:
-        summary: 'shop/orders: 1.961% of the requests end unknown'
+        summary: 'shop/orders: 1.961% of the requests have an unknown outcome'
         runbook_url: RUNBOOKS/KvorumOutcomesUnknown.md
 - name: KvorumOutcomesUnknown is silent
   interval: 1m
@@ -178,7 +178,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'orders', operation: 'get', severity: 'warning'}
       exp_annotations:
-        summary: 'shop/orders: one in a hundred get takes over half a second'
+        summary: 'shop/orders: the p99 latency of get is above 500 ms'
         runbook_url: RUNBOOKS/KvorumRequestsSlow.md
 - name: KvorumRequestsSlow is silent
   interval: 1m
@@ -248,7 +248,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'orders', pod: 'orders-zone-a-0', zone: 'zone-a', severity: 'warning'}
       exp_annotations:
-        summary: 'shop/orders-zone-a-0: a sync of the disk takes 100k µs on average'
+        summary: 'shop/orders-zone-a-0: a disk sync takes 100k µs on average'
         runbook_url: RUNBOOKS/KvorumSyncsSlow.md
 - name: KvorumSyncsSlow is silent
   interval: 1m
@@ -269,7 +269,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'orders', pod: 'orders-zone-a-0', zone: 'zone-a', severity: 'warning'}
       exp_annotations:
-        summary: 'shop/orders-zone-a-0 judges itself slow: 60 of 100'
+        summary: 'shop/orders-zone-a-0 is slow; its health score is 60 of 100'
         runbook_url: RUNBOOKS/KvorumNodeSlow.md
 - name: KvorumNodeSlow is silent
   interval: 1m
@@ -309,7 +309,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'orders', pod: 'orders-zone-a-0', zone: 'zone-a', severity: 'warning'}
       exp_annotations:
-        summary: 'shop/orders-zone-a-0 drops messages to peers that do not read'
+        summary: 'shop/orders-zone-a-0 is dropping messages because other nodes read them too slowly'
         runbook_url: RUNBOOKS/KvorumMessagesDropped.md
 - name: KvorumMessagesDropped is silent
   interval: 1m
@@ -354,7 +354,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: 'critical'}
       exp_annotations:
-        summary: 'no Kvorum operator leads'
+        summary: 'no Kvorum operator is running as the leader'
         runbook_url: RUNBOOKS/KvorumOperatorGone.md
 - name: KvorumOperatorGone is silent
   interval: 1m
@@ -376,7 +376,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'kvorum-system', severity: 'critical'}
       exp_annotations:
-        summary: '2 operators lead at once in kvorum-system'
+        summary: '2 operators act as the leader at the same time in kvorum-system'
         runbook_url: RUNBOOKS/KvorumOperatorsTwice.md
 - name: KvorumOperatorsTwice is silent
   interval: 1m
@@ -397,7 +397,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'kvorum-system', pod: 'kvorum-operator-a', outcome: 'failed', severity: 'warning'}
       exp_annotations:
-        summary: 'the operator cannot finish its passes'
+        summary: 'reconciling a KVCluster keeps failing'
         runbook_url: RUNBOOKS/KvorumPassesFail.md
 - name: KvorumPassesFail is silent
   interval: 1m
@@ -417,7 +417,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'kvorum-system', pod: 'kvorum-operator-a', severity: 'warning'}
       exp_annotations:
-        summary: 'the operator writes 1 times per second for an hour'
+        summary: 'the operator has written to the API server 1 times per second for an hour'
         runbook_url: RUNBOOKS/KvorumOperatorRestless.md
 - name: KvorumOperatorRestless is silent
   interval: 1m
@@ -438,7 +438,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'demo', severity: 'warning'}
       exp_annotations:
-        summary: 'shop/demo: the certificate of the doors ends within 14 days, or has ended'
+        summary: 'shop/demo: the TLS certificate expires within 14 days, or has expired'
         runbook_url: RUNBOOKS/KvorumCertificateEnds.md
 - name: KvorumCertificateEnds is silent
   interval: 1m
@@ -459,7 +459,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'demo', severity: 'warning'}
       exp_annotations:
-        summary: 'shop/demo: scheduled backups do not complete'
+        summary: 'shop/demo: scheduled backups are not completing'
         runbook_url: RUNBOOKS/KvorumBackupOld.md
 - name: KvorumBackupOld is silent
   interval: 1m
@@ -482,7 +482,7 @@ tests:
     exp_alerts:
     - exp_labels: {namespace: 'shop', cluster: 'demo', severity: 'warning'}
       exp_annotations:
-        summary: 'shop/demo: a backup could not be restored in a rehearsal'
+        summary: 'shop/demo: a backup failed its restore test (rehearsal)'
         runbook_url: RUNBOOKS/KvorumRehearsalFailed.md
 - name: KvorumRehearsalFailed is silent
   interval: 1m
