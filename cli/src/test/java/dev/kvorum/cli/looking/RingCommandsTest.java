@@ -23,7 +23,7 @@ class RingCommandsTest {
 
         assertThat(ChangeTables.progress(now))
                 .startsWith("ab [##########--------------------] 3 of 9 moves, about 25 MB and 3 min left")
-                .doesNotContain("yield");
+                .doesNotContain("slowed down");
         assertThat(ChangeTables.progress(json("{'change':{'id':'ab','moves':9,'yielding':['5b1f']}}")))
                 .contains("slowed down in favor of clients");
     }
