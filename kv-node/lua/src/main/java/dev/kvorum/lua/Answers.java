@@ -2,8 +2,8 @@ package dev.kvorum.lua;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Numbers;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Numbers;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

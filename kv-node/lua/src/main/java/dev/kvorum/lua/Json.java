@@ -1,6 +1,6 @@
 package dev.kvorum.lua;
 
-import dev.kvorum.core.redis.Numbers;
+import dev.kvorum.core.resp.Numbers;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.HashMap;

@@ -2,11 +2,11 @@ package dev.kvorum.lua;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.redis.ScriptEngine;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Library;
+import dev.kvorum.core.resp.Words;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -3,12 +3,12 @@ package dev.kvorum.lua;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
-import dev.kvorum.core.redis.Numbers;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
 import dev.kvorum.core.redis.ScriptTexts;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

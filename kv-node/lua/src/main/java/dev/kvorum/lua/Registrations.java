@@ -1,8 +1,8 @@
 package dev.kvorum.lua;
 
-import dev.kvorum.core.redis.Library;
-import dev.kvorum.core.redis.Library.Member;
 import dev.kvorum.core.redis.ScriptEngine;
+import dev.kvorum.core.resp.Library;
+import dev.kvorum.core.resp.Library.Member;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -4,12 +4,12 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
-import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.redis.ScriptEngine;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
 import dev.kvorum.core.redis.ScriptTexts;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Library;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.ref.Cleaner;

@@ -2,9 +2,9 @@ package dev.kvorum.lua;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Words;
 import java.util.List;
 
 /** One request, whose commands all answer their last word. */

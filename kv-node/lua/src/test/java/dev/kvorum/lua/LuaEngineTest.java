@@ -3,10 +3,10 @@ package dev.kvorum.lua;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.NotLoaded;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import java.util.List;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;

@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
 final class Layers {
 
     private static final String CORE = "dev.kvorum.core..";
+    private static final String RESP = "dev.kvorum.core.resp..";
+    private static final String REDIS = "dev.kvorum.core.redis..";
     private static final String STORAGE = "dev.kvorum.storage..";
     private static final String BACKUP = "dev.kvorum.backup..";
     private static final String LUA = "dev.kvorum.lua..";
@@ -43,8 +45,8 @@ final class Layers {
      * features together, may use them all.
      */
     private static final Set<String> FOUNDATION = Set.of(
-            "access", "backup", "step", "wire", "ring", "version", "redis", "request", "command", "lane", "explain",
-            "turn", "shard");
+            "access", "backup", "step", "wire", "ring", "version", "resp", "request", "redis", "command", "lane",
+            "explain", "turn", "shard");
 
     /** The methods and constructors that open a socket, or make something that will, as {@code type#name}. */
     private static final Pattern OPENS_SOCKETS = Pattern.compile(String.join(
@@ -102,6 +104,13 @@ final class Layers {
             .should()
             .dependOnClassesThat(resideInAPackage(CORE).and(not(resideInAPackage("dev.kvorum.core.step.."))))
             .because("it is the contract of every machine")
+            .allowEmptyShould(true);
+
+    static final ArchRule REQUESTS_KNOW_NO_COMMANDS = noClasses()
+            .that(resideInAnyPackage(RESP, "dev.kvorum.core.request.."))
+            .should()
+            .dependOnClassesThat(resideInAPackage(REDIS))
+            .because("commands are translated into requests; what both need belongs in core.resp")
             .allowEmptyShould(true);
 
     static final ArchRule SIM_STANDS_ON_CORE_ALONE = classes()
@@ -178,7 +187,7 @@ final class Layers {
             .that(resideInAPackage(LUA))
             .should()
             .onlyDependOnClassesThat(
-                    resideInAnyPackage(LUA, "dev.kvorum.core.redis..", "java..", "org.slf4j..", "org.jspecify.."))
+                    resideInAnyPackage(LUA, REDIS, RESP, "java..", "org.slf4j..", "org.jspecify.."))
             .because("a script reaches the node only through its caller")
             .allowEmptyShould(true);
 
@@ -196,6 +205,7 @@ final class Layers {
             VALUES_DO_NOT_KNOW_FEATURES,
             ONLY_NODE_KNOWS_NODE,
             STEP_STANDS_ALONE,
+            REQUESTS_KNOW_NO_COMMANDS,
             SIM_STANDS_ON_CORE_ALONE,
             CLIENT_STANDS_ON_VERTX_ALONE,
             VERTX_STAYS_IN_ITS_SHELLS,

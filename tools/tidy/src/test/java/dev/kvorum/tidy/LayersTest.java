@@ -102,6 +102,13 @@ class LayersTest {
     }
 
     @Test
+    void aRequestMayNotKnowACommand() throws IOException {
+        planted.with("dev.kvorum.core.redis.Spec")
+                .with("dev.kvorum.core.request.Step", "dev.kvorum.core.redis.Spec spec;");
+        breaks(Layers.REQUESTS_KNOW_NO_COMMANDS);
+    }
+
+    @Test
     void simMayNotUseStorage() throws IOException {
         planted.with("dev.kvorum.storage.Store").with("dev.kvorum.sim.World", "dev.kvorum.storage.Store store;");
         breaks(Layers.SIM_STANDS_ON_CORE_ALONE);

@@ -1,10 +1,10 @@
 package dev.kvorum.core.command;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.request.Change;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Sibling;

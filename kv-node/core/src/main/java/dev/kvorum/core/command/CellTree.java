@@ -1,9 +1,9 @@
 package dev.kvorum.core.command;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.tree.PagedTree;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.version.Kind;
 import java.util.Arrays;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.kvorum.core.command;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;

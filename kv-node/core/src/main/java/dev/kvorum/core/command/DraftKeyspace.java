@@ -1,20 +1,20 @@
 package dev.kvorum.core.command;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Library;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.kvorum.core.command;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 

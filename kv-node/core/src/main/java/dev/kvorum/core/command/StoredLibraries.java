@@ -2,10 +2,10 @@ package dev.kvorum.core.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.core.redis.CommandError;
-import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;

@@ -1,16 +1,16 @@
 package dev.kvorum.core.pubsub;
 
 import dev.kvorum.core.command.Draft;
-import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.Blocking;
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

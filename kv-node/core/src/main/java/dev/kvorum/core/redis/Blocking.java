@@ -1,5 +1,8 @@
 package dev.kvorum.core.redis;
 
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,9 @@
 package dev.kvorum.core.redis;
 
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,9 @@
 package dev.kvorum.core.redis;
 
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Library;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

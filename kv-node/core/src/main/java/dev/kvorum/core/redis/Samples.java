@@ -1,5 +1,7 @@
 package dev.kvorum.core.redis;
 
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

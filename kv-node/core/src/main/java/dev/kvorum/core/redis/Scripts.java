@@ -1,5 +1,7 @@
 package dev.kvorum.core.redis;
 
+import dev.kvorum.core.resp.CommandError;
+
 /** What a lane gives the scripts of one bucket. */
 public record Scripts(ScriptEngine engine, ScriptTexts texts) {
 

@@ -1,5 +1,7 @@
 package dev.kvorum.core.redis;
 
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Words;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;

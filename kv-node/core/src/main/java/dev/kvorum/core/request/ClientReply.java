@@ -1,6 +1,6 @@
 package dev.kvorum.core.request;
 
-import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;

@@ -1,7 +1,7 @@
 package dev.kvorum.core.request;
 
-import dev.kvorum.core.redis.Library;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Library;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import java.util.LinkedHashSet;

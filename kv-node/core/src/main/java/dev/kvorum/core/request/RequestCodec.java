@@ -1,6 +1,6 @@
 package dev.kvorum.core.request;
 
-import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;

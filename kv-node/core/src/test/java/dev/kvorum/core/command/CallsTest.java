@@ -3,8 +3,6 @@ package dev.kvorum.core.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
@@ -15,6 +13,8 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.Watched;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;

@@ -2,10 +2,7 @@ package dev.kvorum.core.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
@@ -17,6 +14,9 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestCodec;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.Watched;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Durability;

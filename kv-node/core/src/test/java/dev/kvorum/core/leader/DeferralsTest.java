@@ -3,8 +3,6 @@ package dev.kvorum.core.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationInput;
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
@@ -12,6 +10,8 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.turn.Scheduler;
 import java.util.ArrayDeque;

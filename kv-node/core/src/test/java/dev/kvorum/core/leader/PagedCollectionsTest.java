@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.MemoryRedis;
-import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
@@ -14,6 +12,8 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.version.Kind;

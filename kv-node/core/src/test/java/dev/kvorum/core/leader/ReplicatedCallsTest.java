@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.MemoryRedis;
 import dev.kvorum.core.lane.ReplicationInput;
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -14,6 +12,8 @@ import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.request.Step;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import java.util.List;
 import java.util.Objects;

@@ -3,6 +3,9 @@ package dev.kvorum.core.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.MemoryRedis;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.MemoryRedis;
+import dev.kvorum.core.resp.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,6 +3,7 @@ package dev.kvorum.core.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.MemoryRedis;
+import dev.kvorum.core.resp.Answer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientReply.Ran;
@@ -19,6 +18,7 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.Watched;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.change.Loss;

@@ -1,6 +1,5 @@
 package dev.kvorum.server.http;
 
-import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.redis.tree.Pages;
 import dev.kvorum.core.request.Achieved;
@@ -11,6 +10,7 @@ import dev.kvorum.core.request.Explanation;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;

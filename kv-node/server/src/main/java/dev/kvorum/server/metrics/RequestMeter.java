@@ -1,10 +1,10 @@
 package dev.kvorum.server.metrics;
 
-import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.Capacity;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;

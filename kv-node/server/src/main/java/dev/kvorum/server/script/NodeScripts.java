@@ -1,8 +1,8 @@
 package dev.kvorum.server.script;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.lua.LuaEngine;
 import io.vertx.core.Context;

@@ -2,15 +2,15 @@ package dev.kvorum.server.value;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Elements;
-import dev.kvorum.core.redis.Numbers;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.ordered.Scores;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.server.json.InvalidJson;
 import dev.kvorum.server.json.JsonDocument;

@@ -2,11 +2,11 @@ package dev.kvorum.server.value;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Numbers;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.redis.tree.Pages;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.json.JsonText;
 import java.util.Arrays;

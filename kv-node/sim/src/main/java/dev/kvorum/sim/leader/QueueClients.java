@@ -3,9 +3,7 @@ package dev.kvorum.sim.leader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.core.command.Orphans;
-import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientReply;
@@ -14,6 +12,8 @@ import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.change.Row;

@@ -2,7 +2,6 @@ package dev.kvorum.core.backup.restore;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.redis.tree.PagedTree;
@@ -12,6 +11,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;

@@ -2,16 +2,16 @@ package dev.kvorum.core.redis.hashes;
 
 import static dev.kvorum.core.redis.Spec.Group.HASH;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.Numbers;
 import dev.kvorum.core.redis.Samples;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.redis.strings.Sums;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
 import java.util.List;

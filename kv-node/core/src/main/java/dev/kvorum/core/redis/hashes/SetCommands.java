@@ -2,8 +2,6 @@ package dev.kvorum.core.redis.hashes;
 
 import static dev.kvorum.core.redis.Spec.Group.SET;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.ElementScan;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.KeyPlaces;
@@ -11,7 +9,9 @@ import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Samples;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;

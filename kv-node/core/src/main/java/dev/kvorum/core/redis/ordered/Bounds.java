@@ -1,8 +1,8 @@
 package dev.kvorum.core.redis.ordered;
 
-import dev.kvorum.core.redis.CommandError;
-import dev.kvorum.core.redis.Numbers;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
 import java.util.Arrays;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;

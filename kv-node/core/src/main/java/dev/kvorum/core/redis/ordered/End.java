@@ -1,7 +1,7 @@
 package dev.kvorum.core.redis.ordered;
 
-import dev.kvorum.core.redis.CommandError;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import java.util.List;
 
 /** One end of a collection: for a list left or right, for a sorted set the lowest or highest score. */

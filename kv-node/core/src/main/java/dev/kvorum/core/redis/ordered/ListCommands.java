@@ -2,13 +2,13 @@ package dev.kvorum.core.redis.ordered;
 
 import static dev.kvorum.core.redis.Spec.Group.LIST;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.kvorum.core.redis.ordered;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

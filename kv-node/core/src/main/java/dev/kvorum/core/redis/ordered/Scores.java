@@ -1,13 +1,13 @@
 package dev.kvorum.core.redis.ordered;
 
-import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.ElementScan;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.Numbers;
 import dev.kvorum.core.redis.Samples;
 import dev.kvorum.core.redis.Tree;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,15 +2,15 @@ package dev.kvorum.core.redis.ordered;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.Numbers;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -2,12 +2,12 @@ package dev.kvorum.core.redis.ordered;
 
 import static dev.kvorum.core.redis.Spec.Group.STREAM;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.kvorum.core.redis.ordered;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
 import java.nio.ByteBuffer;
 
 /** The id of a stream's entry. Both numbers are unsigned. */

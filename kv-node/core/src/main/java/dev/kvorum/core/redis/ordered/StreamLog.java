@@ -1,9 +1,9 @@
 package dev.kvorum.core.redis.ordered;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;

@@ -1,13 +1,13 @@
 package dev.kvorum.core.redis.ordered;
 
-import dev.kvorum.core.redis.Answer;
 import dev.kvorum.core.redis.Blocking;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.Numbers;
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

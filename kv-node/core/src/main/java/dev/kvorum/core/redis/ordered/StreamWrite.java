@@ -1,9 +1,9 @@
 package dev.kvorum.core.redis.ordered;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -2,13 +2,13 @@ package dev.kvorum.core.redis.strings;
 
 import static dev.kvorum.core.redis.Spec.Group.BITMAP;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntBinaryOperator;

@@ -1,10 +1,10 @@
 package dev.kvorum.core.redis.strings;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.ExpiryRule;
 import dev.kvorum.core.request.ExpiryRule.Order;
 import dev.kvorum.core.request.ExpiryRule.Present;
+import dev.kvorum.core.resp.CommandError;
 import java.util.List;
 import java.util.TreeSet;
 

@@ -1,6 +1,6 @@
 package dev.kvorum.core.redis.strings;
 
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Words;
 import java.util.Locale;
 
 /**

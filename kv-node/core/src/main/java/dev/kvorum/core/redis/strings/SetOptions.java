@@ -1,8 +1,8 @@
 package dev.kvorum.core.redis.strings;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.resp.CommandError;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,16 +2,16 @@ package dev.kvorum.core.redis.strings;
 
 import static dev.kvorum.core.redis.Spec.Group.STRING;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.Numbers;
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.ExpiryRule;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.util.Arrays;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.kvorum.core.redis.strings;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.Numbers;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

@@ -2,15 +2,15 @@ package dev.kvorum.core.redis.table;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.ScriptEngine;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Spec.Group;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.kvorum.core.redis.table;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import java.util.List;
 
 /** One run of a script or function on a keyspace, with its flags. */

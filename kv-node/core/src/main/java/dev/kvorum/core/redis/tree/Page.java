@@ -1,7 +1,7 @@
 package dev.kvorum.core.redis.tree;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Tree.Entry;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;

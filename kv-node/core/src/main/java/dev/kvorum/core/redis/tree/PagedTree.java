@@ -1,8 +1,8 @@
 package dev.kvorum.core.redis.tree;
 
 import dev.kvorum.core.consensus.log.Entry;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.Arrays;

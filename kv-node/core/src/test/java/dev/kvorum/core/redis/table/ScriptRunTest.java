@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.MemoryRedis;
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.ScriptEngine;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
 import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.redis.Scripts;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.request.Grant;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Library;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;

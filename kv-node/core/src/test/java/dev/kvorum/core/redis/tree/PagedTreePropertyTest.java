@@ -3,9 +3,9 @@ package dev.kvorum.core.redis.tree;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Tree.Entry;
+import dev.kvorum.core.resp.CommandError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;

@@ -1,9 +1,9 @@
 package dev.kvorum.server.resp.command;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;

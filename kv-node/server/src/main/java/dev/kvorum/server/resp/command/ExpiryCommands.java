@@ -1,11 +1,11 @@
 package dev.kvorum.server.resp.command;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.strings.Expiries;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.ExpiryRule;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.KeyShape;
 import dev.kvorum.server.resp.connection.RespConnection;

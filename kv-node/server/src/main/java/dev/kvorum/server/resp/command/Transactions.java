@@ -1,6 +1,6 @@
 package dev.kvorum.server.resp.command;
 
-import dev.kvorum.core.redis.CommandError;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.RespConnection;

@@ -2,11 +2,11 @@ package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.Rights;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
-import dev.kvorum.core.redis.Numbers;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.redis.strings.Options;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.wire.Refusal;

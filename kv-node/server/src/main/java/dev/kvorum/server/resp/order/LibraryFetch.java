@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.core.command.StoredLibraries;
-import dev.kvorum.core.redis.Library;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
+import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;

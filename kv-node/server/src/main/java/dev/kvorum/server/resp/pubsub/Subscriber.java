@@ -4,7 +4,7 @@ import dev.kvorum.core.pubsub.BrokerInput;
 import dev.kvorum.core.pubsub.BrokerMessage.Published;
 import dev.kvorum.core.pubsub.ChannelRights;
 import dev.kvorum.core.pubsub.Topic;
-import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.server.access.Verdict;
 import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.door.NodeView;

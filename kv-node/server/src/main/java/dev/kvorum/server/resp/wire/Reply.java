@@ -1,6 +1,6 @@
 package dev.kvorum.server.resp.wire;
 
-import dev.kvorum.core.redis.Answer;
+import dev.kvorum.core.resp.Answer;
 import java.util.List;
 
 /** A reply whose content is known, so that it can be written to the client at any time. */

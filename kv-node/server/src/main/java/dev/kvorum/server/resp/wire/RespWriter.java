@@ -1,7 +1,7 @@
 package dev.kvorum.server.resp.wire;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.Numbers;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Numbers;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

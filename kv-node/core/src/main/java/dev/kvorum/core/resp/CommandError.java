@@ -1,4 +1,4 @@
-package dev.kvorum.core.redis;
+package dev.kvorum.core.resp;
 
 import java.util.Locale;
 import java.util.Objects;

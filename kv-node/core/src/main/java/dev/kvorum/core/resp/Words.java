@@ -1,4 +1,4 @@
-package dev.kvorum.core.redis;
+package dev.kvorum.core.resp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
