@@ -6,7 +6,9 @@ import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.request.Change;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +16,13 @@ import org.jspecify.annotations.Nullable;
 final class Cell {
 
     private static final byte[] NOTHING = {};
+    private static final Dot ANY_DOT = new Dot(0, 1);
 
     final Key key;
     private final Cells cells;
+
+    /** Whether the key counts as absent only because a deletion is newer than a sibling that HTTP still shows. */
+    private final boolean hidesSibling;
 
     private Kind kind = Kind.TOMBSTONE;
     private String contentType = "";
@@ -33,9 +39,11 @@ final class Cell {
     /** The entries that the present command has added. */
     private long added;
 
-    Cell(Cells cells, Key key, @Nullable Sibling newest) {
+    Cell(Cells cells, Key key, KvObject object) {
+        Sibling newest = object.newest(cells.draft.nowMs);
         this.cells = cells;
         this.key = key;
+        this.hidesSibling = newest == null && !object.live(cells.draft.nowMs).isEmpty();
         if (newest != null) {
             become(newest.kind(), newest.contentType(), newest.value());
             expiresAtMs = newest.expiresAtMs();
@@ -51,11 +59,14 @@ final class Cell {
     }
 
     private boolean isCollection() {
-        return exists() && !Meaning.isString(kind);
+        return exists() && !kind.isString();
     }
 
-    long expiresAtMs() {
-        return expiresAtMs;
+    /** The key as {@link Meaning} needs it. An open collection is not saved for this: no plain operation reads it. */
+    KvObject object() {
+        return exists()
+                ? KvObject.ABSENT.overwriteAll(new Sibling(ANY_DOT, kind, contentType, expiresAtMs, 0, NOTHING, value))
+                : KvObject.ABSENT;
     }
 
     long sizeBytes() {
@@ -71,22 +82,41 @@ final class Cell {
     }
 
     void put(byte[] string) {
-        cells.requireFit("key and value", (long) key.bytes().length + string.length);
-        cells.spend(string.length / 8);
-        onChange(exists(), 0);
+        admit(string, exists());
         become(Kind.BYTES, Change.CONTENT_TYPE, string);
     }
 
-    void expireAt(long atMs) {
-        cells.onChange(this, exists());
-        basis = basis == null ? Edit.Basis.COPY : basis;
-        expiresAtMs = atMs;
+    /**
+     * Takes on what {@link Meaning} has made of {@link #object}. As in Redis, deleting a missing key or removing a
+     * missing expiry changes nothing, and so breaks no {@code WATCH}.
+     */
+    void apply(Edit edit) {
+        if (edit.kind() == Kind.TOMBSTONE) {
+            delete();
+        } else if (edit.basis() != Edit.Basis.COPY) {
+            // The events of a plain write already say whether the key is new.
+            admit(edit.value(), true);
+            become(edit.kind(), edit.contentType(), edit.value());
+        } else if (expiresAtMs != 0 || edit.expiresAtMs() != 0) {
+            cells.onChange(this, true);
+            basis = basis == null ? Edit.Basis.COPY : basis;
+        }
+        expiresAtMs = edit.expiresAtMs();
+        if (expiresAtMs != 0 && expiresAtMs <= cells.draft.nowMs) {
+            clear();
+        }
+    }
+
+    private void admit(byte[] string, boolean existed) {
+        cells.requireFit("key and value", (long) key.bytes().length + string.length);
+        cells.spend(string.length / 8);
+        onChange(existed, 0);
     }
 
     boolean delete() {
         boolean existed = exists();
-        if (existed) {
-            onChange(true, 0);
+        if (existed || hidesSibling) {
+            onChange(existed, 0);
         }
         clear();
         return existed;

@@ -3,6 +3,7 @@ package dev.kvorum.core.command;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.NotLoaded;
+import dev.kvorum.core.redis.Sizes;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketSettings;
@@ -76,15 +77,16 @@ final class Cells {
             KvObject object = load(List.of(key)) ? draft.object(key) : KvObject.ABSENT;
             spend(draft.changed().containsKey(key) ? 0 : object.valueBytes() / 2);
             revision = Math.max(revision, object.highestHlc());
-            cell = new Cell(this, key, object.newest(draft.nowMs));
+            cell = new Cell(this, key, object);
             open.put(key, cell);
         }
         return cell;
     }
 
     private Key key(byte[] name) {
-        if (name.length == 0 || name.length > Key.MAX_BYTES) {
-            throw new CommandError("ERR a key has 1 to " + Key.MAX_BYTES + " bytes, not " + name.length);
+        String error = Sizes.keyError(name.length);
+        if (error != null) {
+            throw new CommandError(error);
         }
         Key key = first.beside(name);
         if (key.isHidden() || (bucket.isLed() ? key.slot() != first.slot() : !key.equals(first))) {

@@ -1,5 +1,6 @@
 package dev.kvorum.core.command;
 
+import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Scripts;
@@ -11,11 +12,14 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Result;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -194,7 +198,7 @@ final class DraftKeyspace implements Keyspace {
     }
 
     @Override
-    public byte @Nullable [] get(byte[] key) { // SET needs only the right to write, unless it has the option GET.
+    public byte @Nullable [] get(byte[] key) {
         requireRead(key);
         return cell(key).string();
     }
@@ -210,13 +214,21 @@ final class DraftKeyspace implements Keyspace {
     }
 
     @Override
-    public long expiresAtMs(byte[] key) {
-        return cell(key).expiresAtMs();
-    }
-
-    @Override
-    public void expireAt(byte[] key, long atMs) {
-        cell(key).expireAt(atMs);
+    public Answer apply(byte[] key, Operation operation, KeyShape shape) {
+        Cell cell = cell(key);
+        KvObject before = cell.object();
+        Sibling shown = before.newest(draft.nowMs);
+        Result result = null;
+        if (operation instanceof Operation.Write write
+                && Meaning.of(write, cell.key, before, draft.nowMs, draft.host) instanceof Edit edit) {
+            cell.apply(edit);
+            result = Meaning.result(write, edit, before, draft.nowMs);
+            shown = result.previous();
+            Events.ofWrite(cell.key, write, result, draft.nowMs).forEach(this::note);
+        }
+        Answer answer = shape.of(shown, draft.nowMs, result);
+        spend(Answer.sizeBytes(answer) / 8);
+        return answer;
     }
 
     @Override
@@ -244,8 +256,8 @@ final class DraftKeyspace implements Keyspace {
     }
 
     @Override
-    public int mostValueBytes(byte[] key) {
-        return cells.bucket.maxPairBytes() - key.length;
+    public int maxPairBytes() {
+        return cells.bucket.maxPairBytes();
     }
 
     @Override
@@ -255,8 +267,12 @@ final class DraftKeyspace implements Keyspace {
 
     @Override
     public void notify(char group, String event, byte[] key) {
+        note(new Notice.Event(group, event, cells.of(key).key));
+    }
+
+    private void note(Notice event) {
         show(NOTICE_BYTES);
-        notices.add(new Notice.Event(group, event, cells.of(key).key));
+        notices.add(event);
     }
 
     @Override

@@ -7,12 +7,11 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Result;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import org.jspecify.annotations.Nullable;
 
-/** What each write does to the value of its key. Both modes of replication ask here, and know no operation. */
+/** What each write does to the value of its key. Both modes of replication ask here, and so do scripts. */
 public final class Meaning {
 
     private Meaning() {}
@@ -29,7 +28,7 @@ public final class Meaning {
             case Operation.Expire expire -> current == null ? null : expire(expire, current, nowMs);
             case Operation.Modify modify -> modify(modify, key, current, host);
             case Operation.WithPrevious(Operation.Write plain) ->
-                current == null || isString(current.kind()) ? of(plain, key, object, nowMs, host) : null;
+                current == null || current.kind().isString() ? of(plain, key, object, nowMs, host) : null;
             case Operation.Program _, Operation.Call _ -> throw new IllegalArgumentException("only a draft runs this");
         };
     }
@@ -57,10 +56,6 @@ public final class Meaning {
         return !(operation.plain() instanceof Operation.Modify || operation.plain() instanceof Operation.Expire);
     }
 
-    static boolean isString(Kind kind) {
-        return kind == Kind.BYTES || kind == Kind.JSON;
-    }
-
     private static Edit put(Operation.Put put, long expiresAtMs) {
         return new Edit(put.kind(), put.contentType(), put.value(), expiresAtMs, Basis.NONE, 0);
     }
@@ -78,8 +73,8 @@ public final class Meaning {
 
     private static @Nullable Edit modify(Operation.Modify modify, Key key, @Nullable Sibling current, Host host) {
         long expiresAtMs = current == null ? 0 : current.expiresAtMs();
-        return Change.of(modify, key.bytes().length, current, host.settings(key).maxPairBytes())
-                        instanceof Change.Made made
+        int maxValueBytes = host.settings(key).maxPairBytes() - key.bytes().length;
+        return Change.of(modify, current, maxValueBytes) instanceof Change.Made made
                 ? new Edit(made.kind(), made.contentType(), made.value(), expiresAtMs, Basis.VALUE, made.shown())
                 : null;
     }

@@ -40,7 +40,7 @@ public final class Orphans {
     }
 
     static boolean isCollection(Kind kind) {
-        return kind != Kind.TOMBSTONE && !Meaning.isString(kind);
+        return kind != Kind.TOMBSTONE && !kind.isString();
     }
 
     /** Whether the key of a request is an orphan list, which is named like a page. */

@@ -1,5 +1,6 @@
 package dev.kvorum.core.redis;
 
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Library;
@@ -42,11 +43,8 @@ public interface Keyspace {
     /** Replaces a value of any kind by a string, and keeps its expiry. Fails if the string is too large. */
     void put(byte[] key, byte[] value);
 
-    /** When the key expires; 0 for never, or if it is absent. */
-    long expiresAtMs(byte[] key);
-
-    /** Sets the expiry of a key that exists: a time after now, or 0 for never. */
-    void expireAt(byte[] key, long atMs);
+    /** Runs a plain operation by the same rules, and with the same keyspace events, as when a client sends it. */
+    Answer apply(byte[] key, Operation operation, KeyShape shape);
 
     /** Returns whether the key existed. Its tree must be asked for anew afterwards. */
     boolean delete(byte[] key);
@@ -60,8 +58,8 @@ public interface Keyspace {
     /** About the bytes of the key's value. */
     long sizeBytes(byte[] key);
 
-    /** The size of the largest string that this key can hold. */
-    int mostValueBytes(byte[] key);
+    /** The most bytes of a key and its string together. */
+    int maxPairBytes();
 
     /** The key's collection, which is empty if the key is absent. Fails with WRONGTYPE for another kind. */
     Tree tree(byte[] key, Kind kind);

@@ -1,8 +1,9 @@
 package dev.kvorum.core.request;
 
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Sibling;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -23,68 +24,42 @@ public sealed interface Change {
     @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     record Made(Kind kind, String contentType, byte[] value, long shown) implements Change {}
 
-    /** The key's value is neither bytes nor JSON, so an increment or an append cannot change it. */
-    record WrongKind() implements Change {}
-
-    /** The value is not a 64-bit integer in decimal digits. */
-    record NoNumber() implements Change {}
-
-    /** The new number would not fit into 64 bits. */
-    record Overflow() implements Change {}
-
-    /** The new value would have {@code sizeBytes} bytes; with a key of this length, {@code mostBytes} are allowed. */
-    record TooLarge(int sizeBytes, int mostBytes) implements Change {}
+    /** The value cannot be changed in this way. The line is the error as a Redis client gets it. */
+    record Refused(String line) implements Change {}
 
     /**
      * Applies the operation to the newest live value.
      *
      * @param newest the newest live value, or null if the key has none
      */
-    static Change of(Operation.Modify operation, int keyBytes, @Nullable Sibling newest, int maxPairBytes) {
-        if (newest != null && newest.kind() != Kind.BYTES && newest.kind() != Kind.JSON) {
-            return new WrongKind();
+    static Change of(Operation.Modify operation, @Nullable Sibling newest, int maxValueBytes) {
+        if (newest != null && !newest.kind().isString()) {
+            return new Refused(CommandError.wrongType().line());
         }
         return switch (operation) {
             case Operation.Add(long amount) -> added(newest, amount);
-            case Operation.Append(byte[] tail) -> appended(newest, tail, maxPairBytes - keyBytes);
+            case Operation.Append(byte[] tail) -> appended(newest, tail, maxValueBytes);
         };
     }
 
     private static Change added(@Nullable Sibling newest, long amount) {
-        long before;
+        if (newest == null) {
+            return new Made(Kind.BYTES, CONTENT_TYPE, Numbers.bytes(amount), amount);
+        }
         try {
-            before = newest == null ? 0 : number(newest.value());
-        } catch (NumberFormatException noNumber) {
-            return new NoNumber();
+            long sum = Numbers.sum(Numbers.integer(newest.value(), Numbers.NO_INTEGER), amount);
+            return new Made(newest.kind(), newest.contentType(), Numbers.bytes(sum), sum);
+        } catch (CommandError error) {
+            return new Refused(error.line());
         }
-        long after = before + amount;
-        if (((before ^ after) & (amount ^ after)) < 0) {
-            return new Overflow();
-        }
-        byte[] digits = Long.toString(after).getBytes(StandardCharsets.US_ASCII);
-        return newest == null
-                ? new Made(Kind.BYTES, CONTENT_TYPE, digits, after)
-                : new Made(newest.kind(), newest.contentType(), digits, after);
-    }
-
-    /**
-     * Accepts a number only in the form in which the store itself writes numbers: no blanks, plus signs or leading
-     * zeros.
-     */
-    private static long number(byte[] value) {
-        String text = new String(value, StandardCharsets.ISO_8859_1);
-        long number = Long.parseLong(text);
-        if (!Long.toString(number).equals(text)) {
-            throw new NumberFormatException(text);
-        }
-        return number;
     }
 
     private static Change appended(@Nullable Sibling newest, byte[] tail, int mostBytes) {
         byte[] before = newest == null ? new byte[0] : newest.value();
         int sizeBytes = before.length + tail.length;
         if (sizeBytes > mostBytes) {
-            return new TooLarge(sizeBytes, mostBytes);
+            return new Refused("ERR value_too_large the value would have " + sizeBytes
+                    + " bytes; with this key it may have at most " + mostBytes);
         }
         byte[] after = Arrays.copyOf(before, sizeBytes);
         System.arraycopy(tail, 0, after, before.length, tail.length);

@@ -20,17 +20,38 @@ public final class Numbers {
 
     /** Reads an integer that has no plus sign, space or leading zero, or fails with the line {@code error}. */
     public static long integer(byte[] word, String error) {
-        String text = word.length > 20 ? "" : new String(word, ISO_8859_1);
-        long value;
+        return integer(word, 0, word.length, error);
+    }
+
+    /** The same for a part of an array. Allocates nothing. */
+    public static long integer(byte[] bytes, int from, int to, String error) {
+        boolean negative = from < to && bytes[from] == '-';
+        int at = negative ? from + 1 : from;
+        if (at == to || (bytes[at] == '0' && to - from > 1)) {
+            throw new CommandError(error);
+        }
+        // The sum is negative, because the lowest number has no positive counterpart.
+        long number = 0;
+        for (; at < to; at++) {
+            int digit = bytes[at] - '0';
+            if (digit < 0 || digit > 9 || number < (Long.MIN_VALUE + digit) / 10) {
+                throw new CommandError(error);
+            }
+            number = number * 10 - digit;
+        }
+        if (!negative && number == Long.MIN_VALUE) {
+            throw new CommandError(error);
+        }
+        return negative ? number : -number;
+    }
+
+    /** The sum of an increment. Fails if it does not fit into 64 bits. */
+    public static long sum(long one, long other) {
         try {
-            value = Long.parseLong(text);
-        } catch (NumberFormatException _) {
-            throw new CommandError(error);
+            return Math.addExact(one, other);
+        } catch (ArithmeticException _) {
+            throw new CommandError("ERR increment or decrement would overflow");
         }
-        if (!Long.toString(value).equals(text)) {
-            throw new CommandError(error);
-        }
-        return value;
     }
 
     /** Reads a decimal or an infinity, or fails with the line {@code error}. */

@@ -28,6 +28,11 @@ public enum Kind {
         return code;
     }
 
+    /** Whether the string commands of Redis, such as {@code GET}, can read a value of this kind. */
+    public boolean isString() {
+        return this == BYTES || this == JSON;
+    }
+
     /**
      * The kind with this code.
      *

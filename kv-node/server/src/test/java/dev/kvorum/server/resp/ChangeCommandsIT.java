@@ -62,7 +62,7 @@ class ChangeCommandsIT extends RespTalk {
         says("SET t " + "v".repeat(10_239), "+OK\r\n");
         says(
                 "APPEND t x",
-                "-ERR value_too_large the value would have 10240 bytes; beside this key it has at most 10239\r\n");
+                "-ERR value_too_large the value would have 10240 bytes; with this key it may have at most 10239\r\n");
     }
 
     @Test

@@ -83,7 +83,7 @@ public final class HashCommands {
     private static Answer hincrby(Keyspace keyspace, Words words) {
         long amount = words.integer(3);
         byte[] old = field(keyspace, words);
-        long sum = Sums.ofIntegers(old == null ? 0 : Numbers.integer(old, "ERR hash value is not an integer"), amount);
+        long sum = Numbers.sum(old == null ? 0 : Numbers.integer(old, "ERR hash value is not an integer"), amount);
         putField(keyspace, words, Numbers.bytes(sum), "hincrby");
         return Answer.integer(sum);
     }

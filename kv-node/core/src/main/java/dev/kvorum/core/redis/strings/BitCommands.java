@@ -3,8 +3,10 @@ package dev.kvorum.core.redis.strings;
 import static dev.kvorum.core.redis.Spec.Group.BITMAP;
 
 import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
@@ -129,9 +131,9 @@ public final class BitCommands {
             }
         }
         if (result.length == 0) {
-            GenericCommands.delete(keyspace, words.get(2));
+            keyspace.apply(words.get(2), Translation.DELETE, KeyShape.OK_IF_MET);
         } else {
-            StringCommands.store(keyspace, words.get(2), result, Expiry.NEVER);
+            keyspace.apply(words.get(2), Translation.put(result, Expiry.NEVER, Condition.NONE), KeyShape.OK_IF_MET);
         }
         return Answer.integer(result.length);
     }

@@ -12,14 +12,14 @@ import java.util.TreeSet;
  * Parses expiry times and the conditions for setting them. A form of time is {@code ex}, {@code px}, {@code exat} or
  * {@code pxat}.
  */
-public final class Expiries {
+final class Expiries {
 
     private static final List<String> FORMS = List.of("ex", "px", "exat", "pxat");
 
     private Expiries() {}
 
     /** The option of a {@code GETEX} that has one: {@code persist} or a form of time. */
-    public static String ofGetex(Options options) {
+    static String ofGetex(Options options) {
         String option = options.word(2);
         if (options.count() == 3 ? option.equals("persist") : (options.count() == 4 && FORMS.contains(option))) {
             return option;
@@ -28,22 +28,22 @@ public final class Expiries {
     }
 
     /** Like {@link #any}, but the number must be above 0. */
-    public static Expiry positive(String form, Options options, int at, long nowMs) {
+    static Expiry positive(String form, Options options, int at) {
         if (options.number(at) <= 0) {
             throw invalid(options);
         }
-        return any(form, options, at, nowMs);
+        return any(form, options, at);
     }
 
     /**
      * Like Redis, refuses only a time that overflows. Programs write "never" as the year 9999 or as the largest number,
      * so a time beyond {@link Expiry#MOST_MS} counts as that bound.
      */
-    public static Expiry any(String form, Options options, int at, long nowMs) {
+    static Expiry any(String form, Options options, int at) {
         long number = options.number(at);
         int unitMs = form.startsWith("p") ? 1 : 1000;
         boolean absolute = form.endsWith("at");
-        if (number > (Long.MAX_VALUE - (absolute ? 0 : Math.max(0, nowMs))) / unitMs
+        if (number > (Long.MAX_VALUE - (absolute ? 0 : Math.max(0, options.nowMs()))) / unitMs
                 || number < Long.MIN_VALUE / unitMs) {
             throw invalid(options);
         }
@@ -52,7 +52,7 @@ public final class Expiries {
     }
 
     /** Parses the options {@code NX}, {@code XX}, {@code GT} and {@code LT} of an {@code EXPIRE} command. */
-    public static ExpiryRule rule(Options options) {
+    static ExpiryRule rule(Options options) {
         TreeSet<String> given = new TreeSet<>();
         for (int at = 3; at < options.count(); at++) {
             switch (options.word(at)) {

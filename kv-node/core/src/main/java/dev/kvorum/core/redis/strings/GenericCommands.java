@@ -1,12 +1,16 @@
 package dev.kvorum.core.redis.strings;
 
 import static dev.kvorum.core.redis.Spec.Group.GENERIC;
+import static dev.kvorum.core.redis.strings.Translation.READ;
 
 import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.ExpiryRule;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Words;
@@ -17,14 +21,25 @@ import java.util.List;
 /** The commands for keys of any kind. */
 public final class GenericCommands {
 
+    private static final Translation DEL = Translation.ofEachKey(Translation.DELETE, Total.LIVE);
+    private static final Translation EXISTS = Translation.ofEachKey(READ, Total.LIVE);
+    private static final Translation TYPE = Translation.of(
+            READ, (newest, _, _) -> new Answer.Status(typeOf(newest == null ? Kind.TOMBSTONE : newest.kind())));
+    private static final Translation TTL =
+            Translation.of(READ, (newest, nowMs, _) -> KeyShape.expiry(newest, nowMs, 1000));
+    private static final Translation PTTL = Translation.of(READ, KeyShape.TTL_MS);
+    private static final Translation PERSIST = Translation.of(
+            new Operation.Expire(Expiry.NEVER, new Condition.Present()),
+            (_, _, result) -> result != null && result.number() != 0 ? Answer.ONE : Answer.ZERO);
+
     private static final List<Spec> SPECS = List.of(
-            GENERIC.write("DEL", -2, "Deletes keys.", GenericCommands::del).on(KeyPlaces.ALL),
-            GENERIC.write("UNLINK", -2, "Deletes keys.", GenericCommands::del).on(KeyPlaces.ALL),
-            GENERIC.read("EXISTS", -2, "Counts keys that have a value.", GenericCommands::exists)
+            GENERIC.write("DEL", -2, "Deletes keys.", DEL).on(KeyPlaces.ALL),
+            GENERIC.write("UNLINK", -2, "Deletes keys.", DEL).on(KeyPlaces.ALL),
+            GENERIC.read("EXISTS", -2, "Counts keys that have a value.", EXISTS)
                     .on(KeyPlaces.ALL),
-            GENERIC.read("TOUCH", -2, "Counts keys that have a value.", GenericCommands::exists)
+            GENERIC.read("TOUCH", -2, "Counts keys that have a value.", EXISTS)
                     .on(KeyPlaces.ALL),
-            GENERIC.read("TYPE", 2, "Shows the type of a value.", GenericCommands::type),
+            GENERIC.read("TYPE", 2, "Shows the type of a value.", TYPE),
             GENERIC.both("RENAME", 3, "Moves a value to another key.", GenericCommands::rename)
                     .on(KeyPlaces.TWO),
             GENERIC.both("RENAMENX", 3, "Moves a value to a key that has none.", GenericCommands::renamenx)
@@ -35,9 +50,9 @@ public final class GenericCommands {
             GENERIC.write("PEXPIRE", -3, "Lets a value expire after milliseconds.", expiring("px")),
             GENERIC.write("EXPIREAT", -3, "Lets a value expire at a second.", expiring("exat")),
             GENERIC.write("PEXPIREAT", -3, "Lets a value expire at a millisecond.", expiring("pxat")),
-            GENERIC.write("PERSIST", 2, "Lets a value never expire.", GenericCommands::persist),
-            GENERIC.read("TTL", 2, "Shows the seconds until a value expires.", timeLeft(1000)),
-            GENERIC.read("PTTL", 2, "Shows the milliseconds until a value expires.", timeLeft(1)),
+            GENERIC.write("PERSIST", 2, "Lets a value never expire.", PERSIST),
+            GENERIC.read("TTL", 2, "Shows the seconds until a value expires.", TTL),
+            GENERIC.read("PTTL", 2, "Shows the milliseconds until a value expires.", PTTL),
             GENERIC.read("EXPIRETIME", 2, "Shows the second at which a value expires.", timeOfExpiry(1000)),
             GENERIC.read("PEXPIRETIME", 2, "Shows the millisecond at which a value expires.", timeOfExpiry(1)),
             GENERIC.read("MEMORY", -2, "With USAGE, shows the bytes of a key and its value.", GenericCommands::memory)
@@ -60,54 +75,6 @@ public final class GenericCommands {
             case STREAM -> "stream";
             case TOMBSTONE -> "none";
         };
-    }
-
-    static boolean delete(Keyspace keyspace, byte[] key) {
-        boolean existed = keyspace.delete(key);
-        if (existed) {
-            keyspace.notify('g', "del", key);
-        }
-        return existed;
-    }
-
-    /** Sets the expiry if the key exists and the rule allows it. A time that has passed deletes the key. */
-    static boolean expire(Keyspace keyspace, byte[] key, Expiry expiry, ExpiryRule rule) {
-        long formerMs = keyspace.expiresAtMs(key);
-        long atMs = Expiry.atMs(expiry, formerMs, keyspace.nowMs());
-        if (!keyspace.exists(key) || !rule.allows(formerMs, atMs)) {
-            return false;
-        }
-        if (atMs <= keyspace.nowMs()) {
-            return delete(keyspace, key);
-        }
-        keyspace.expireAt(key, atMs);
-        keyspace.notify('g', "expire", key);
-        return true;
-    }
-
-    static Answer persist(Keyspace keyspace, Words words) {
-        if (keyspace.expiresAtMs(words.get(1)) == 0) {
-            return Answer.ZERO;
-        }
-        keyspace.expireAt(words.get(1), 0);
-        keyspace.notify('g', "persist", words.get(1));
-        return Answer.ONE;
-    }
-
-    private static Answer del(Keyspace keyspace, Words words) {
-        long deleted = 0;
-        for (byte[] key : words.from(1)) {
-            deleted += delete(keyspace, key) ? 1 : 0;
-        }
-        return Answer.integer(deleted);
-    }
-
-    private static Answer exists(Keyspace keyspace, Words words) {
-        return Answer.integer(words.from(1).stream().filter(keyspace::exists).count());
-    }
-
-    private static Answer type(Keyspace keyspace, Words words) {
-        return new Answer.Status(typeOf(keyspace.kind(words.get(1))));
     }
 
     private static Answer rename(Keyspace keyspace, Words words) {
@@ -151,25 +118,17 @@ public final class GenericCommands {
         return Answer.ONE;
     }
 
-    private static Spec.Body expiring(String form) {
-        return (keyspace, words) -> {
-            ExpiryRule rule = Expiries.rule(Options.of(words));
-            Expiry expiry = Expiries.any(form, Options.of(words), 2, keyspace.nowMs());
-            return expire(keyspace, words.get(1), expiry, rule) ? Answer.ONE : Answer.ZERO;
+    private static PlainCommand expiring(String form) {
+        return arguments -> {
+            ExpiryRule rule = Expiries.rule(arguments);
+            Expiry expiry = Expiries.any(form, arguments, 2);
+            return Translation.of(new Operation.Expire(expiry, new Condition.Present(), rule), KeyShape.ONE_IF_MET);
         };
     }
 
-    private static Spec.Body timeLeft(int unitMs) {
-        return (keyspace, words) -> expirySince(keyspace, words.get(1), keyspace.nowMs(), unitMs);
-    }
-
     private static Spec.Body timeOfExpiry(int unitMs) {
-        return (keyspace, words) -> expirySince(keyspace, words.get(1), 0, unitMs);
-    }
-
-    private static Answer expirySince(Keyspace keyspace, byte[] key, long sinceMs, int unitMs) {
-        long atMs = keyspace.expiresAtMs(key);
-        return Answer.integer(atMs != 0 ? (atMs - sinceMs + unitMs / 2) / unitMs : keyspace.exists(key) ? -1 : -2);
+        KeyShape shape = (newest, _, _) -> KeyShape.expiry(newest, 0, unitMs);
+        return (keyspace, words) -> keyspace.apply(words.get(1), READ, shape);
     }
 
     private static Answer memory(Keyspace keyspace, Words words) {

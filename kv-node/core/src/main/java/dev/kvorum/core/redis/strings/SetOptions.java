@@ -1,19 +1,26 @@
 package dev.kvorum.core.redis.strings;
 
+import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.resp.CommandError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of {@code SET}, after key and value: one of {@code EX PX EXAT PXAT KEEPTTL}, one of {@code NX XX}, and
- * {@code GET}.
+ * Parses {@code SET}. Its options follow key and value: one of {@code EX PX EXAT PXAT KEEPTTL}, one of {@code NX XX},
+ * and {@code GET}.
  */
-public record SetOptions(Expiry expiry, Condition condition, boolean answersOld) {
+final class SetOptions {
 
-    public static final SetOptions PLAIN = new SetOptions(Expiry.NEVER, Condition.NONE, false);
+    private static final Translation PLAIN = new Translation(null, 1, KeyShape.OK_IF_MET, null);
 
-    public static SetOptions of(Options options, long nowMs) {
+    private SetOptions() {}
+
+    static Translation translate(Options options) {
+        if (options.count() == 3) {
+            return PLAIN;
+        }
         String time = null;
         int timeAt = 0;
         Condition condition = null;
@@ -32,19 +39,22 @@ public record SetOptions(Expiry expiry, Condition condition, boolean answersOld)
                 default -> throw CommandError.syntax();
             }
         }
-        Expiry expiry = time == null ? Expiry.NEVER : expiry(time, options, timeAt, nowMs);
-        return new SetOptions(expiry, condition == null ? Condition.NONE : condition, answersOld);
+        Expiry expiry = time == null ? Expiry.NEVER : expiry(time, options, timeAt);
+        Operation.Write put = Translation.put(options.bytes(2), expiry, condition == null ? Condition.NONE : condition);
+        return answersOld
+                ? new Translation(new Operation.WithPrevious(put), 1, KeyShape.VALUE, null)
+                : new Translation(put, 1, KeyShape.OK_IF_MET, null);
     }
 
     /** The number is read last, so that a misspelt option is reported before an invalid number, as in Redis. */
-    private static Expiry expiry(String option, Options options, int timeAt, long nowMs) {
+    private static Expiry expiry(String option, Options options, int timeAt) {
         if (option.equals("keepttl")) {
             return new Expiry.Keep();
         }
         if (timeAt == options.count()) {
             throw CommandError.syntax();
         }
-        return Expiries.positive(option, options, timeAt, nowMs);
+        return Expiries.positive(option, options, timeAt);
     }
 
     /** An option may be repeated, but not combined with one that contradicts it. */

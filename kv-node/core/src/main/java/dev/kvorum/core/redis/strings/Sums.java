@@ -10,21 +10,13 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
-/** The arithmetic of {@code INCRBY} and {@code INCRBYFLOAT}, for strings and for fields. */
+/** The arithmetic of {@code INCRBYFLOAT}, for strings and for fields. */
 public final class Sums {
 
     private static final int DECIMALS = 17;
     private static final int STEPS_OF_DIGIT = 128;
 
     private Sums() {}
-
-    public static long ofIntegers(long one, long other) {
-        try {
-            return Math.addExact(one, other);
-        } catch (ArithmeticException _) {
-            throw new CommandError("ERR increment or decrement would overflow");
-        }
-    }
 
     /**
      * Adds in decimal, and keeps 17 places like Redis. Redis adds with C's {@code long double}, so its last digits

@@ -1,4 +1,4 @@
-/** Redis's commands for strings, bits, and keys of any kind. The door shares the parsing of their options. */
+/** Redis's commands for strings, bits, and keys of any kind. Many are a {@code PlainCommand}. */
 @NullMarked
 package dev.kvorum.core.redis.strings;
 

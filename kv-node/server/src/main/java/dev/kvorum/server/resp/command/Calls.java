@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.strings.PlainCommand;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.CurrentRing;
@@ -10,7 +11,7 @@ import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.pubsub.BlockedCall;
 import dev.kvorum.server.resp.wire.Refusal;
 
-/** Sends commands of the home's table to the home as they are. */
+/** Sends commands of the home's table to the home as they are, unless they are plain operations. */
 final class Calls {
 
     private final NodeView node;
@@ -22,7 +23,9 @@ final class Calls {
     }
 
     Command.Handler handler(Spec spec) {
-        return (connection, arguments) -> run(connection, spec, arguments.words(connection));
+        return spec.body() instanceof PlainCommand plain
+                ? keys.handler(spec, plain)
+                : (connection, arguments) -> run(connection, spec, arguments.words(connection));
     }
 
     /** Submits the command, or queues it after {@code MULTI}. */

@@ -62,9 +62,8 @@ public final class Commands implements Interpreter {
         List<Command> all = new ArrayList<>(ofConnection(connection));
         all.addAll(ofServer(server, new Settings(node, channels), new ClusterCommands(node, hosts, keyspace)));
         all.addAll(ofKeyspace(keyspace));
-        Map<String, Handler> handlers = ofValues(keys);
-        handlers.putAll(ofChanges(new CounterCommands(keys), new ExpiryCommands(keys)));
-        handlers.putAll(Map.of("ping", connection::ping, "echo", connection::echo, "time", server::time));
+        Map<String, Handler> handlers =
+                new HashMap<>(Map.of("ping", connection::ping, "echo", connection::echo, "time", server::time));
         handlers.put("publish", channels::publish);
         all.addAll(channels.commands());
         ScriptCommands.NAMES.forEach(name -> handlers.put(name, new ScriptCommands(keys, node.scripts())::run));
@@ -129,45 +128,6 @@ public final class Commands implements Interpreter {
                 walk("randomkey", 1, "Names some key of the bucket.", keyspace::randomKey),
                 clear("flushdb", "Deletes the keys of the bucket.", keyspace::flush),
                 clear("flushall", "Deletes the keys of the bucket, and of no other.", keyspace::flush));
-    }
-
-    /** These commands become plain operations instead of calls, which is faster and works at every feature level. */
-    private static Map<String, Handler> ofValues(KeyCommands keys) {
-        Map<String, Handler> handlers = new HashMap<>();
-        handlers.put("get", keys::get);
-        handlers.put("mget", keys::mget);
-        handlers.put("exists", keys::exists);
-        handlers.put("touch", keys::exists);
-        handlers.put("strlen", keys::strlen);
-        handlers.put("type", keys::type);
-        handlers.put("set", keys::set);
-        handlers.put("setnx", keys::setnx);
-        handlers.put("setex", keys::setex);
-        handlers.put("psetex", keys::psetex);
-        handlers.put("getset", keys::getset);
-        handlers.put("getdel", keys::getdel);
-        handlers.put("mset", keys::mset);
-        handlers.put("del", keys::del);
-        handlers.put("unlink", keys::del);
-        return handlers;
-    }
-
-    private static Map<String, Handler> ofChanges(CounterCommands counters, ExpiryCommands expiry) {
-        Map<String, Handler> handlers = new HashMap<>();
-        handlers.put("append", counters::append);
-        handlers.put("incr", counters::incr);
-        handlers.put("incrby", counters::incrby);
-        handlers.put("decr", counters::decr);
-        handlers.put("decrby", counters::decrby);
-        handlers.put("ttl", expiry::ttl);
-        handlers.put("pttl", expiry::pttl);
-        handlers.put("getex", expiry::getex);
-        handlers.put("expire", expiry::expire);
-        handlers.put("pexpire", expiry::pexpire);
-        handlers.put("expireat", expiry::expireAt);
-        handlers.put("pexpireat", expiry::pexpireAt);
-        handlers.put("persist", expiry::persist);
-        return handlers;
     }
 
     private static Command derived(Spec spec, Map<String, Handler> handlers, Calls calls) {

@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.command;
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.link.ScanPosition;
+import dev.kvorum.core.redis.strings.Translation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Slots;
@@ -94,7 +95,7 @@ final class KeyspaceCommands {
                 keys.bucket(connection),
                 Access.WRITE,
                 connection.admission().visitor().user());
-        if (connection.session().admit(writable.bucket(), KeyCommands.DELETE)) {
+        if (connection.session().admit(writable.bucket(), Translation.DELETE)) {
             var walk = new ClusterWalk(connection, node.clusterKeys(), writable);
             answerAlone(connection, () -> walk.clear().map(Reply.OK));
         }

@@ -49,7 +49,7 @@ final class ScriptCommands {
             connection.refuse(Scripts.forbiddenIn(bucket.name()).line());
         } else if (!hasAnyRight(
                 connection, bucket, words.is(0, "SCRIPT") && words.is(1, "FLUSH") ? Access.WRITE : Access.READ)) {
-            connection.refuse("NOPERM this user lacks the rights for that in the bucket " + bucket.name());
+            connection.refuse("NOPERM this user has no permissions to run this command in bucket " + bucket.name());
         } else if (words.is(0, "SCRIPT")) {
             script(connection, bucket, words);
         } else if (words.is(0, "FUNCTION")) {

@@ -3,17 +3,19 @@ package dev.kvorum.server.resp.command;
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.KeyShape;
+import dev.kvorum.core.redis.strings.Translation;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.version.ContextToken;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
-import dev.kvorum.server.resp.connection.KeyShape;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.Shape;
@@ -41,9 +43,9 @@ final class VersionCommands {
             List<Sibling> values = target.values(read);
             // The command's export reads this number.
             String siblings = values.size() > 1 ? "; it has " + values.size() + " siblings" : "";
-            return values.stream().allMatch(KeyShape::isText)
+            return values.stream().allMatch(value -> value.kind().isString())
                     ? found(target, read)
-                    : Reply.error(ErrorLines.WRONG_TYPE + siblings);
+                    : Reply.error(CommandError.wrongType().line() + siblings);
         }
 
         @Override
@@ -62,7 +64,7 @@ final class VersionCommands {
         NamedOptions named = new NamedOptions(arguments, 2);
         Target target = target(connection, arguments, named);
         named.end("CONTEXT, ");
-        connection.session().submit(target.bucket(), target.key(), KeyCommands.READ, new OfRead(target));
+        connection.session().submit(target.bucket(), target.key(), Translation.READ, new OfRead(target));
     }
 
     void put(RespConnection connection, Arguments arguments) {
@@ -141,7 +143,7 @@ final class VersionCommands {
                                 .map(each -> Reply.bulk(each.value()))
                                 .toList()),
                         newest == null ? Reply.NOTHING : type(newest),
-                        KeyShape.TTL_MS.of(newest, read.nowHlcMs(), null),
+                        Reply.of(KeyShape.TTL_MS.of(newest, read.nowHlcMs(), null)),
                         Reply.array(several.stream().map(VersionCommands::type).toList()),
                         newest == null
                                 ? Reply.NOTHING

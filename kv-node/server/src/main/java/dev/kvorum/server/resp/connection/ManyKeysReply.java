@@ -1,12 +1,14 @@
 package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.redis.strings.Total;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.CurrentRing;
@@ -15,7 +17,6 @@ import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.order.Portions;
 import dev.kvorum.server.resp.wire.EarlyArguments;
-import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespWriter;
 import dev.kvorum.server.value.Options;
 import dev.kvorum.server.value.Unit;
@@ -36,32 +37,6 @@ public final class ManyKeysReply extends PendingReply {
 
     private static final Operation READ = new Operation.Read();
     private static final int REPEAT_MS = 100;
-
-    /** How the answers for the keys are combined into one reply. */
-    public enum Total {
-        /** The reply of {@code MGET}: a list with the value of each key. */
-        VALUES,
-        /** The reply of {@code EXISTS} and {@code DEL}: how many of the keys have a value, or had one until deleted. */
-        LIVE,
-        /** The reply of {@code MSET}: OK once the values of all keys are written. */
-        OK;
-
-        /** The reply when all answers are at hand, and none is a failure. */
-        Reply of(List<ClientReply> answers) {
-            return switch (this) {
-                case VALUES -> Reply.array(answers.stream().map(Total::value).toList());
-                case LIVE ->
-                    Reply.number(answers.stream().filter(ManyKeysReply::wasLive).count());
-                case OK -> Reply.OK;
-            };
-        }
-
-        private static Reply value(ClientReply answer) {
-            Sibling value = newest(answer);
-            return value != null && KeyShape.isText(value) ? Reply.bulk(value.value()) : Reply.NOTHING;
-        }
-    }
-
     private static final byte[] BEGUN = {};
 
     private final RespConnection connection;
@@ -127,7 +102,10 @@ public final class ManyKeysReply extends PendingReply {
     void joinUnits() {
         List<Step> steps = Session.steps(bucket, keys, operations);
         if (total != Total.VALUES) {
-            steps.sort(Comparator.comparing(Step::key, Key.STORE_ORDER));
+            // Within a slot, keyspace events come in the order of the arguments. But the receipt of an id holds a hash
+            // of the steps, so a retry must order them as the nodes of release 0.2.0 do.
+            Comparator<Key> order = options.id() == null ? Comparator.comparingInt(Key::slot) : Key.STORE_ORDER;
+            steps.sort(Comparator.comparing(Step::key, order));
         }
         int[] found = new int[keys.length];
         for (int from = 0; from < keys.length; from = found[from]) {
@@ -311,7 +289,9 @@ public final class ManyKeysReply extends PendingReply {
         boolean fits = total != Total.VALUES || mayKeep(bytes(newest(answer)));
         ClientReply reply = fits ? answer : RespOutput.noRoomFor(READ);
         Sibling newest = newest(reply);
-        live += wasLive(reply) ? 1 : 0;
+        if (total == Total.LIVE && reply.failure() == null && total.shape().of(reply).equals(Answer.ONE)) {
+            live++;
+        }
         if (total == Total.VALUES) {
             values[place] = newest;
             connection.output().arrived(bytes(newest));
@@ -382,7 +362,7 @@ public final class ManyKeysReply extends PendingReply {
             Sibling value = values[written];
             values[written] = null;
             connection.output().drop(bytes(value));
-            if (value == null || !KeyShape.isText(value)) {
+            if (value == null || !value.kind().isString()) {
                 out.nothing();
             } else {
                 out.bulk(value.value());
@@ -417,9 +397,5 @@ public final class ManyKeysReply extends PendingReply {
 
     private static @Nullable Sibling newest(ClientReply reply) {
         return reply instanceof ClientReply.Value value ? value.object().newest(value.nowHlcMs()) : null;
-    }
-
-    private static boolean wasLive(ClientReply reply) {
-        return reply instanceof ClientReply.Written written ? written.result().existed() : newest(reply) != null;
     }
 }

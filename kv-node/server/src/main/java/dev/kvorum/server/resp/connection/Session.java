@@ -3,7 +3,9 @@ package dev.kvorum.server.resp.connection;
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.redis.Sizes;
 import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.strings.Total;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Grant;
@@ -179,7 +181,7 @@ public final class Session {
     public Step step(CurrentRing.Bucket bucket, Spec spec, Words words) {
         List<Key> keys = new ArrayList<>();
         for (byte[] name : spec.keys(words)) {
-            Arguments.checkKeyLength(name.length);
+            Refusal.throwIfAny(Sizes.keyError(name.length));
             keys.add(bucket.key(name));
         }
         User user = connection.admission().visitor().user();
@@ -245,10 +247,10 @@ public final class Session {
     }
 
     /** Submits a command on several keys that was {@linkplain #admit admitted}. The client gets one reply for all. */
-    public void submitAll(CurrentRing.Bucket bucket, ManyKeysReply.Total total, byte[][] keys, Operation[] operations) {
+    public void submitAll(CurrentRing.Bucket bucket, Total total, byte[][] keys, Operation[] operations) {
         connection.admission().visitor().chargeTokens(keys.length - 1);
         if (isQueueing()) {
-            transaction().queue(bucket, steps(bucket, keys, operations), total::of);
+            transaction().queue(bucket, steps(bucket, keys, operations), answers -> Reply.of(total.ofReplies(answers)));
         } else if (!options.explain()) {
             ManyKeysReply pending = new ManyKeysReply(connection, bucket, total, keys, operations);
             if (keys.length > 1 && runsByUnit(bucket, operations[0])) {
@@ -256,7 +258,7 @@ public final class Session {
             }
             connection.submitAll(pending);
         } else if (keys.length == 1) {
-            submit(bucket, keys[0], operations[0], answer -> total.of(List.of(answer)));
+            submit(bucket, keys[0], operations[0], answer -> Reply.of(total.ofReplies(List.of(answer))));
         } else {
             throw new Refusal("ERR bad_request KV.EXPLAIN takes a command with one key, or EXEC");
         }

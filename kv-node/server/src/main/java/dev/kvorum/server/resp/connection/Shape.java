@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.server.resp.wire.Reply;
 
@@ -18,6 +19,32 @@ public interface Shape {
             return true;
         }
     };
+
+    Shape VALUE = new OfKey(KeyShape.VALUE);
+    Shape OK_IF_MET = new OfKey(KeyShape.OK_IF_MET);
+
+    /** The reply to a plain operation. */
+    record OfKey(KeyShape shape) implements Shape {
+        @Override
+        public Reply of(ClientReply answer) {
+            return Reply.of(shape.of(answer));
+        }
+
+        @Override
+        public boolean showsVersion() {
+            return false;
+        }
+
+        @Override
+        public boolean showsValue() {
+            return shape.equals(KeyShape.VALUE);
+        }
+    }
+
+    /** Allocates nothing for {@code GET} and {@code SET}. */
+    static Shape of(KeyShape shape) {
+        return shape.equals(KeyShape.VALUE) ? VALUE : shape.equals(KeyShape.OK_IF_MET) ? OK_IF_MET : new OfKey(shape);
+    }
 
     Reply of(ClientReply answer);
 

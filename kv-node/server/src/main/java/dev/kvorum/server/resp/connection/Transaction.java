@@ -4,6 +4,7 @@ import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.command.Draft;
 import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.redis.strings.Total;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
@@ -93,7 +94,7 @@ public final class Transaction {
         watches = true;
         count(bucket, Session.steps(bucket, keys, reads));
         connection.admission().visitor().chargeTokens(keys.length - 1);
-        ManyKeysReply pending = new ManyKeysReply(connection, bucket, ManyKeysReply.Total.OK, keys, reads);
+        ManyKeysReply pending = new ManyKeysReply(connection, bucket, Total.OK, keys, reads);
         pending.watchFor(this);
         connection.submitAll(pending);
     }

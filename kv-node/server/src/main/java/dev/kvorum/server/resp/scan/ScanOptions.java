@@ -2,10 +2,10 @@ package dev.kvorum.server.resp.scan;
 
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.redis.Glob;
+import dev.kvorum.core.redis.strings.GenericCommands;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.resp.connection.Arguments;
-import dev.kvorum.server.resp.connection.KeyShape;
 import dev.kvorum.server.resp.wire.Refusal;
 import java.util.List;
 import java.util.Set;
@@ -64,6 +64,6 @@ public record ScanOptions(
     }
 
     public boolean wantsValue(Sibling newest) {
-        return type == null || KeyShape.typeOf(newest).equals(type);
+        return type == null || GenericCommands.typeOf(newest.kind()).equals(type);
     }
 }

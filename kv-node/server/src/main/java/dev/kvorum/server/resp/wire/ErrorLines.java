@@ -12,8 +12,6 @@ import dev.kvorum.server.json.Problem;
  */
 public final class ErrorLines {
 
-    public static final String WRONG_TYPE = "WRONGTYPE Operation against a key holding the wrong kind of value";
-
     private ErrorLines() {}
 
     public static String of(Failed failed) {

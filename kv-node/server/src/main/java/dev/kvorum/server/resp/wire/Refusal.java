@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.wire;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a command is wrong and was not carried out. The message is the error line for the client, without the
@@ -16,6 +17,13 @@ public final class Refusal extends RuntimeException {
 
     public Refusal(String line) {
         super(line, null, false, false);
+    }
+
+    /** Throws the error line of a check, if it has given one. */
+    public static void throwIfAny(@Nullable String line) {
+        if (line != null) {
+            throw new Refusal(line);
+        }
     }
 
     /**

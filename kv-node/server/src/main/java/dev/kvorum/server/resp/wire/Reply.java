@@ -18,6 +18,20 @@ public interface Reply {
         }
     }
 
+    /** A bulk string. It is one object instead of two, because every {@code GET} makes one. */
+    @SuppressWarnings("ArrayRecordComponent") // replies are never compared
+    record Bulk(byte[] bytes) implements Reply {
+        @Override
+        public void writeTo(RespWriter out) {
+            out.bulk(bytes);
+        }
+
+        @Override
+        public int sizeBytes() {
+            return bytes.length;
+        }
+    }
+
     void writeTo(RespWriter out);
 
     /** The bytes that this reply keeps in memory until it is written; 0 if they are few. */
@@ -26,6 +40,13 @@ public interface Reply {
     }
 
     static Reply of(Answer answer) {
+        if (answer instanceof Answer.Bulk(byte[] bytes)) {
+            return bulk(bytes);
+        } else if (answer instanceof Answer.Int(long value)) {
+            return number(value);
+        } else if (answer instanceof Answer.Nil || answer.equals(Answer.OK)) {
+            return answer instanceof Answer.Nil ? NOTHING : OK;
+        }
         return new Sized(Math.clamp(Answer.heapBytes(answer), 0, Integer.MAX_VALUE), out -> out.answer(answer));
     }
 
@@ -38,7 +59,7 @@ public interface Reply {
     }
 
     static Reply bulk(byte[] bytes) {
-        return new Sized(bytes.length, out -> out.bulk(bytes));
+        return new Bulk(bytes);
     }
 
     static Reply bulk(String text) {
