@@ -123,8 +123,8 @@ public final class PlainBucket {
 
     /**
      * Lists the keys that match a pattern such as {@code user:*}, in pages and in no order. The timeout applies to each
-     * page. Each node lists the keys whose home it is. So the scan fails with {@code HOMES_CHANGED} if it sees keys get
-     * another home meanwhile, because it could miss them.
+     * page. The scan lists every key that exists from its start to its end. Below feature level 9 it fails with {@code
+     * HOMES_CHANGED} if keys move to another node meanwhile, because it could miss them.
      *
      * @param reader takes a page; the next one is fetched when the future that it returns has succeeded
      */

@@ -10,6 +10,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.NetSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,6 +34,7 @@ class ScriptedNodeIT {
     private final Promise<NetSocket> asked = Promise.promise();
     private final AtomicInteger lastSlot = new AtomicInteger(16_383);
     private final BlockingQueue<HttpServerRequest> requests = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Map.Entry<NetSocket, String>> scans = new LinkedBlockingQueue<>();
     private volatile String state = "cluster_state:ok";
     private final int port = nodeVertx
             .createNetServer()
@@ -101,9 +103,30 @@ class ScriptedNodeIT {
     }
 
     @Test
-    void aScanFailsIfItsNodeLosesSlots() {
+    void aScanOfTheClusterOutlastsMovedSlotsAndALostConnectionAndGivesEachKeyOnce() throws InterruptedException {
+        state = "cluster_state:ok kvorum_idempotency:1";
+        BlockingQueue<Key> found = new LinkedBlockingQueue<>();
+        Future<Void> scan = connect(ThreeNodes.PATIENT)
+                .plain()
+                .scan("*", keys -> Future.succeededFuture(found.addAll(keys)).mapEmpty());
+        scanFrom(1L << 52).write("*2\r\n+7\r\n*3\r\n+z\r\n+{t}a\r\n+{t}b\r\n");
+        lastSlot.set(100);
+        scanFrom(7).close();
+        scanFrom(7).write("*2\r\n+0\r\n*4\r\n+{t}a\r\n+{t}b\r\n+{t}c\r\n+a\r\n");
+        scan.await();
+        assertThat(found).map(Key::toString).containsExactly("z", "{t}a", "{t}b", "{t}c", "a");
+    }
+
+    private NetSocket scanFrom(long cursor) throws InterruptedException {
+        Map.Entry<NetSocket, String> scan = scans.take();
+        assertThat(scan.getValue().lines()).containsSubsequence("SCAN", Long.toString(cursor), "MATCH", "*");
+        return scan.getKey();
+    }
+
+    @Test
+    void aScanOfOldNodesFailsIfItsNodeLosesSlots() throws InterruptedException {
         Future<Void> scan = connect(ThreeNodes.PATIENT).plain().scan("*", keys -> Future.succeededFuture());
-        NetSocket socket = asked.future().await();
+        NetSocket socket = scanFrom(0);
         lastSlot.set(100);
         socket.write("*2\r\n$1\r\n0\r\n*0\r\n");
         assertThatThrownBy(scan::await).hasMessageStartingWith("homes_changed");
@@ -196,7 +219,8 @@ class ScriptedNodeIT {
                 case "INFO" -> socket.write("+" + state + "\r\n");
                 case "NODES" ->
                     socket.write("+1 %s:%s@1 master - 0 0 1 connected 0-%s\r\n".formatted(HOST, port, lastSlot));
-                case "INCRBY", "SCAN" -> asked.tryComplete(socket);
+                case "INCRBY" -> asked.tryComplete(socket);
+                case "SCAN" -> scans.add(Map.entry(socket, commands));
                 case "KV.BUCKET" -> socket.write("-ERR unknown command 'KV.BUCKET'\r\n");
                 default -> {}
             }

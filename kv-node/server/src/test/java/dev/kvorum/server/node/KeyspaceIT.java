@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KeyspaceIT {
 
     private static final int ENDPOINT = 6380;
-    private static final String[] AS_JAVA_CLIENT = {"MATCH", "*", "COUNT", "500"};
+    private static final String[] AS_RELEASED_CLIENT = {"MATCH", "*", "COUNT", "500"};
 
     @TempDir
     Path directory;
@@ -35,14 +35,14 @@ class KeyspaceIT {
             Redis.call(nodes.host(1), "SET", "over", "v", "PX", "1");
 
             int counted = 0;
-            List<String> ofJavaClient = new ArrayList<>();
+            List<String> ofReleasedClient = new ArrayList<>();
             for (int node = 0; node < 3; node++) {
                 String host = nodes.host(node);
                 counted += number(Redis.call(host, "DBSIZE"));
-                ofJavaClient.addAll(scanOnOneConnection(host, () -> Redis.call(host, "CLUSTER", "NODES")));
+                ofReleasedClient.addAll(scanOnOneConnection(host, () -> Redis.call(host, "CLUSTER", "NODES")));
             }
             assertThat(counted).isEqualTo(keys.size());
-            assertThat(ofJavaClient).containsExactlyInAnyOrderElementsOf(keys);
+            assertThat(ofReleasedClient).containsExactlyInAnyOrderElementsOf(keys);
             plainClientsGetAllKeys(nodes.host(1), keys);
             endpointCoversTheCluster(nodes, keys);
             scanGivesAllOrAnErrorWhileNodesStop(nodes, keys);
@@ -52,7 +52,7 @@ class KeyspaceIT {
     private static void plainClientsGetAllKeys(String host, SortedSet<String> keys) throws IOException {
         assertThat(scan(host, () -> {})).containsExactlyInAnyOrderElementsOf(keys);
         assertThat(scanOnOneConnection(host, () -> {})).containsExactlyInAnyOrderElementsOf(keys);
-        assertThat(scan(host, () -> Redis.call(host, "CLUSTER", "NODES"), AS_JAVA_CLIENT))
+        assertThat(scan(host, () -> Redis.call(host, "CLUSTER", "NODES"), AS_RELEASED_CLIENT))
                 .containsExactlyInAnyOrderElementsOf(keys);
     }
 
@@ -64,7 +64,7 @@ class KeyspaceIT {
                         meanwhile.happens();
                         return reply.replace(" ", "\r\n") + "\r\n";
                     },
-                    AS_JAVA_CLIENT);
+                    AS_RELEASED_CLIENT);
         }
     }
 

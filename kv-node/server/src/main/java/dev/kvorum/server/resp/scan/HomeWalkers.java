@@ -4,9 +4,12 @@ import dev.kvorum.server.resp.wire.RespClient;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * Recognises the {@code SCAN} of Kvorum's Java client. That client walks all nodes, expects each key once, and checks
- * by itself that no home has moved: after every page it sends {@code CLUSTER NODES} on another connection. It alone
- * gets only the keys of the node's home slots.
+ * Compatibility code for released Java clients. It is frozen: {@code ReleasedClientScanIT} replays what they send.
+ * Today's client scans the whole cluster, and walks like them only while nodes of release 0.1.0 may be present.
+ *
+ * <p>Recognises the {@code SCAN} of such a client. It walks all nodes, expects each key once, and checks by itself that
+ * no home has moved: after every page it sends {@code CLUSTER NODES} on another connection. It alone gets only the keys
+ * of the node's home slots.
  *
  * <p>That client scans on a connection of its own, always with the same options. Others can do the same, so such a walk
  * begins with a trial of a few empty pages. It passes if it stays on its connection, and the client's host has asked

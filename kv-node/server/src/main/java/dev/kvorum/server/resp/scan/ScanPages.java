@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Cuts the listing of the cluster's keys into the pages of {@code SCAN}, on one event loop. A page ends between two
  * slots if it can. Within a large slot its {@link ScanCursor} names the next key by a hash, because the key itself does
  * not fit. The loop that gave out the cursor remembers the position; any other searches the slot for that key. If the
- * key is gone, the slot is listed again from its start, so that keys repeat but none is missed.
+ * key is gone, the slot is listed again from its start, so that keys repeat but none is missed. The Java client
+ * drops such repeats, and relies on keys ascending within a slot.
  */
 public final class ScanPages {
 
