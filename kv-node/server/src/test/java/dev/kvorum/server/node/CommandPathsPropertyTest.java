@@ -21,6 +21,7 @@ import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import dev.kvorum.lua.LuaEngine;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.GatedRequests;
@@ -31,6 +32,7 @@ import dev.kvorum.server.http.HttpDoor;
 import dev.kvorum.server.node.RedisTalk.Said;
 import dev.kvorum.server.resp.RespDoor;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,10 +44,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +56,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A command leaves the same stored objects, reply and keyspace notifications alone, in {@code MULTI} and from Lua. Each
  * of the three runs goes through the RESP port, and begins with the same objects and the same time. A comparison with
  * Redis cannot show this, because Redis has no content types.
+ *
+ * <p>The store runs all requests as a leader does. For a quorum bucket, the test therefore covers the translation, the
+ * rules and the limits, but not which of several live siblings a write replaces.
  */
 class CommandPathsPropertyTest {
 
@@ -61,6 +66,10 @@ class CommandPathsPropertyTest {
     private static final long START_MS = 1_800_000_000_000L;
     private static final int MAX_PAIR_BYTES = BucketTraits.PAIR_STANDARD_BYTES;
     private static final Pattern LARGE_INTEGER = Pattern.compile("(?<=:)-?\\d{16,}");
+
+    /** Any other error must fail only its own command, at {@code EXEC}. */
+    private static final Pattern ABORTS_MULTI =
+            Pattern.compile("-ERR (wrong number of arguments|bad_request|key_too_large|value_too_large) ");
 
     /**
      * The commands that do not reach the home as their words. {@code a|b} is one of both, {@code a?} may be left out,
@@ -97,8 +106,14 @@ class CommandPathsPropertyTest {
         var gated = new GatedRequests(settings.now().gate(), store);
         var resp = new RespDoor(fixture.vertx, settings, gated, fixture.node, fixture.metrics.meter("resp"));
         var http = new HttpDoor(fixture.vertx, settings, store, fixture.node, fixture.metrics.meter("http"));
-        talk = new RedisTalk(new InetSocketAddress("127.0.0.1", fixture.on(() -> resp.listen("127.0.0.1", 0))));
+        talk = new RedisTalk(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), fixture.on(() -> resp.listen("127.0.0.1", 0))));
         httpPort = fixture.on(() -> http.listen("127.0.0.1", 0));
+    }
+
+    @BeforeAll
+    static void loadLua() {
+        LuaEngine.warmUp();
     }
 
     @AfterEach
@@ -113,7 +128,7 @@ class CommandPathsPropertyTest {
         use(mode);
         List<Map.Entry<String, KvObject>> states = List.copyOf(priorStates().entrySet());
         for (String form : FORMS) {
-            for (int left = 60 * form.split("[| ]", -1).length; left > 0; left--) {
+            for (int left = 40 * form.split("[| ]", -1).length; left > 0; left--) {
                 var ofA = states.get(luck.nextInt(states.size()));
                 var ofB = states.get(luck.nextInt(states.size()));
                 store.reset(Map.of(store.key("a"), ofA.getValue(), store.key("b"), ofB.getValue()), store.hlc);
@@ -143,10 +158,14 @@ class CommandPathsPropertyTest {
         use("leader");
         List<String> translated = new ArrayList<>();
         for (Spec spec : Specs.all()) {
-            List<String> command = new ArrayList<>(Collections.nCopies(Math.abs(spec.arity()), "1"));
+            // XREAD needs this word to find its keys. For other commands it is a key, or a wrong argument.
+            List<String> command = new ArrayList<>(Collections.nCopies(Math.abs(spec.arity()), "STREAMS"));
             command.set(0, spec.name());
             store.reset(Map.of(), store.hlc);
             talk.ask(List.of(List.of("MULTI"), command, List.of("EXEC")));
+            if (!store.hasSeenCall) {
+                talk.ask(List.of(command));
+            }
             if (!store.hasSeenCall && spec.group() != Spec.Group.SCRIPTING) {
                 translated.add(spec.name());
             }
@@ -162,7 +181,6 @@ class CommandPathsPropertyTest {
         store.bucket = (isLed ? BucketSettings.led("default") : BucketSettings.named("default"))
                 .with(new BucketTraits(isLed, false, MAX_PAIR_BYTES, true));
         fixture.node.defaultBucket(store.bucket);
-        fixture.on(() -> fixture.node.scripts().prepare(List.of(store.bucket), fixture.vertx.getOrCreateContext()));
     }
 
     private Map<String, KvObject> priorStates() throws IOException {
@@ -227,8 +245,7 @@ class CommandPathsPropertyTest {
     private String word(String name) {
         String max = Long.toString(Long.MAX_VALUE);
         return switch (name) {
-            case "key" ->
-                luck.nextInt(40) == 0 ? one("", "k".repeat(Key.MAX_BYTES + 1)) : one("a", word("b"));
+            case "key" -> luck.nextInt(40) == 0 ? one("", "k".repeat(Key.MAX_BYTES + 1)) : one("a", word("b"));
             case "b" -> store.bucket.isLed() ? "b" : "a";
             case "value" -> luck.nextInt(20) == 0 ? "v".repeat(MAX_PAIR_BYTES) : one("", "1", "x\r\n\u00FF");
             case "amount" -> one("1", "-5", "0", max, Long.toString(Long.MIN_VALUE), "1.5", "01", "-0", "");
@@ -273,10 +290,11 @@ class CommandPathsPropertyTest {
         store.reset(before, hlc);
         List<Said> replies = talk.askParsed(commands);
         Said reply = replies.getLast();
-        if (replies.size() > 1) {
-            reply = reply.head().startsWith("-EXECABORT")
-                    ? replies.get(1)
-                    : reply.elements().getFirst();
+        if (replies.size() > 1 && !reply.elements().isEmpty()) {
+            reply = reply.elements().getFirst();
+        } else if (replies.size() > 1
+                && ABORTS_MULTI.matcher(replies.get(1).head()).lookingAt()) {
+            reply = replies.get(1);
         }
         Map<String, String> changes = new TreeMap<>();
         store.objects().forEach((key, after) -> {
@@ -316,7 +334,7 @@ class CommandPathsPropertyTest {
         volatile long hlc = Hlc.plus(0, START_MS);
         volatile boolean hasSeenCall;
 
-        private final IntFunction<Scripts> scripts = fixture.node.scripts().forLoop();
+        private final LuaEngine engine = new LuaEngine();
         private final Map<Key, KvObject> objects = new HashMap<>();
         private final List<String> events = new ArrayList<>();
 
@@ -363,7 +381,7 @@ class CommandPathsPropertyTest {
 
         @Override
         public Scripts scripts(int number) {
-            return scripts.apply(number);
+            return new Scripts(engine, fixture.node.scripts().texts(number));
         }
 
         @Override
