@@ -123,13 +123,14 @@ public final class PlainBucket {
 
     /**
      * Lists the keys that match a pattern such as {@code user:*}, in pages and in no order. The timeout applies to each
-     * page. The scan lists every key that exists from its start to its end. Below feature level 9 it fails with {@code
-     * HOMES_CHANGED} if keys move to another node meanwhile, because it could miss them.
+     * page. The scan lists every key that exists from its start to its end, and needs a read quorum of each shard. A
+     * key that was written and deleted concurrently is listed, although {@link #get} may not find it. Below feature
+     * level 9 the scan fails with {@code HOMES_CHANGED} if keys move to another node, because it could miss them.
      *
      * @param reader takes a page; the next one is fetched when the future that it returns has succeeded
      */
     public Future<Void> scan(String pattern, Function<List<Key>, Future<Void>> reader) {
-        return new Scan(loop, this::inBucket, timeoutMs, Checks.whole("the pattern", pattern), reader).run();
+        return new Scan(loop, name, timeoutMs, Checks.whole("the pattern", pattern), reader).run();
     }
 
     private <T> Future<T> read(String command, Key key, Function<Reply, T> decoder) {

@@ -40,13 +40,14 @@ final class Scan {
     private static final String HAS_NO_OLD_NODES = "kvorum_idempotency:1";
 
     private final ClientLoop loop;
-    private final Function<Request.Resp, Request> inBucket;
+    private final @Nullable String bucket;
     private final long timeoutMs;
     private final String pattern;
     private final Function<List<Key>, Future<Void>> reader;
     private final Queue<Address> remaining = new ArrayDeque<>();
     private final Promise<Void> done = Promise.promise();
     private byte @Nullable [] lastKey;
+    private boolean hasOneSlot;
 
     private record Page(String cursor, List<Key> keys) {
 
@@ -63,12 +64,12 @@ final class Scan {
 
     Scan(
             ClientLoop loop,
-            Function<Request.Resp, Request> inBucket,
+            @Nullable String bucket,
             long timeoutMs,
             String pattern,
             Function<List<Key>, Future<Void>> reader) {
         this.loop = loop;
-        this.inBucket = inBucket;
+        this.bucket = bucket;
         this.timeoutMs = timeoutMs;
         this.pattern = pattern;
         this.reader = reader;
@@ -80,6 +81,7 @@ final class Scan {
                     if (!state.contains(HAS_NO_OLD_NODES)) {
                         return scanHomes();
                     }
+                    hasOneSlot = state.contains("kvorum_slot_" + (bucket == null ? "" : bucket) + ":");
                     scanCluster(START_OF_CLUSTER);
                     return done.future();
                 });
@@ -104,7 +106,9 @@ final class Scan {
         List<Key> fresh = new ArrayList<>();
         for (Key key : page.keys()) {
             byte[] bytes = key.shared();
-            if (lastKey == null || Arrays.compareUnsigned(bytes, lastKey) > 0 || Slots.of(bytes) != Slots.of(lastKey)) {
+            if (lastKey == null
+                    || Arrays.compareUnsigned(bytes, lastKey) > 0
+                    || (!hasOneSlot && Slots.of(bytes) != Slots.of(lastKey))) {
                 fresh.add(key);
                 lastKey = bytes;
             }
@@ -149,7 +153,7 @@ final class Scan {
 
     private Future<Page> fetch(Target node, String cursor) {
         Request.Resp request = Request.Resp.of(Request.Purpose.SCAN, "SCAN", cursor, "MATCH", pattern, "COUNT", "500");
-        return loop.call(node, inBucket.apply(request), timeoutMs, Page::of);
+        return loop.call(node, bucket == null ? request : request.inBucket(bucket), timeoutMs, Page::of);
     }
 
     /** Gives the next cursor once the reader has taken the page. */

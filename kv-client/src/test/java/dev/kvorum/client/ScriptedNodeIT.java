@@ -117,6 +117,19 @@ class ScriptedNodeIT {
         assertThat(found).map(Key::toString).containsExactly("z", "{t}a", "{t}b", "{t}c", "a");
     }
 
+    @Test
+    void aScanOfABucketWithOneSlotDropsRepeatsOfKeysWithoutTags() throws InterruptedException {
+        state = "cluster_state:ok kvorum_idempotency:1 kvorum_slot_:5";
+        BlockingQueue<Key> found = new LinkedBlockingQueue<>();
+        Future<Void> scan = connect(ThreeNodes.PATIENT)
+                .plain()
+                .scan("*", keys -> Future.succeededFuture(found.addAll(keys)).mapEmpty());
+        scanFrom(1L << 52).write("*2\r\n+7\r\n*2\r\n+a\r\n+b\r\n");
+        scanFrom(7).write("*2\r\n+0\r\n*3\r\n+a\r\n+b\r\n+d\r\n");
+        scan.await();
+        assertThat(found).map(Key::toString).containsExactly("a", "b", "d");
+    }
+
     private NetSocket scanFrom(long cursor) throws InterruptedException {
         Map.Entry<NetSocket, String> scan = scans.take();
         assertThat(scan.getValue().lines()).containsSubsequence("SCAN", Long.toString(cursor), "MATCH", "*");
