@@ -186,8 +186,7 @@ final class Layers {
     static final ArchRule LUA_STANDS_ON_CORE = classes()
             .that(resideInAPackage(LUA))
             .should()
-            .onlyDependOnClassesThat(
-                    resideInAnyPackage(LUA, REDIS, RESP, "java..", "org.slf4j..", "org.jspecify.."))
+            .onlyDependOnClassesThat(resideInAnyPackage(LUA, REDIS, RESP, "java..", "org.slf4j..", "org.jspecify.."))
             .because("a script reaches the node only through its caller")
             .allowEmptyShould(true);
 

@@ -6,6 +6,8 @@ import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.redis.strings.Options;
+import dev.kvorum.core.redis.strings.PlainCommand;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
@@ -135,6 +137,10 @@ final class DraftKeyspace implements Keyspace {
         for (byte[] name : declared) {
             require(allows(spec, name), "keys");
         }
+        if (declared.size() > 1 && spec.body() instanceof PlainCommand plain) {
+            // As when MSET comes alone, a missing value is reported before an invalid key.
+            plain.translate(Options.of(words, draft.nowMs));
+        }
         cells.open(declared);
     }
 
@@ -219,12 +225,14 @@ final class DraftKeyspace implements Keyspace {
         KvObject before = cell.object();
         Sibling shown = before.newest(draft.nowMs);
         Result result = null;
-        if (operation instanceof Operation.Write write
-                && Meaning.of(write, cell.key, before, draft.nowMs, draft.host) instanceof Edit edit) {
-            cell.apply(edit);
-            result = Meaning.result(write, edit, before, draft.nowMs);
-            shown = result.previous();
-            Events.ofWrite(cell.key, write, result, draft.nowMs).forEach(this::note);
+        if (operation instanceof Operation.Write write) {
+            Edit edit = Meaning.of(write, cell.key, before, draft.nowMs, draft.host);
+            if (edit != null) {
+                cell.apply(edit);
+                result = Meaning.result(write, edit, before, draft.nowMs);
+                shown = result.previous();
+                Events.ofWrite(cell.key, write, result, draft.nowMs).forEach(this::note);
+            }
         }
         Answer answer = shape.of(shown, draft.nowMs, result);
         spend(Answer.sizeBytes(answer) / 8);

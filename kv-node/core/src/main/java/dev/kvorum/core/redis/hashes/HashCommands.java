@@ -42,7 +42,7 @@ public final class HashCommands {
                 HASH.read("HKEYS", 2, "Lists the fields.", listing(Tree.Entry::name)),
                 HASH.read("HVALS", 2, "Lists the values.", listing(Tree.Entry::value)),
                 HASH.read("HRANDFIELD", -2, "Draws random fields.", HashCommands::hrandfield),
-                HASH.read("HSCAN", -3, "Walks over the fields.", SetCommands.scanning(Kind.MAP)));
+                HASH.read("HSCAN", -3, "Iterates over the fields.", SetCommands.scanning(Kind.MAP)));
     }
 
     private static Tree hash(Keyspace keyspace, Words words) {

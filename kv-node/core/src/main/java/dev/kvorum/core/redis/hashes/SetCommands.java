@@ -46,7 +46,7 @@ public final class SetCommands {
             SET.read("SISMEMBER", 3, "Tells whether a member exists.", SetCommands::sismember),
             SET.read("SMISMEMBER", -3, "Tells which members exist.", SetCommands::sismember),
             SET.read("SMEMBERS", 2, "Lists the members.", showing((_, sets) -> names(sets.getFirst()))),
-            SET.read("SSCAN", -3, "Walks over the members.", scanning(Kind.SET)),
+            SET.read("SSCAN", -3, "Iterates over the members.", scanning(Kind.SET)),
             SET.read("SUNION", -2, "Lists the union of sets.", showing(SetCommands::union))
                     .on(KeyPlaces.ALL),
             SET.read("SINTER", -2, "Lists the intersection of sets.", showing(SetCommands::intersection))

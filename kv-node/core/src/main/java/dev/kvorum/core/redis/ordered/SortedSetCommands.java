@@ -43,7 +43,7 @@ public final class SortedSetCommands {
                     .both("ZRANGESTORE", -5, "Stores what ZRANGE lists.", ScoreRange.by(Bounds.RANK, End.FIRST))
                     .on(KeyPlaces.TWO),
             SORTED_SET.read("ZRANDMEMBER", -2, "Draws random members.", SortedSetCommands::zrandmember),
-            SORTED_SET.read("ZSCAN", -3, "Walks over the members.", SortedSetCommands::zscan),
+            SORTED_SET.read("ZSCAN", -3, "Iterates over the members.", SortedSetCommands::zscan),
             SORTED_SET.both("ZPOPMIN", -2, "Takes the lowest members.", popping(End.FIRST)),
             SORTED_SET.both("ZPOPMAX", -2, "Takes the highest members.", popping(End.LAST)),
             SORTED_SET

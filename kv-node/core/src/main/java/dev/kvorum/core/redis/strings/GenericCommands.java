@@ -35,10 +35,8 @@ public final class GenericCommands {
     private static final List<Spec> SPECS = List.of(
             GENERIC.write("DEL", -2, "Deletes keys.", DEL).on(KeyPlaces.ALL),
             GENERIC.write("UNLINK", -2, "Deletes keys.", DEL).on(KeyPlaces.ALL),
-            GENERIC.read("EXISTS", -2, "Counts keys that have a value.", EXISTS)
-                    .on(KeyPlaces.ALL),
-            GENERIC.read("TOUCH", -2, "Counts keys that have a value.", EXISTS)
-                    .on(KeyPlaces.ALL),
+            GENERIC.read("EXISTS", -2, "Counts keys that have a value.", EXISTS).on(KeyPlaces.ALL),
+            GENERIC.read("TOUCH", -2, "Counts keys that have a value.", EXISTS).on(KeyPlaces.ALL),
             GENERIC.read("TYPE", 2, "Shows the type of a value.", TYPE),
             GENERIC.both("RENAME", 3, "Moves a value to another key.", GenericCommands::rename)
                     .on(KeyPlaces.TWO),

@@ -14,7 +14,6 @@ import java.util.List;
  * MULTI}, the server submits these operations instead of the words, which is faster and works at every feature level.
  * A script applies the same operations to its keyspace.
  */
-@FunctionalInterface
 public interface PlainCommand extends Spec.Body {
 
     /** Parses a command of the right arity. Throws {@link CommandError} if an argument is wrong. */
@@ -39,7 +38,8 @@ public interface PlainCommand extends Spec.Body {
         KeyShape shape = translation.shapeWithin(keyspace.maxPairBytes() - arguments.length(1));
         List<Answer> answers = new ArrayList<>();
         for (int key = 0; key < translation.keys(arguments); key++) {
-            answers.add(keyspace.apply(words.get(translation.place(key)), translation.operation(arguments, key), shape));
+            answers.add(
+                    keyspace.apply(words.get(translation.place(key)), translation.operation(arguments, key), shape));
         }
         Total total = translation.total();
         return total == null ? answers.getFirst() : total.of(answers);

@@ -27,12 +27,14 @@ public final class StringCommands {
     private static final Translation GETDEL = withPrevious(Translation.DELETE);
     private static final Translation MSET = new Translation(null, 1, Total.OK.shape(), Total.OK);
 
-    private static final KeyShape LENGTH = (newest, _, _) -> newest == null || newest.kind().isString()
-            ? Answer.integer(newest == null ? 0 : newest.value().length)
-            : CommandError.wrongType().answer();
+    private static final KeyShape LENGTH =
+            (newest, _, _) -> newest == null || newest.kind().isString()
+                    ? Answer.integer(newest == null ? 0 : newest.value().length)
+                    : CommandError.wrongType().answer();
 
     /** The new number or length. {@link Translation#shapeWithin} answers if there is none. */
-    private static final KeyShape NUMBER = (_, _, result) -> Answer.integer(Objects.requireNonNull(result).number());
+    private static final KeyShape NUMBER =
+            (_, _, result) -> Answer.integer(Objects.requireNonNull(result).number());
 
     private static final List<Spec> SPECS = List.of(
             STRING.read("GET", 2, "Reads a value.", GET),
@@ -52,7 +54,8 @@ public final class StringCommands {
             STRING.write("MSETNX", -3, "Writes several values if none exists.", StringCommands::msetnx)
                     .on(PAIRS),
             STRING.both("SETRANGE", 4, "Overwrites a part of a value.", StringCommands::setrange),
-            STRING.both("GETSET", 3, "Writes a value and answers the one before.", PlainCommand.of(StringCommands::getset)),
+            STRING.both(
+                    "GETSET", 3, "Writes a value and answers the one before.", PlainCommand.of(StringCommands::getset)),
             STRING.both("GETDEL", 2, "Deletes a value and answers it.", GETDEL),
             STRING.both("GETEX", -2, "Reads a value and sets its expiry.", PlainCommand.of(StringCommands::getex)),
             STRING.both("APPEND", 3, "Appends to a value.", PlainCommand.of(StringCommands::append)),

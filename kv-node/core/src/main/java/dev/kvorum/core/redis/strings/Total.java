@@ -33,7 +33,8 @@ public enum Total {
     Answer of(List<Answer> answers) {
         return switch (this) {
             case VALUES -> Answer.array(answers);
-            case LIVE -> Answer.integer(answers.stream().filter(Answer.ONE::equals).count());
+            case LIVE ->
+                Answer.integer(answers.stream().filter(Answer.ONE::equals).count());
             case OK -> Answer.OK;
         };
     }

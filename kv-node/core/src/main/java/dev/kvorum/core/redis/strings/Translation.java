@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param total null if the command has only one key
  */
 public record Translation(
-        @Nullable Operation common, int valueOffset, KeyShape shape, @Nullable Total total) implements PlainCommand {
+        @Nullable Operation common,
+        int valueOffset,
+        KeyShape shape,
+        @Nullable Total total) implements PlainCommand {
 
     public static final Operation READ = new Operation.Read();
     public static final Operation.Write DELETE = new Operation.Delete(Condition.NONE);

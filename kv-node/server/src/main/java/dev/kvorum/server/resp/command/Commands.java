@@ -75,11 +75,11 @@ public final class Commands implements Interpreter {
 
     private static List<Command> ofConnection(ConnectionCommands connection) {
         return List.of(
-                open("hello", -1, "Chooses the protocol version, and may log in.", connection::hello),
-                open("auth", -2, "Logs in.", connection::auth),
+                open("hello", -1, "Chooses the protocol version, and may authenticate.", connection::hello),
+                open("auth", -2, "Authenticates the connection.", connection::auth),
                 keyless("acl", -2, ConnectionCommands.ACL, "Names the user of the connection.", connection::acl),
                 open("quit", -1, "Closes the connection.", connection::quit),
-                open("reset", 1, "Logs out, and takes the connection back to its first state.", connection::reset),
+                open("reset", 1, "Resets the connection, including its authentication.", connection::reset),
                 of("readonly", 1, "Changes nothing: every node answers every key.", connection::accept),
                 of("readwrite", 1, "Changes nothing: every node answers every key.", connection::accept),
                 keyless("client", -2, ConnectionCommands.CLIENT, "Shows and names connections.", connection::client));
@@ -114,16 +114,16 @@ public final class Commands implements Interpreter {
                         ServerCommands.COMMAND,
                         "Describes the commands of this server.",
                         server::command),
-                of("info", -1, "Shows figures of this node.", server::info),
+                of("info", -1, "Shows statistics of this node.", server::info),
                 keyless("config", -2, Settings.CONFIG, "Shows the settings that clients ask for.", settings::config),
                 keyless("slowlog", -2, ServerCommands.SLOWLOG, "Shows the user's slow commands.", server::slowlog),
-                keyless("cluster", -2, ClusterCommands.CLUSTER, "Shows who is home of which slots.", cluster::cluster));
+                keyless("cluster", -2, ClusterCommands.CLUSTER, "Shows which node serves which slots.", cluster::cluster));
     }
 
     private static List<Command> ofKeyspace(KeyspaceCommands keyspace) {
         return List.of(
                 walk("dbsize", 1, "Counts the keys of the slots that this node shows as its own.", keyspace::dbsize),
-                walk("scan", -2, "Walks over the keys of the whole cluster.", keyspace::scan),
+                walk("scan", -2, "Iterates over the keys of the whole cluster.", keyspace::scan),
                 walk("keys", 2, "Lists the keys of the bucket that match a pattern.", keyspace::keys),
                 walk("randomkey", 1, "Names some key of the bucket.", keyspace::randomKey),
                 clear("flushdb", "Deletes the keys of the bucket.", keyspace::flush),

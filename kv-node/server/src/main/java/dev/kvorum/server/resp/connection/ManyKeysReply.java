@@ -289,7 +289,9 @@ public final class ManyKeysReply extends PendingReply {
         boolean fits = total != Total.VALUES || mayKeep(bytes(newest(answer)));
         ClientReply reply = fits ? answer : RespOutput.noRoomFor(READ);
         Sibling newest = newest(reply);
-        if (total == Total.LIVE && reply.failure() == null && total.shape().of(reply).equals(Answer.ONE)) {
+        if (total == Total.LIVE
+                && reply.failure() == null
+                && total.shape().of(reply).equals(Answer.ONE)) {
             live++;
         }
         if (total == Total.VALUES) {

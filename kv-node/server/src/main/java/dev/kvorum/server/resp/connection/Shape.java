@@ -20,11 +20,11 @@ public interface Shape {
         }
     };
 
-    Shape VALUE = new OfKey(KeyShape.VALUE);
-    Shape OK_IF_MET = new OfKey(KeyShape.OK_IF_MET);
-
     /** The reply to a plain operation. */
     record OfKey(KeyShape shape) implements Shape {
+        private static final Shape VALUE = new OfKey(KeyShape.VALUE);
+        private static final Shape OK_IF_MET = new OfKey(KeyShape.OK_IF_MET);
+
         @Override
         public Reply of(ClientReply answer) {
             return Reply.of(shape.of(answer));
@@ -43,7 +43,10 @@ public interface Shape {
 
     /** Allocates nothing for {@code GET} and {@code SET}. */
     static Shape of(KeyShape shape) {
-        return shape.equals(KeyShape.VALUE) ? VALUE : shape.equals(KeyShape.OK_IF_MET) ? OK_IF_MET : new OfKey(shape);
+        if (shape.equals(KeyShape.VALUE)) {
+            return OfKey.VALUE;
+        }
+        return shape.equals(KeyShape.OK_IF_MET) ? OfKey.OK_IF_MET : new OfKey(shape);
     }
 
     Reply of(ClientReply answer);
