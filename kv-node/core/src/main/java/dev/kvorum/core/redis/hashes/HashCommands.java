@@ -2,16 +2,16 @@ package dev.kvorum.core.redis.hashes;
 
 import static dev.kvorum.core.redis.Spec.Group.HASH;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.Numbers;
 import dev.kvorum.core.redis.Samples;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
-import dev.kvorum.core.redis.Words;
 import dev.kvorum.core.redis.strings.Sums;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class HashCommands {
                 HASH.read("HKEYS", 2, "Lists the fields.", listing(Tree.Entry::name)),
                 HASH.read("HVALS", 2, "Lists the values.", listing(Tree.Entry::value)),
                 HASH.read("HRANDFIELD", -2, "Draws random fields.", HashCommands::hrandfield),
-                HASH.read("HSCAN", -3, "Walks over the fields.", SetCommands.scanning(Kind.MAP)));
+                HASH.read("HSCAN", -3, "Iterates over the fields.", SetCommands.scanning(Kind.MAP)));
     }
 
     private static Tree hash(Keyspace keyspace, Words words) {
@@ -83,7 +83,7 @@ public final class HashCommands {
     private static Answer hincrby(Keyspace keyspace, Words words) {
         long amount = words.integer(3);
         byte[] old = field(keyspace, words);
-        long sum = Sums.ofIntegers(old == null ? 0 : Numbers.integer(old, "ERR hash value is not an integer"), amount);
+        long sum = Numbers.sum(old == null ? 0 : Numbers.integer(old, "ERR hash value is not an integer"), amount);
         putField(keyspace, words, Numbers.bytes(sum), "hincrby");
         return Answer.integer(sum);
     }

@@ -2,8 +2,6 @@ package dev.kvorum.core.redis.hashes;
 
 import static dev.kvorum.core.redis.Spec.Group.SET;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.ElementScan;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.KeyPlaces;
@@ -11,7 +9,9 @@ import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Samples;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ public final class SetCommands {
             SET.read("SISMEMBER", 3, "Tells whether a member exists.", SetCommands::sismember),
             SET.read("SMISMEMBER", -3, "Tells which members exist.", SetCommands::sismember),
             SET.read("SMEMBERS", 2, "Lists the members.", showing((_, sets) -> names(sets.getFirst()))),
-            SET.read("SSCAN", -3, "Walks over the members.", scanning(Kind.SET)),
+            SET.read("SSCAN", -3, "Iterates over the members.", scanning(Kind.SET)),
             SET.read("SUNION", -2, "Lists the union of sets.", showing(SetCommands::union))
                     .on(KeyPlaces.ALL),
             SET.read("SINTER", -2, "Lists the intersection of sets.", showing(SetCommands::intersection))

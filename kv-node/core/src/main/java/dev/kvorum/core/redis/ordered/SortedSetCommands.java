@@ -2,14 +2,14 @@ package dev.kvorum.core.redis.ordered;
 
 import static dev.kvorum.core.redis.Spec.Group.SORTED_SET;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.ElementScan;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Samples;
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class SortedSetCommands {
                     .both("ZRANGESTORE", -5, "Stores what ZRANGE lists.", ScoreRange.by(Bounds.RANK, End.FIRST))
                     .on(KeyPlaces.TWO),
             SORTED_SET.read("ZRANDMEMBER", -2, "Draws random members.", SortedSetCommands::zrandmember),
-            SORTED_SET.read("ZSCAN", -3, "Walks over the members.", SortedSetCommands::zscan),
+            SORTED_SET.read("ZSCAN", -3, "Iterates over the members.", SortedSetCommands::zscan),
             SORTED_SET.both("ZPOPMIN", -2, "Takes the lowest members.", popping(End.FIRST)),
             SORTED_SET.both("ZPOPMAX", -2, "Takes the highest members.", popping(End.LAST)),
             SORTED_SET

@@ -1,9 +1,9 @@
 package dev.kvorum.core.redis.strings;
 
-import dev.kvorum.core.redis.Answer;
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.Keyspace;
-import dev.kvorum.core.redis.Words;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,7 +39,7 @@ final class Subsequence {
     }
 
     private static byte[] string(Keyspace keyspace, byte[] key) {
-        if (keyspace.exists(key) && !StringCommands.isString(keyspace.kind(key))) {
+        if (keyspace.exists(key) && !keyspace.kind(key).isString()) {
             throw new CommandError("ERR The specified keys must contain string values");
         }
         return StringCommands.orEmpty(keyspace, key);

@@ -1,9 +1,9 @@
 package dev.kvorum.server.resp.command;
 
-import dev.kvorum.core.redis.CommandError;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
@@ -62,9 +62,8 @@ public final class Commands implements Interpreter {
         List<Command> all = new ArrayList<>(ofConnection(connection));
         all.addAll(ofServer(server, new Settings(node, channels), new ClusterCommands(node, hosts, keyspace)));
         all.addAll(ofKeyspace(keyspace));
-        Map<String, Handler> handlers = ofValues(keys);
-        handlers.putAll(ofChanges(new CounterCommands(keys), new ExpiryCommands(keys)));
-        handlers.putAll(Map.of("ping", connection::ping, "echo", connection::echo, "time", server::time));
+        Map<String, Handler> handlers =
+                new HashMap<>(Map.of("ping", connection::ping, "echo", connection::echo, "time", server::time));
         handlers.put("publish", channels::publish);
         all.addAll(channels.commands());
         ScriptCommands.NAMES.forEach(name -> handlers.put(name, new ScriptCommands(keys, node.scripts())::run));
@@ -76,11 +75,11 @@ public final class Commands implements Interpreter {
 
     private static List<Command> ofConnection(ConnectionCommands connection) {
         return List.of(
-                open("hello", -1, "Chooses the protocol version, and may log in.", connection::hello),
-                open("auth", -2, "Logs in.", connection::auth),
+                open("hello", -1, "Chooses the protocol version, and may authenticate.", connection::hello),
+                open("auth", -2, "Authenticates the connection.", connection::auth),
                 keyless("acl", -2, ConnectionCommands.ACL, "Names the user of the connection.", connection::acl),
                 open("quit", -1, "Closes the connection.", connection::quit),
-                open("reset", 1, "Logs out, and takes the connection back to its first state.", connection::reset),
+                open("reset", 1, "Resets the connection, including its authentication.", connection::reset),
                 of("readonly", 1, "Changes nothing: every node answers every key.", connection::accept),
                 of("readwrite", 1, "Changes nothing: every node answers every key.", connection::accept),
                 keyless("client", -2, ConnectionCommands.CLIENT, "Shows and names connections.", connection::client));
@@ -115,59 +114,20 @@ public final class Commands implements Interpreter {
                         ServerCommands.COMMAND,
                         "Describes the commands of this server.",
                         server::command),
-                of("info", -1, "Shows figures of this node.", server::info),
+                of("info", -1, "Shows statistics of this node.", server::info),
                 keyless("config", -2, Settings.CONFIG, "Shows the settings that clients ask for.", settings::config),
                 keyless("slowlog", -2, ServerCommands.SLOWLOG, "Shows the user's slow commands.", server::slowlog),
-                keyless("cluster", -2, ClusterCommands.CLUSTER, "Shows who is home of which slots.", cluster::cluster));
+                keyless("cluster", -2, ClusterCommands.CLUSTER, "Shows which node serves which slots.", cluster::cluster));
     }
 
     private static List<Command> ofKeyspace(KeyspaceCommands keyspace) {
         return List.of(
                 walk("dbsize", 1, "Counts the keys of the slots that this node shows as its own.", keyspace::dbsize),
-                walk("scan", -2, "Walks over the keys of the whole cluster.", keyspace::scan),
+                walk("scan", -2, "Iterates over the keys of the whole cluster.", keyspace::scan),
                 walk("keys", 2, "Lists the keys of the bucket that match a pattern.", keyspace::keys),
                 walk("randomkey", 1, "Names some key of the bucket.", keyspace::randomKey),
                 clear("flushdb", "Deletes the keys of the bucket.", keyspace::flush),
                 clear("flushall", "Deletes the keys of the bucket, and of no other.", keyspace::flush));
-    }
-
-    /** These commands become plain operations instead of calls, which is faster and works at every feature level. */
-    private static Map<String, Handler> ofValues(KeyCommands keys) {
-        Map<String, Handler> handlers = new HashMap<>();
-        handlers.put("get", keys::get);
-        handlers.put("mget", keys::mget);
-        handlers.put("exists", keys::exists);
-        handlers.put("touch", keys::exists);
-        handlers.put("strlen", keys::strlen);
-        handlers.put("type", keys::type);
-        handlers.put("set", keys::set);
-        handlers.put("setnx", keys::setnx);
-        handlers.put("setex", keys::setex);
-        handlers.put("psetex", keys::psetex);
-        handlers.put("getset", keys::getset);
-        handlers.put("getdel", keys::getdel);
-        handlers.put("mset", keys::mset);
-        handlers.put("del", keys::del);
-        handlers.put("unlink", keys::del);
-        return handlers;
-    }
-
-    private static Map<String, Handler> ofChanges(CounterCommands counters, ExpiryCommands expiry) {
-        Map<String, Handler> handlers = new HashMap<>();
-        handlers.put("append", counters::append);
-        handlers.put("incr", counters::incr);
-        handlers.put("incrby", counters::incrby);
-        handlers.put("decr", counters::decr);
-        handlers.put("decrby", counters::decrby);
-        handlers.put("ttl", expiry::ttl);
-        handlers.put("pttl", expiry::pttl);
-        handlers.put("getex", expiry::getex);
-        handlers.put("expire", expiry::expire);
-        handlers.put("pexpire", expiry::pexpire);
-        handlers.put("expireat", expiry::expireAt);
-        handlers.put("pexpireat", expiry::pexpireAt);
-        handlers.put("persist", expiry::persist);
-        return handlers;
     }
 
     private static Command derived(Spec spec, Map<String, Handler> handlers, Calls calls) {

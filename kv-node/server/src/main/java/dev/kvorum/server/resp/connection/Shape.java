@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.server.resp.wire.Reply;
 
@@ -18,6 +19,35 @@ public interface Shape {
             return true;
         }
     };
+
+    /** The reply to a plain operation. */
+    record OfKey(KeyShape shape) implements Shape {
+        private static final Shape VALUE = new OfKey(KeyShape.VALUE);
+        private static final Shape OK_IF_MET = new OfKey(KeyShape.OK_IF_MET);
+
+        @Override
+        public Reply of(ClientReply answer) {
+            return Reply.of(shape.of(answer));
+        }
+
+        @Override
+        public boolean showsVersion() {
+            return false;
+        }
+
+        @Override
+        public boolean showsValue() {
+            return shape.equals(KeyShape.VALUE);
+        }
+    }
+
+    /** Allocates nothing for {@code GET} and {@code SET}. */
+    static Shape of(KeyShape shape) {
+        if (shape.equals(KeyShape.VALUE)) {
+            return OfKey.VALUE;
+        }
+        return shape.equals(KeyShape.OK_IF_MET) ? OfKey.OK_IF_MET : new OfKey(shape);
+    }
 
     Reply of(ClientReply answer);
 
