@@ -117,7 +117,12 @@ public final class Commands implements Interpreter {
                 of("info", -1, "Shows statistics of this node.", server::info),
                 keyless("config", -2, Settings.CONFIG, "Shows the settings that clients ask for.", settings::config),
                 keyless("slowlog", -2, ServerCommands.SLOWLOG, "Shows the user's slow commands.", server::slowlog),
-                keyless("cluster", -2, ClusterCommands.CLUSTER, "Shows which node serves which slots.", cluster::cluster));
+                keyless(
+                        "cluster",
+                        -2,
+                        ClusterCommands.CLUSTER,
+                        "Shows which node serves which slots.",
+                        cluster::cluster));
     }
 
     private static List<Command> ofKeyspace(KeyspaceCommands keyspace) {
