@@ -23,7 +23,6 @@
   </dependencies>
 
   <build>
-    <resources><resource><directory>src/main/resources</directory><filtering>true</filtering></resource></resources>
     <plugins>
       <plugin><artifactId>maven-dependency-plugin</artifactId></plugin>
       <plugin>

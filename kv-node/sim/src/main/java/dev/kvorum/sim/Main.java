@@ -6,11 +6,7 @@ import dev.kvorum.sim.move.MoveSearch;
 import dev.kvorum.sim.search.Bounds;
 import dev.kvorum.sim.search.Search;
 import dev.kvorum.sim.swarm.Scenario;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.stream.LongStream;
 
@@ -67,8 +63,8 @@ public final class Main {
 
     private static void reportFailure(Verdict verdict, Scenario scenario, PrintStream out) {
         verdict.trail().forEach(out::println);
-        out.println("seed " + verdict.seed() + " at commit " + commit() + ": " + verdict.failure()
-                + "; again: ./kvorum sim --seed " + verdict.seed() + " --scenario " + scenario.word());
+        out.println("seed " + verdict.seed() + ": " + verdict.failure() + "; again: ./kvorum sim --seed "
+                + verdict.seed() + " --scenario " + scenario.word());
     }
 
     private static int searchMove(PrintStream out) {
@@ -102,17 +98,5 @@ public final class Main {
 
     static boolean isTimeLeft(Options options, Stopwatch watch) {
         return options.seconds() == 0 || watch.elapsedMs() < options.seconds() * 1_000L;
-    }
-
-    /**
-     * The Git commit from which this program was built. A failing seed is reported with it, so that others can repeat
-     * the run.
-     */
-    private static String commit() {
-        try (InputStream in = Main.class.getResourceAsStream("commit.txt")) {
-            return in == null ? "unknown" : new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 }
