@@ -44,7 +44,12 @@ record JavaSource(
         ANNOTATED,
         OVERRIDES,
         CONSTRUCTOR,
-        TAKES_BOOLEAN
+        TAKES_BOOLEAN,
+        /**
+         * A method that only lists things: it is one statement, such as a switch or a returned list, or a run of calls
+         * to one and the same method. It contains no nested block.
+         */
+        TABLE
     }
 
     /**

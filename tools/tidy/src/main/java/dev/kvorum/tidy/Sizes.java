@@ -1,6 +1,7 @@
 package dev.kvorum.tidy;
 
 import dev.kvorum.tidy.JavaSource.Trait;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -21,19 +22,29 @@ final class Sizes {
     private Sizes() {}
 
     /**
-     * All packages, files, methods and constructors that exceed a size limit, with their actual sizes. For example, a
-     * method of 31 lines gives the key {@code "method-lines path#Type.method"} and the value 31.
+     * All files, methods and constructors that exceed a size limit, with their actual sizes. For example, a method of
+     * 51 lines gives the key {@code "method-lines path#Type.method"} and the value 51.
      */
     static SortedMap<String, Integer> aboveTheMarks(Tree tree) {
         Sizes sizes = new Sizes();
         tree.files().forEach(sizes::measureFile);
         JavaSource.parseAll(tree).forEach(sizes::measureSource);
-        tree.java()
-                .filter(TreeFile::isMain)
-                .collect(Collectors.groupingBy(TreeFile::directory))
-                .forEach((directory, files) -> sizes.keep("package-files", directory, files.size(), PACKAGE_FILES));
         DeadFileRule.deadTypes(tree).forEach(dead -> sizes.keep("dead-types", dead.path(), 1, 0));
         return sizes.above;
+    }
+
+    /** The packages of main code with more than 25 files. This is advice, and fails no build. */
+    static List<Finding> crowdedPackages(Tree tree) {
+        return tree
+                .java()
+                .filter(TreeFile::isMain)
+                .collect(Collectors.groupingBy(TreeFile::directory, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .filter(files -> files.getValue() > PACKAGE_FILES)
+                .map(files -> new Finding(
+                        files.getKey(), 0, "has " + files.getValue() + " files; split it if it has two jobs"))
+                .toList();
     }
 
     private void measureFile(TreeFile file) {
@@ -47,7 +58,9 @@ final class Sizes {
         int takeBooleans = 0;
         for (JavaSource.DeclaredMethod method : source.methods()) {
             String place = source.file().path() + "#" + method.name();
-            keep("method-lines", place, method.lines(), METHOD_LINES);
+            if (!method.is(Trait.TABLE)) {
+                keep("method-lines", place, method.lines(), METHOD_LINES);
+            }
             if (method.is(Trait.CONSTRUCTOR)) {
                 keep("constructor-parameters", place, method.parameters(), CONSTRUCTOR_PARAMETERS);
             } else if (method.is(Trait.PUBLIC) && method.is(Trait.TAKES_BOOLEAN) && !method.is(Trait.OVERRIDES)) {

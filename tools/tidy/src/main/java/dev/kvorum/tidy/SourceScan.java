@@ -1,16 +1,20 @@
 package dev.kvorum.tidy;
 
+import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.PrimitiveTypeTree;
+import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree.Kind;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.DocTrees;
 import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.TreeScanner;
 import dev.kvorum.tidy.JavaSource.DeclaredMethod;
 import dev.kvorum.tidy.JavaSource.DeclaredType;
 import dev.kvorum.tidy.JavaSource.Trait;
@@ -122,7 +126,36 @@ final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
         if (method.getParameters().stream().anyMatch(SourceScan::isBoolean)) {
             traits.add(Trait.TAKES_BOOLEAN);
         }
+        if (method.getBody() != null && isTable(method.getBody().getStatements())) {
+            traits.add(Trait.TABLE);
+        }
         return List.copyOf(traits);
+    }
+
+    private static boolean isTable(List<? extends StatementTree> rows) {
+        List<String> callees =
+                rows.stream().map(SourceScan::calleeOf).distinct().toList();
+        return (rows.size() == 1 || (callees.size() == 1 && !callees.contains(""))) && !hasBlock(rows);
+    }
+
+    /** The method that the statement calls, as it is written; empty if the statement is not a call. */
+    private static String calleeOf(StatementTree statement) {
+        return statement instanceof ExpressionStatementTree row
+                        && row.getExpression() instanceof MethodInvocationTree call
+                ? call.getMethodSelect().toString()
+                : "";
+    }
+
+    private static boolean hasBlock(List<? extends StatementTree> statements) {
+        List<BlockTree> blocks = new ArrayList<>();
+        new TreeScanner<@Nullable Void, @Nullable Void>() {
+            @Override
+            public @Nullable Void visitBlock(BlockTree block, @Nullable Void unused) {
+                blocks.add(block);
+                return null;
+            }
+        }.scan(statements, null);
+        return !blocks.isEmpty();
     }
 
     private static boolean isOverride(ModifiersTree modifiers) {

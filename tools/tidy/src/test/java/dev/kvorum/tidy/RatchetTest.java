@@ -37,7 +37,7 @@ class RatchetTest {
 
     @Test
     void eachMarkIsMeasured() {
-        String statements = "f();\n".repeat(49);
+        String statements = "f();\n".repeat(48) + "g();\n";
         assertThat(sizesOf("class Ring { void plan() {\n" + statements + "} }")).containsEntry(LONG_METHOD, 51);
         assertThat(sizesOf("class Ring {\n" + "int a;\n".repeat(399) + "}"))
                 .containsEntry("file-lines a/src/main/java/Ring.java", 401);
@@ -46,6 +46,23 @@ class RatchetTest {
                 .containsEntry("constructor-parameters a/src/main/java/Ring.java#Ring", 6);
         assertThat(sizesOf("class Ring { public void plan(boolean dryRun) {} }"))
                 .containsEntry("boolean-parameters a/src/main/java/Ring.java", 1);
+    }
+
+    @Test
+    void aMethodMayHaveFiftyLinesAndATableMore() {
+        assertThat(sizesOfMethod("f();\ng();\n".repeat(24))).doesNotContainKey(LONG_METHOD);
+        assertThat(sizesOfMethod("add(1, a -> b);\n".repeat(60))).doesNotContainKey(LONG_METHOD);
+        assertThat(sizesOfMethod("return List.of(\n" + "row(1),\n".repeat(60) + "row(2));"))
+                .doesNotContainKey(LONG_METHOD);
+        assertThat(sizesOfMethod("switch (a) {\n" + "case A -> f();\n".repeat(60) + "}"))
+                .doesNotContainKey(LONG_METHOD);
+    }
+
+    @Test
+    void logicInsideOneStatementIsNoTable() {
+        assertThat(sizesOfMethod("while (a) {\n" + "f();\n".repeat(60) + "}")).containsKey(LONG_METHOD);
+        assertThat(sizesOfMethod("run(() -> {\n" + "f();\n".repeat(60) + "});")).containsKey(LONG_METHOD);
+        assertThat(sizesOfMethod("a++;\n".repeat(60))).containsKey(LONG_METHOD);
     }
 
     @Test
@@ -61,17 +78,22 @@ class RatchetTest {
     }
 
     @Test
-    void aCrowdedPackageIsMeasured() {
+    void aCrowdedPackageGetsAdviceAndFailsNothing() {
         Tree crowded = new Tree(IntStream.range(0, 26)
                 .mapToObj(number -> TreeFile.of("a/src/main/java/Part" + number + ".java", ""))
                 .toList());
-        assertThat(Sizes.aboveTheMarks(crowded)).containsEntry("package-files a/src/main/java", 26);
+        assertThat(Sizes.crowdedPackages(crowded)).singleElement().asString().contains("a/src/main/java: has 26 files");
+        assertThat(Sizes.aboveTheMarks(crowded).keySet()).allMatch(mark -> mark.startsWith("dead-types"));
     }
 
     private static SortedMap<String, Integer> measured(int size) {
         SortedMap<String, Integer> measured = new TreeMap<>();
         measured.put(LONG_METHOD, size);
         return measured;
+    }
+
+    private static SortedMap<String, Integer> sizesOfMethod(String body) {
+        return sizesOf("class Ring { void plan() {\n" + body + "} }");
     }
 
     private static SortedMap<String, Integer> sizesOf(String text) {

@@ -95,7 +95,7 @@ class TidyTest {
     @Test
     void shellcheckHasNothingToSay() {
         assumeThat(ScriptRule.shellcheckIsInstalled())
-                .as("shellcheck is installed (apt-get install shellcheck)")
+                .as("shellcheck is installed (./kvorum tools shellcheck)")
                 .isTrue();
         keeps(ScriptRule::shellcheck);
     }
@@ -122,6 +122,7 @@ class TidyTest {
 
     @Test
     void whatIsAboveTheMarksOnlyShrinks() {
+        Sizes.crowdedPackages(TREE).forEach(crowded -> System.out.println("advice: " + crowded));
         String committed = TREE.file(Ratchet.PATH).map(TreeFile::text).orElse("");
         keeps(tree -> Ratchet.parse(committed).check(Sizes.aboveTheMarks(tree)));
     }
