@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class LimitsTest {
 
     /** Prints how long each takes with the limits of a node. */
     @Test
+    @Tag("slow")
     @EnabledIfSystemProperty(named = "kvorum.times", matches = "true")
     void eachEndsWithin100Ms() {
         LuaEngine.warmUp();

@@ -153,6 +153,7 @@ class SeedsSimTest {
     }
 
     @Test
+    @Tag("slow")
     @EnabledIfSystemProperty(named = FRESH_SECONDS, matches = "[1-9]\\d*")
     void freshSeedsOfEveryScenarioAreSound() {
         long first = System.currentTimeMillis() * 1_000;
