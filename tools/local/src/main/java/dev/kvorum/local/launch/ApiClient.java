@@ -27,14 +27,22 @@ final class ApiClient {
             .connectTimeout(TIMEOUT)
             .build();
     private final Home home;
+    private final Duration objectTimeout;
 
     ApiClient(Home home) {
+        this(home, TIMEOUT);
+    }
+
+    /** A client that waits this long for requests about objects. Readiness checks keep their short timeout. */
+    ApiClient(Home home, Duration objectTimeout) {
         this.home = home;
+        this.objectTimeout = objectTimeout;
     }
 
     boolean answers() throws InterruptedException {
         try {
-            return home.port() != 0 && send(request("/readyz").build()).statusCode() == 200;
+            return home.port() != 0
+                    && send(request("/readyz").timeout(TIMEOUT).build()).statusCode() == 200;
         } catch (IOException e) {
             // The API server has not started yet, or has already stopped.
             return false;
@@ -73,7 +81,7 @@ final class ApiClient {
     private HttpRequest.Builder request(String path) throws IOException {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + home.port() + path))
                 .header("User-Agent", "kvorum")
-                .timeout(TIMEOUT);
+                .timeout(objectTimeout);
     }
 
     private HttpResponse<String> send(HttpRequest request) throws IOException, InterruptedException {

@@ -70,7 +70,7 @@ record Builds(Program node, Program operator) {
         Process ofOperator = operator.archiveClasses();
         Process ofNode = node.archiveClasses();
         if (ofOperator.waitFor() + ofNode.waitFor() != 0) {
-            throw new FailedException("the JVM wrote no archive of the programs' classes; above is what it said");
+            throw new FailedException("the JVM could not write the class archives; see its output above");
         }
     }
 }

@@ -33,7 +33,12 @@ final class Down {
 
     int run(Volumes volumes) throws IOException, InterruptedException {
         int ended = endAll();
-        System.err.println(ended == 0 ? "Nothing was running." : "Stopped " + ended + " processes.");
+        System.err.println(
+                switch (ended) {
+                    case 0 -> "Nothing was running.";
+                    case 1 -> "Stopped 1 process.";
+                    default -> "Stopped " + ended + " processes.";
+                });
         if (volumes == Volumes.PURGE) {
             delete(home.state());
             System.err.println("Deleted " + home.state() + ".");
@@ -46,7 +51,7 @@ final class Down {
      * stand-in, which shuts the operator and the nodes down in order. Then it stops any that are left, for example
      * because the parent had been killed.
      */
-    int endAll() throws InterruptedException {
+    int endAll() throws IOException, InterruptedException {
         Children children = home.children();
         int before = children.running().size();
         end(children.running().stream()
@@ -55,8 +60,9 @@ final class Down {
         end(children.running());
         List<Child> left = children.running();
         if (!left.isEmpty()) {
-            throw new FailedException("these processes would not end: " + left);
+            throw new FailedException("these processes could not be stopped: " + left);
         }
+        Files.deleteIfExists(home.standalonePorts());
         return before;
     }
 

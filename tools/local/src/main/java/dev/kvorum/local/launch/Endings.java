@@ -30,7 +30,7 @@ final class Endings {
         return restarts - before < HOPELESS || Conditions.isTrue(pod, "Ready")
                 ? Optional.empty()
                 : Optional.of(
-                        "node " + Meta.name(pod) + " keeps ending" + cause(container.at("/lastState/terminated")));
+                        "node " + Meta.name(pod) + " keeps crashing" + cause(container.at("/lastState/terminated")));
     }
 
     /**

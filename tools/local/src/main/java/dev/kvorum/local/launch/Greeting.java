@@ -35,12 +35,12 @@ final class Greeting {
                 each(addresses, (needsTls ? "https://%s:" : "http://%s:") + HTTP),
                 each(addresses, "%s:" + RESP),
                 home.kubeconfig(),
-                isClosed ? WITH_LOGIN : withoutLogin(addresses.getFirst(), firstDatabase(cluster)));
+                isClosed ? WITH_LOGIN : withoutLogin(addresses.getFirst(), HTTP, RESP, firstDatabase(cluster)));
     }
 
-    private static String withoutLogin(String address, String bucket) {
+    static String withoutLogin(String address, int httpPort, int respPort, String bucket) {
         return "curl -X PUT -d world http://%s:%d/v1/buckets/%s/keys/hello%n  redis-cli -h %s -p %d GET hello"
-                .formatted(address, HTTP, bucket, address, RESP);
+                .formatted(address, httpPort, bucket, address, respPort);
     }
 
     private static String firstDatabase(JsonNode cluster) {

@@ -45,6 +45,14 @@ record Home(Path checkout) {
         return state().resolve("operator-port");
     }
 
+    /**
+     * Exists while the standalone node runs, and holds its pid and ports on one line. The script {@code ./kvorum} reads
+     * it to point the data commands at that node.
+     */
+    Path standalonePorts() {
+        return state().resolve("standalone.ports");
+    }
+
     Path standInLog() {
         return layout().logs().resolve("stand-in.log");
     }

@@ -33,22 +33,31 @@ public final class Launcher {
                 .execute(arguments);
     }
 
-    @Command(description = "Start the local cluster unless it runs, and apply the manifest.")
+    @Command(description = "Start the local cluster if it is not running, and wait until it is ready.")
     int up(
             @Option(
                             names = {"-f", "--file"},
-                            paramLabel = "MANIFEST")
+                            paramLabel = "MANIFEST",
+                            description = "Apply this KVCluster instead of the example.")
                     @Nullable
-                    String file)
+                    String file,
+            @Option(names = "--standalone", description = "Start a single node on 127.0.0.1 instead of a cluster.")
+                    boolean isStandalone)
             throws IOException, InterruptedException {
         if ("".equals(file)) {
             throw new MisuseException("--file needs a manifest");
         }
+        if (isStandalone && file != null) {
+            throw new MisuseException("--standalone cannot be combined with --file, which needs the operator");
+        }
+        if (isStandalone) {
+            return new Standalone(home, System.getenv()).run();
+        }
         return new Up(home, file == null ? null : Manifest.read(Path.of(file))).run();
     }
 
-    @Command(description = "Stop the local cluster.")
-    int down(@Option(names = "--purge", description = "Delete its data too.") boolean purges)
+    @Command(description = "Stop the local cluster or the standalone node.")
+    int down(@Option(names = "--purge", description = "Also delete the data.") boolean purges)
             throws IOException, InterruptedException {
         return new Down(home).run(purges ? Down.Volumes.PURGE : Down.Volumes.KEEP);
     }

@@ -18,7 +18,7 @@ final class Logs {
     static int print(Home home, String name) throws IOException {
         Path directory = home.layout().logs();
         if (!Files.isDirectory(directory)) {
-            throw new FailedException("no logs yet: ./kvorum up");
+            throw new FailedException("there are no logs yet; run ./kvorum up");
         }
         if (name.isEmpty()) {
             for (String each : names(directory)) {
@@ -33,7 +33,7 @@ final class Logs {
         Path file = directory.resolve(name + SUFFIX);
         if (!names(directory).contains(name)) {
             throw new FailedException(
-                    "no process is named " + name + "; there are logs of " + String.join(", ", names(directory)));
+                    "there is no log named " + name + "; the logs are: " + String.join(", ", names(directory)));
         }
         lines(file).forEach(System.out::println);
         return 0;
@@ -49,7 +49,7 @@ final class Logs {
         }
     }
 
-    private static List<String> lines(Path file) throws IOException {
+    static List<String> lines(Path file) throws IOException {
         return new String(Files.readAllBytes(file), java.nio.charset.StandardCharsets.UTF_8)
                 .lines()
                 .toList();

@@ -26,12 +26,12 @@ record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
             objects = Json.parseDocuments(Files.readString(file));
         } catch (RuntimeException invalid) {
             // Jackson's iterator wraps syntax errors in nothing more specific.
-            throw new FailedException(file + " is no manifest: " + invalid.getMessage());
+            throw new FailedException(file + " is not a valid manifest: " + invalid.getMessage());
         }
         JsonNode cluster = objects.stream()
                 .filter(object -> Json.text(object, "kind").equals("KVCluster"))
                 .findFirst()
-                .orElseThrow(() -> new FailedException(file + " has no KVCluster"));
+                .orElseThrow(() -> new FailedException(file + " contains no KVCluster"));
         return new Manifest(file, objects, cluster);
     }
 
@@ -45,9 +45,9 @@ record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
                     group + "/namespaces/" + namespace + '/' + kind.toLowerCase(Locale.ROOT) + "s/" + Meta.name(object);
             String wrong = kind.matches("KV(Cluster|User|Backup|Restore)|PersistentVolumeClaim|Secret")
                     ? api.apply(path, object)
-                    : "a " + kind + " needs kubectl";
+                    : "applying a " + kind + " needs kubectl; run ./kvorum tools kubectl";
             if (!wrong.isEmpty()) {
-                throw new FailedException(file + " is refused: " + wrong);
+                throw new FailedException(file + " was rejected: " + wrong);
             }
         }
     }

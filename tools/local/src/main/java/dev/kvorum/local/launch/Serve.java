@@ -22,7 +22,7 @@ final class Serve {
         try (FileChannel lock =
                 FileChannel.open(home.state().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (lock.tryLock() == null) {
-                throw new FailedException("another stand-in already serves " + home.state());
+                throw new FailedException("another local cluster is already running in " + home.state());
             }
             ApiServer server = server(home);
             home.remember(server.port());
@@ -46,7 +46,7 @@ final class Serve {
         try {
             return new ApiServer(before);
         } catch (BindException e) {
-            System.err.println("port " + before + " has been taken meanwhile; the kubeconfig gets another");
+            System.err.println("port " + before + " is now in use; writing a kubeconfig with another port");
             return new ApiServer(0);
         }
     }

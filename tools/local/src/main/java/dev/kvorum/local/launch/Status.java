@@ -37,10 +37,10 @@ final class Status {
             case TABLE -> printTable(lines);
             case JSON -> System.out.println(Json.pretty(json(lines, ready)));
         }
-        if (ready && output == Terminal.Format.TABLE) {
+        if (ready && output == Terminal.Format.TABLE && !lines.getFirst().name().equals(Standalone.NAME)) {
             // Not on the standard output, where scripts expect only the table.
             System.err.println("Clients: "
-                    + NodeReports.of(home, _ -> true).flatMap(Overview::clients).orElse("not all nodes tell"));
+                    + NodeReports.of(home, _ -> true).flatMap(Overview::clients).orElse("not reported by all nodes"));
         }
         return ready ? 0 : 1;
     }

@@ -7,17 +7,11 @@ import dev.kvorum.local.json.Json;
 import dev.kvorum.local.kubelet.Children.Child;
 import dev.kvorum.local.objects.Conditions;
 import dev.kvorum.local.objects.Meta;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,24 +20,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class Up {
 
-    private static final Duration LONGEST = Duration.ofMinutes(2);
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
     private static final String CLUSTERS = "/apis/kvorum.dev/v1alpha1/kvclusters";
 
     private final Home home;
     private final @Nullable Manifest given;
     private final ApiClient api;
     private final Progress progress = new Progress();
+    private final Patience patience = new Patience(System::nanoTime);
     private final Endings endings = new Endings();
 
     Up(Home home, @Nullable Manifest given) {
         this.given = given;
         this.home = home;
-        this.api = new ApiClient(home);
+        this.api = new ApiClient(home, Patience.MAX_STALL);
     }
 
     int run() throws IOException, InterruptedException {
-        requireLinux();
         Builds.find(home);
         Process started = null;
         if (!api.answers() || home.children().running(Status.STAND_IN).isEmpty()) {
@@ -60,24 +52,8 @@ final class Up {
         return 0;
     }
 
-    private static void requireLinux() {
-        if (!System.getProperty("os.name").startsWith("Linux")) {
-            throw new FailedException("the local cluster needs Linux: only there is all of 127.0.0.0/8 on the loopback"
-                    + " interface; elsewhere use a real cluster and the chart");
-        }
-    }
-
-    /**
-     * Starts the stand-in in the background. If {@code setsid} is installed, the process gets a session of its own, so
-     * that Ctrl-C or closing the terminal does not end it.
-     */
     private Process spawn() throws IOException {
-        Files.createDirectories(home.standInLog().getParent());
-        List<String> command = new ArrayList<>();
-        if (isOnPath("setsid")) {
-            command.add("setsid");
-        }
-        command.addAll(home.children().java(Status.STAND_IN, "127.0.0.1"));
+        List<String> command = home.children().java(Status.STAND_IN, "127.0.0.1");
         command.addAll(List.of(
                 "-Xmx192m",
                 "-XX:+UseSerialGC",
@@ -88,12 +64,8 @@ final class Up {
                 System.getProperty("java.class.path"),
                 "dev.kvorum.local.Main",
                 "serve"));
-        return new ProcessBuilder(command)
+        return Commands.inBackground(command, home.standInLog())
                 .directory(home.checkout().toFile())
-                .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true)
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(home.standInLog().toFile()))
                 .start();
     }
 
@@ -110,11 +82,9 @@ final class Up {
             return;
         }
         Manifest manifest = given == null ? Manifest.read(home.example()) : given;
-        if (isOnPath("kubectl")) {
+        if (Commands.isOnPath("kubectl")) {
             kubectlApply(manifest.file());
         } else {
-            progress.done("kubectl is missing, so you cannot look inside: install 1.28 or newer"
-                    + " (https://kubernetes.io/docs/tasks/tools)");
             manifest.apply(api);
         }
         progress.done("applied " + (given == null ? home.checkout().relativize(manifest.file()) : manifest.file()));
@@ -143,6 +113,7 @@ final class Up {
                             Meta.name(candidate).equals(given == null ? "demo" : Meta.name(given.cluster())))
                     .findFirst()
                     .orElseGet(clusters::getFirst);
+            patience.noteCluster(cluster, pods);
             boolean operatorReady = tellProgress(pods);
             if (operatorReady && isReady(cluster, pods) && hasBuckets(cluster)) {
                 return cluster;
@@ -207,11 +178,7 @@ final class Up {
                 && !started.isAlive()
                 && home.children().running(Status.STAND_IN).isEmpty();
         if (isGone) {
-            throw new FailedException("the stand-in ended at once; " + home.standInLog() + " says why");
-        }
-        if (progress.elapsed().compareTo(LONGEST) > 0) {
-            throw new FailedException("not Ready after " + LONGEST.toSeconds() + " s; look at the logs in "
-                    + home.layout().logs() + " (./kvorum logs)");
+            throw new FailedException("the local API server exited; see " + home.standInLog());
         }
     }
 
@@ -219,22 +186,13 @@ final class Up {
         for (JsonNode pod : pods) {
             Optional<String> why = isOf(cluster, pod) ? endings.hopeless(pod) : Optional.empty();
             if (why.isPresent()) {
-                throw new FailedException(
-                        why.get() + "; its log is " + home.layout().log(pod));
+                throw new FailedException(why.get() + "; see " + home.layout().log(pod));
             }
         }
     }
 
     private void pause(String what) throws InterruptedException {
         progress.waiting(what);
-        requireAlive(null);
-        TimeUnit.NANOSECONDS.sleep(BETWEEN_LOOKS.toNanos());
-    }
-
-    private static boolean isOnPath(String program) {
-        String path = System.getenv("PATH");
-        return path != null
-                && Stream.of(path.split(File.pathSeparator, -1))
-                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
+        patience.pause(home);
     }
 }

@@ -8,7 +8,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ArgumentsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"fly", "down --all", "up --file", "status --output xml", "logs a b"})
+    @ValueSource(
+            strings = {"fly", "down --all", "up --file", "up --standalone --file a", "status --output xml", "logs a b"})
     void aMistakeExitsWithTwo(String line) {
         assertThat(Launcher.run(line.split(" ", -1))).isEqualTo(2);
     }

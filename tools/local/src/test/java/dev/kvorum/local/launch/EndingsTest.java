@@ -27,7 +27,7 @@ class EndingsTest {
         assertThat(endings.hopeless(Json.parseObject("metadata: {name: demo-zone-a-0, uid: u}")))
                 .isEmpty();
         assertThat(endings.hopeless(pod(5, "waiting: {reason: CrashLoopBackOff}")))
-                .contains("node demo-zone-a-0 keeps ending with exit code 1: unknown setting requestTimeout");
+                .contains("node demo-zone-a-0 keeps crashing with exit code 1: unknown setting requestTimeout");
     }
 
     private static JsonNode pod(int restarts, String state) {
