@@ -6,7 +6,7 @@
 module_of_test() {
   class=${1%%#*}
   found=$(find "$home" -path '*/src/test/java/*' -name "${class##*.}.java" -print | head -n 1)
-  [ -n "$found" ] || misuse "no test class is named $class"
+  [ -n "$found" ] || misuse "unknown test class '$class'"
   found=${found#"$home/"}
   printf '%s' "${found%%/src/test/*}"
 }
@@ -54,10 +54,16 @@ run_tests() {
   exit "$code"
 }
 
+# programs_of_tests -Pquick | -Pslow | MODULE,…: the programs without which some of these tests are skipped
+programs_of_tests() {
+  case ,$1, in ,-Pquick, | *,charts,*) echo helm promtool ;; esac
+  case ,$1, in ,-P* | *,charts,* | *,tools/local,*) echo kubectl ;; esac
+  case ,$1, in ,-Pquick, | *,tools/tidy,*) echo shellcheck ;; esac
+  case ,$1, in ,-Pslow, | *,kv-node/backup,*) echo rclone ;; esac
+}
+
 # Ends before the phase "package", because a local cluster may be running from the jars.
 test_all() {
-  find_jdk
-  find_maven
   options='' modules='' classes='' set='-Pquick test spotless:check'
   for argument in "$@"; do
     case $argument in
@@ -70,6 +76,7 @@ test_all() {
         ;;
     esac
   done
+  need 'jdk maven' "$(programs_of_tests "${modules:-${set%% *}}")"
   # shellcheck disable=SC2086  # options and the set are words
   if [ -n "$classes" ]; then
     run_tests test $options -pl "$modules" -am "-Dtest=$classes" -Dsurefire.failIfNoSpecifiedTests=false test
@@ -94,13 +101,15 @@ test_e2e() {
     shift
   done
   export KVORUM_E2E_GROUND="${KVORUM_E2E_GROUND:-stand-in}"
-  find_jdk
   case $KVORUM_E2E_GROUND in
-    stand-in) build "$cluster" ;;
-    real | k3s) ;;
-    *) misuse "no ground is named '$KVORUM_E2E_GROUND'; use stand-in, real or k3s" ;;
+    stand-in)
+      require_local_cluster
+      need 'jdk maven kubectl' rclone
+      build "$cluster"
+      ;;
+    real | k3s) need 'jdk maven kubectl' 'helm rclone' ;;
+    *) misuse "unknown --ground '$KVORUM_E2E_GROUND'; use stand-in, real or k3s" ;;
   esac
-  find_maven
   # shellcheck disable=SC2086  # options are words
   run_tests e2e $options "$unlinted" -pl e2e -am "-Dtest=${classes:-*E2E}" -Dsurefire.failIfNoSpecifiedTests=false test
 }

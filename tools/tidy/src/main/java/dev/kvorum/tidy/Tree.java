@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 record Tree(List<TreeFile> files) {
 
     private static final Set<String> IGNORED_DIRECTORIES =
-            Set.of(".git", "target", ".kvorum", ".idea", ".vscode", ".settings");
+            Set.of(".git", "target", ".kvorum", ".tools", ".idea", ".vscode", ".settings");
     private static final Set<String> IGNORED_FILES = Set.of(".git", ".classpath", ".project");
 
     Tree {

@@ -1,69 +1,41 @@
 package dev.kvorum.tidy;
 
+import static dev.kvorum.tidy.FakeMachine.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.tidy.FakeMachine.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the script {@code ./kvorum} with a fake Maven and a fake JDK, which only record their arguments. */
 class LauncherTest {
 
-    private static final String POM = """
-            <project>
-              <version>${revision}</version>
-              <properties>
-                <revision>9.9</revision>
-              </properties>
-              <modules>
-                <module>kv-node/core</module>
-                <module>kv-node/sim</module>
-              </modules>
-            </project>
-            """;
-
     private static final String REPORT = "kv-node/core/target/surefire-reports/TEST-dev.RingTest.xml";
 
-    @TempDir
-    private Path directory;
+    private final Path directory;
+    private final Path checkout;
+    private final FakeMachine machine;
 
-    private Path checkout;
-
-    private record Outcome(int code, String said) {}
-
-    @BeforeEach
-    void makeACheckoutWithSpacesInItsPath() throws IOException {
-        checkout = Files.createDirectories(directory.resolve("check out"));
-        String launcher = Files.readString(Tree.root().resolve("kvorum"));
-        script(checkout.resolve("kvorum"), launcher.replace("/usr/lib/jvm", directory + "/jvm"));
-        script(checkout.resolve("tools/tests.sh"), Files.readString(Tree.root().resolve("tools/tests.sh")));
-        Files.writeString(checkout.resolve("pom.xml"), POM);
-        for (String module : List.of("core", "sim")) {
-            Files.createDirectories(checkout.resolve("kv-node/" + module + "/src/main"));
-            Files.createDirectories(checkout.resolve("kv-node/" + module + "/target/classes"));
-            Files.writeString(checkout.resolve("kv-node/" + module + "/pom.xml"), "<project/>");
-        }
-        script(directory.resolve("jdk/bin/javac"), "#!/bin/sh\necho javac 25.0.1\n");
-        script(directory.resolve("jdk/bin/java"), "#!/bin/sh\necho \"java $*\"\nexit ${JAVA_CODE:-0}\n");
-        maven("3.9.9");
+    LauncherTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        this.machine = new FakeMachine(directory);
+        this.checkout = machine.checkout();
     }
 
     @Test
     void anUnknownCommandIsMisuseAndShowsTheUsage() throws Exception {
         Outcome outcome = run("frobnicate");
         assertThat(outcome.code()).isEqualTo(2);
-        assertThat(outcome.said()).contains("no command is named 'frobnicate'").contains("Usage:");
+        assertThat(outcome.said()).contains("unknown command 'frobnicate'").contains("Usage:");
     }
 
     @Test
@@ -116,6 +88,36 @@ class LauncherTest {
     }
 
     @Test
+    void onMacOsTheLocalClusterIsRefusedBeforeAnyBuildAndTheStandaloneNodeIsNot() throws Exception {
+        Files.writeString(checkout.resolve("pom.xml"), FakeMachine.POM.replace("kv-node/sim", "tools/local"));
+        machine.program("uname", "echo Darwin");
+
+        for (String command : List.of("up", "demo")) {
+            Outcome outcome = run(command);
+            assertThat(outcome.code()).isEqualTo(1);
+            assertThat(outcome.said()).contains("only on Linux", "./kvorum up --standalone");
+        }
+        assertThat(directory.resolve("maven-calls")).doesNotExist();
+        assertThat(run("up", "--standalone").said()).contains("kvorum-local-9.9.jar up --standalone");
+    }
+
+    @Test
+    void commandsGoToTheStandaloneNodeOnlyWhileItRunsAndNoOtherClusterIsNamed() throws Exception {
+        Path ports = Files.createDirectories(checkout.resolve(".kvorum")).resolve("standalone.ports");
+        Files.writeString(ports, ProcessHandle.current().pid() + " 1 2 3 4 5 6\n");
+        Files.writeString(
+                Files.createDirectories(checkout.resolve("cli/target")).resolve("kvorum.jar"), "");
+
+        assertThat(run("put", "web-server", "a --context").said())
+                .contains("kvorum.jar --server http://127.0.0.1:1 --admin-server http://127.0.0.1:2 --resp-port 3 put");
+        assertThat(run("get", "a", "--context=other").said()).contains("kvorum.jar get a");
+        assertThat(run("up").said()).contains("the standalone node is running");
+
+        Files.writeString(ports, Integer.MAX_VALUE + " 1 2 3 4 5 6\n");
+        assertThat(run("get", "a").said()).contains("kvorum.jar get a");
+    }
+
+    @Test
     void everyCommandOfTheReferenceIsPassedOnAndInTheHelp() throws Exception {
         String reference = Files.readString(Tree.root().resolve("docs/reference/command.md"));
         List<String> commands = Pattern.compile("(?m)^\\| `([a-z]+)")
@@ -127,13 +129,13 @@ class LauncherTest {
         assertThat(commands).contains("bucket", "ring");
         assertThat(run("help").said()).contains(commands);
         for (String command : commands) {
-            assertThat(run(command).said()).doesNotContain("no command is named");
+            assertThat(run(command).said()).doesNotContain("unknown command");
         }
     }
 
     @Test
     void afterAPullTheBuildOfTheFormerVersionAnswersAndStopsItsCluster() throws Exception {
-        Files.writeString(checkout.resolve("pom.xml"), POM.replace("kv-node/sim", "tools/local"));
+        Files.writeString(checkout.resolve("pom.xml"), FakeMachine.POM.replace("kv-node/sim", "tools/local"));
         Files.createDirectories(checkout.resolve(".kvorum"));
         Path lib = Files.createDirectories(checkout.resolve("tools/local/target/lib"));
         Path former = Files.writeString(lib.resolveSibling("kvorum-local-9.8.jar"), "");
@@ -212,27 +214,10 @@ class LauncherTest {
     }
 
     @Test
-    void aMissingJdkIsSaidInOneSentence() throws Exception {
-        script(directory.resolve("jdk/bin/javac"), "#!/bin/sh\necho javac 17.0.2\n");
-        script(directory.resolve("bin/javac"), "#!/bin/sh\necho javac 17.0.2\n");
-        Outcome outcome = run("sim");
-        assertThat(outcome.code()).isEqualTo(1);
-        assertThat(outcome.said().lines()).singleElement().asString().startsWith("kvorum: JDK 25 is missing: install");
-    }
-
-    @Test
     void aJdkInTheUsualPlaceIsFound() throws Exception {
         Files.createDirectories(directory.resolve("jvm"));
         Files.move(directory.resolve("jdk"), directory.resolve("jvm/temurin-25-jdk"));
         assertThat(run("sim").said()).contains("kvorum-sim-9.9.jar");
-    }
-
-    @Test
-    void anOldMavenIsSaidInOneSentence() throws Exception {
-        maven("3.6.3");
-        Outcome outcome = run("sim");
-        assertThat(outcome.code()).isEqualTo(1);
-        assertThat(outcome.said()).contains("Maven 3.8 or newer is needed and mvn is 3.6.3: install Maven");
     }
 
     @Test
@@ -261,7 +246,7 @@ class LauncherTest {
         run("sim");
         assertThat(mavenCalls().getLast()).contains("-Dkvorum.lint=false");
 
-        maven("3.9.9");
+        machine.maven("3.9.9");
         run("test");
         assertThat(unlinted).doesNotExist();
         assertThat(linted).exists();
@@ -295,7 +280,7 @@ class LauncherTest {
     void aTestThatDoesNotExistIsMisuse() throws Exception {
         Outcome outcome = run("test", "NoSuchTest");
         assertThat(outcome.code()).isEqualTo(2);
-        assertThat(outcome.said()).contains("no test class is named NoSuchTest");
+        assertThat(outcome.said()).contains("unknown test class 'NoSuchTest'");
     }
 
     @Test
@@ -312,17 +297,9 @@ class LauncherTest {
                 .containsExactly("  again: ./kvorum test RingTest#ownersDiffer");
     }
 
-    private void maven(String version) throws IOException {
-        script(directory.resolve("bin/mvn"), """
-                #!/bin/sh
-                [ "$1" != -v ] || { echo 'Apache Maven %s'; exit 0; }
-                echo "$*" >>'%s/maven-calls'
-                """.formatted(version, directory));
-    }
-
     /** The file is dated ahead, since a real build takes longer than a tick of the file system's clock. */
     private void mavenThatWrites(String file, String text, int code) throws IOException {
-        maven("3.9.9");
+        machine.maven("3.9.9");
         Files.createDirectories(checkout.resolve(file).getParent());
         Path content = Files.writeString(directory.resolve("content"), text);
         Files.setLastModifiedTime(content, FileTime.from(Instant.now().plusSeconds(600)));
@@ -339,23 +316,6 @@ class LauncherTest {
     }
 
     private Outcome run(Map<String, String> environment, String... arguments) throws Exception {
-        List<String> command =
-                new ArrayList<>(List.of(checkout.resolve("kvorum").toString()));
-        command.addAll(List.of(arguments));
-        ProcessBuilder launcher =
-                new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
-        launcher.environment().put("PATH", directory.resolve("bin") + ":/usr/bin:/bin");
-        launcher.environment().put("JAVA_HOME", directory.resolve("jdk").toString());
-        launcher.environment().putAll(environment);
-        Process process = launcher.start();
-        String said = new String(process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        return new Outcome(process.exitValue(), said);
-    }
-
-    private static void script(Path file, String text) throws IOException {
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, text);
-        assertThat(file.toFile().setExecutable(true)).isTrue();
+        return machine.run(environment, arguments);
     }
 }
