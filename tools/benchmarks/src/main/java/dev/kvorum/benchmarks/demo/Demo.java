@@ -38,7 +38,7 @@ public final class Demo implements Callable<Integer> {
         try {
             play(tour, first);
         } catch (TimeoutException late) {
-            say("Out of time while waiting for " + late.getMessage() + ". Is this computer busy?");
+            say("Timed out waiting for " + late.getMessage() + ". Is this computer busy?");
             isComplete = false;
         }
         Visitors.Tally tally = visitors.leave(first.getFirst().door());
@@ -47,7 +47,7 @@ public final class Demo implements Callable<Integer> {
     }
 
     private List<Tour.Node> begin(Tour tour) throws IOException, RespLink.ErrorReply {
-        say("Starting three nodes in three zones, as a cluster of the demo's own.");
+        say("Starting a separate cluster for the demo, with three nodes in three zones.");
         tour.create();
         List<Tour.Node> first = tour.readyNodes();
         // Keys that a killed demo has left behind would hide lost writes.
@@ -62,21 +62,21 @@ public final class Demo implements Callable<Integer> {
     }
 
     private void play(Tour tour, List<Tour.Node> first) throws TimeoutException {
-        say("Clients send " + CALM_PER_SECOND + " requests a second, half of them writes.");
+        say("Clients send " + CALM_PER_SECOND + " requests per second, half of them writes.");
         visitors.send(first, CALM_PER_SECOND);
         Pause.of(TIME_TO_LOOK);
-        say("The load rises to " + RUSH_PER_SECOND + ".");
+        say("The load rises to " + RUSH_PER_SECOND + " requests per second.");
         visitors.send(first, RUSH_PER_SECOND);
         await("six nodes", () -> restsAt(tour, 6));
-        say("Six nodes share the shards.");
+        say("The cluster has scaled out to six nodes.");
         List<Tour.Node> all = tour.readyNodes();
         visitors.send(all, RUSH_PER_SECOND);
         Pause.of(TIME_TO_LOOK);
         kill(tour, all.getLast());
-        say("The load falls to " + CALM_PER_SECOND + ".");
+        say("The load falls to " + CALM_PER_SECOND + " requests per second.");
         visitors.send(first, CALM_PER_SECOND);
         await("three nodes", () -> restsAt(tour, 3));
-        say("Three nodes hold all shards again.");
+        say("The cluster has scaled in to three nodes.");
     }
 
     private void kill(Tour tour, Tour.Node victim) throws TimeoutException {
@@ -84,7 +84,7 @@ public final class Demo implements Callable<Integer> {
         ProcessHandle.of(victim.pid()).orElseThrow().destroyForcibly();
         Pause.of(TIME_TO_LOOK);
         await(victim.name(), () -> restsAt(tour, 6) && isBack(tour, victim));
-        say(victim.name() + " is back.");
+        say(victim.name() + " has restarted and is ready.");
     }
 
     private static boolean isBack(Tour tour, Tour.Node victim) {
@@ -118,9 +118,9 @@ public final class Demo implements Callable<Integer> {
         visitors.stop();
         try {
             tour.end();
-            say("The demo's cluster is deleted.");
+            say("Deleted the demo cluster.");
         } catch (IllegalStateException failed) {
-            say("The demo's cluster may be left: " + failed.getMessage());
+            say("Could not delete the demo cluster: " + failed.getMessage());
         }
     }
 
