@@ -18,7 +18,7 @@ final class DebianFiles {
 
     static final String CA_BUNDLE = "/etc/ssl/certs/ca-certificates.crt";
 
-    private static final List<String> PACKAGES =
+    static final List<String> PACKAGES =
             List.of("ca-certificates", "libc6", "libgcc-s1", "libjemalloc2", "libstdc++6", "zlib1g");
 
     private final Machine machine;
