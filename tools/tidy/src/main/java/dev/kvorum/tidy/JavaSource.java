@@ -22,7 +22,12 @@ import javax.tools.ToolProvider;
  * @param packageName the declared package; empty if there is no declaration
  */
 record JavaSource(
-        TreeFile file, String packageName, List<DeclaredType> types, List<DeclaredMethod> methods, List<Use> uses) {
+        TreeFile file,
+        String packageName,
+        List<DeclaredType> types,
+        List<DeclaredMethod> methods,
+        List<Use> uses,
+        List<Literal> literals) {
 
     /**
      * A declared class, interface, record, enum or annotation.
@@ -71,6 +76,9 @@ record JavaSource(
      * @param what {@code sleep}, {@code double} or {@code float}
      */
     record Use(String what, int line) {}
+
+    /** The value of a string literal or text block, and the line at which it begins. */
+    record Literal(String text, int line) {}
 
     /** Files that were parsed already. Every rule looks at every file, and parsing is slow. */
     private static final Map<TreeFile, JavaSource> PARSED = new ConcurrentHashMap<>();

@@ -4,6 +4,7 @@ import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ExpressionStatementTree;
+import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
@@ -17,6 +18,7 @@ import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.TreeScanner;
 import dev.kvorum.tidy.JavaSource.DeclaredMethod;
 import dev.kvorum.tidy.JavaSource.DeclaredType;
+import dev.kvorum.tidy.JavaSource.Literal;
 import dev.kvorum.tidy.JavaSource.Trait;
 import dev.kvorum.tidy.JavaSource.Use;
 import java.util.ArrayDeque;
@@ -28,8 +30,8 @@ import javax.lang.model.type.TypeKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the syntax tree of a Java file, and collects for the lint rules its types, its methods, and its uses of {@code
- * sleep} and floating point.
+ * Walks the syntax tree of a Java file, and collects for the lint rules its types, its methods, its strings, and its
+ * uses of {@code sleep} and floating point.
  */
 final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
@@ -40,6 +42,7 @@ final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
     private final List<DeclaredType> types = new ArrayList<>();
     private final List<DeclaredMethod> methods = new ArrayList<>();
     private final List<Use> uses = new ArrayList<>();
+    private final List<Literal> literals = new ArrayList<>();
 
     SourceScan(TreeFile file, CompilationUnitTree unit, DocTrees trees) {
         this.file = file;
@@ -51,7 +54,8 @@ final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
         scan(unit, null);
         String packageName =
                 unit.getPackageName() == null ? "" : unit.getPackageName().toString();
-        return new JavaSource(file, packageName, List.copyOf(types), List.copyOf(methods), List.copyOf(uses));
+        return new JavaSource(
+                file, packageName, List.copyOf(types), List.copyOf(methods), List.copyOf(uses), List.copyOf(literals));
     }
 
     @Override
@@ -93,6 +97,14 @@ final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
             uses.add(new Use(type.toString(), lineOf(type)));
         }
         return super.visitPrimitiveType(type, null);
+    }
+
+    @Override
+    public @Nullable Void visitLiteral(LiteralTree literal, @Nullable Void unused) {
+        if (literal.getValue() instanceof String text) {
+            literals.add(new Literal(text, lineOf(literal)));
+        }
+        return null;
     }
 
     private List<Trait> traitsOf(ClassTree type) {

@@ -159,6 +159,40 @@ class RulesTest {
     }
 
     @Test
+    void privateWordsInUsersPagesAreFound() {
+        assertThat(words("docs/start.md", "```\ncode\n```\nThe admin Door's port is gone for\ngood."))
+                .extracting(Finding::toString)
+                .containsExactly(
+                        "docs/start.md:4: users do not know \"Door\"; write port, API or listener",
+                        "docs/start.md:4: users do not know \"for\ngood\"; write permanently");
+        for (String text : List.of(
+                "starts anew", "is mended", "was founded.", "Processor time", "stands still", "a closed cluster")) {
+            assertThat(words("README.md", text)).as(text).hasSize(1);
+        }
+    }
+
+    @Test
+    void codeNamesOrdinaryPhrasesAndContributorsPagesKeepTheirWords() {
+        assertThat(words("README.md", """
+                `door` [port](a.md#door) --door door=resp "founding" founding.json, not found, recommended,
+                for good throughput, lost on the way back
+                ```
+                door
+                ```""")).isEmpty();
+        assertThat(words("docs/internals/server.md", "a door")).isEmpty();
+        assertThat(words("docs/decisions/0001-a.md", "a door")).isEmpty();
+    }
+
+    @Test
+    void privateWordsInMessagesAreFoundButNotInKeysCommentsOrTests() {
+        String message = "class Ring { String a = \"the door is shut\"; }";
+        assertThat(WordRule.check(main(message))).hasSize(1);
+        assertThat(WordRule.check(test(message))).isEmpty();
+        assertThat(WordRule.check(main("/** A door. */ class Ring { String door = \"door\"; }")))
+                .isEmpty();
+    }
+
+    @Test
     void linksToNowhereAreFound() {
         assertThat(links("[a](missing.md)")).hasSize(1);
         assertThat(links("[a](#no-such-heading)")).hasSize(1);
@@ -274,6 +308,10 @@ class RulesTest {
 
     private static Tree test(String text) {
         return Tree.of(TreeFile.of(TEST + "RingTest.java", text));
+    }
+
+    private static List<Finding> words(String path, String text) {
+        return WordRule.check(Tree.of(TreeFile.of(path, text)));
     }
 
     private static List<Finding> links(String text) {

@@ -78,6 +78,11 @@ class TidyTest {
     }
 
     @Test
+    void usersReadStandardTerms() {
+        keeps(WordRule::check);
+    }
+
+    @Test
     void linksLeadSomewhere() {
         keeps(LinkRule::check);
     }
