@@ -1,18 +1,24 @@
 package dev.kvorum.tidy;
 
+import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.ExpressionStatementTree;
+import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.PrimitiveTypeTree;
+import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree.Kind;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.DocTrees;
 import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.TreeScanner;
 import dev.kvorum.tidy.JavaSource.DeclaredMethod;
 import dev.kvorum.tidy.JavaSource.DeclaredType;
+import dev.kvorum.tidy.JavaSource.Literal;
 import dev.kvorum.tidy.JavaSource.Trait;
 import dev.kvorum.tidy.JavaSource.Use;
 import java.util.ArrayDeque;
@@ -24,8 +30,8 @@ import javax.lang.model.type.TypeKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the syntax tree of a Java file, and collects for the lint rules its types, its methods, and its uses of {@code
- * sleep} and floating point.
+ * Walks the syntax tree of a Java file, and collects for the lint rules its types, its methods, its strings, and its
+ * uses of {@code sleep} and floating point.
  */
 final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
@@ -36,6 +42,7 @@ final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
     private final List<DeclaredType> types = new ArrayList<>();
     private final List<DeclaredMethod> methods = new ArrayList<>();
     private final List<Use> uses = new ArrayList<>();
+    private final List<Literal> literals = new ArrayList<>();
 
     SourceScan(TreeFile file, CompilationUnitTree unit, DocTrees trees) {
         this.file = file;
@@ -47,7 +54,8 @@ final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
         scan(unit, null);
         String packageName =
                 unit.getPackageName() == null ? "" : unit.getPackageName().toString();
-        return new JavaSource(file, packageName, List.copyOf(types), List.copyOf(methods), List.copyOf(uses));
+        return new JavaSource(
+                file, packageName, List.copyOf(types), List.copyOf(methods), List.copyOf(uses), List.copyOf(literals));
     }
 
     @Override
@@ -91,6 +99,14 @@ final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
         return super.visitPrimitiveType(type, null);
     }
 
+    @Override
+    public @Nullable Void visitLiteral(LiteralTree literal, @Nullable Void unused) {
+        if (literal.getValue() instanceof String text) {
+            literals.add(new Literal(text, lineOf(literal)));
+        }
+        return null;
+    }
+
     private List<Trait> traitsOf(ClassTree type) {
         List<Trait> traits = new ArrayList<>();
         if (type.getModifiers().getFlags().contains(Modifier.PUBLIC)) {
@@ -122,7 +138,36 @@ final class SourceScan extends TreePathScanner<@Nullable Void, @Nullable Void> {
         if (method.getParameters().stream().anyMatch(SourceScan::isBoolean)) {
             traits.add(Trait.TAKES_BOOLEAN);
         }
+        if (method.getBody() != null && isTable(method.getBody().getStatements())) {
+            traits.add(Trait.TABLE);
+        }
         return List.copyOf(traits);
+    }
+
+    private static boolean isTable(List<? extends StatementTree> rows) {
+        List<String> callees =
+                rows.stream().map(SourceScan::calleeOf).distinct().toList();
+        return (rows.size() == 1 || (callees.size() == 1 && !callees.contains(""))) && !hasBlock(rows);
+    }
+
+    /** The method that the statement calls, as it is written; empty if the statement is not a call. */
+    private static String calleeOf(StatementTree statement) {
+        return statement instanceof ExpressionStatementTree row
+                        && row.getExpression() instanceof MethodInvocationTree call
+                ? call.getMethodSelect().toString()
+                : "";
+    }
+
+    private static boolean hasBlock(List<? extends StatementTree> statements) {
+        List<BlockTree> blocks = new ArrayList<>();
+        new TreeScanner<@Nullable Void, @Nullable Void>() {
+            @Override
+            public @Nullable Void visitBlock(BlockTree block, @Nullable Void unused) {
+                blocks.add(block);
+                return null;
+            }
+        }.scan(statements, null);
+        return !blocks.isEmpty();
     }
 
     private static boolean isOverride(ModifiersTree modifiers) {
