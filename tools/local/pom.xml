@@ -22,7 +22,8 @@
   </dependencyManagement>
 
   <dependencies>
-    <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-cli</artifactId><version>${project.version}</version></dependency>
+    <!-- fabric8 brings its own version of SnakeYAML Engine. -->
+    <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-cli</artifactId><version>${project.version}</version><exclusions><exclusion><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <!-- Only the definition's YAML is used. -->
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-crds</artifactId><version>${project.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

@@ -72,7 +72,7 @@ public record Keys(
         return naming(name + ".crt and " + name + ".key", () -> Credential.read(certificates, key));
     }
 
-    private static <T> T naming(String file, Supplier<T> read) {
+    static <T> T naming(String file, Supplier<T> read) {
         try {
             return read.get();
         } catch (InvalidKeys e) {

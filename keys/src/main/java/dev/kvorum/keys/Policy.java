@@ -1,11 +1,12 @@
 package dev.kvorum.keys;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.regex.MatchResult;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +31,14 @@ public record Policy(
     public static final Policy OPEN = new Policy(List.of(PLAIN), PLAIN, Tls.OPTIONAL, true);
 
     private static final int MOST_BYTES = 4096;
-    private static final Pattern FIELD = Pattern.compile("(\\w++)\\s*+:\\s*+(?:\\[([^\\]]*+)]|([\\w.:-]++))");
+
+    /** Frozen: releases up to 0.2.0 found the fields with this pattern, also in files that are not valid YAML. */
+    private static final Pattern RELEASED_FIELD = Pattern.compile("(\\w++)\\s*+:\\s*+(?:\\[([^\\]]*+)]|([\\w.:-]++))");
 
     public Policy {
         accept = accept.stream().distinct().sorted().toList();
         if (!accept.contains(use)) {
-            throw invalid("use is " + word(use) + ", which accept does not list");
+            throw new InvalidKeys("use is " + word(use) + ", which accept does not list");
         }
     }
 
@@ -44,21 +47,20 @@ public record Policy(
         this(accept, use, tls, anonymous, null);
     }
 
-    /** Reads a YAML mapping whose list is in brackets. Unknown fields are ignored, for newer writers. */
+    /**
+     * Reads a YAML mapping. Unknown fields are ignored, for newer writers. A file that older releases accept
+     * keeps the meaning that it has for them.
+     */
     public static Policy parse(byte[] file) {
         if (file.length > MOST_BYTES) {
-            throw invalid("it is larger than " + MOST_BYTES + " bytes");
+            throw new InvalidKeys("policy.yaml: it is larger than " + MOST_BYTES + " bytes");
         }
-        String text = new String(file, StandardCharsets.UTF_8).replaceAll("#.*|[\"']", "");
-        List<MatchResult> fields = FIELD.matcher(text).results().toList();
-        return new Policy(
-                Stream.of(field(fields, "accept").split(",", -1))
-                        .map(Policy::number)
-                        .toList(),
-                number(field(fields, "use")),
-                isFirst(fields, "tls", "Optional", "Required") ? Tls.OPTIONAL : Tls.REQUIRED,
-                isFirst(fields, "anonymous", "true", "false"),
-                external(fields));
+        String text = new String(file, StandardCharsets.UTF_8);
+        try {
+            return of(releasedFields(text));
+        } catch (InvalidKeys notForOlderReleases) {
+            return Keys.naming(Keys.POLICY, () -> of(YamlField.readAll(text)));
+        }
     }
 
     public String text() {
@@ -78,42 +80,70 @@ public record Policy(
         return key == PLAIN ? "plain" : Integer.toString(key);
     }
 
-    private static @Nullable External external(List<MatchResult> fields) {
-        if (fields.stream().noneMatch(field -> field.group(1).equals("externalHost"))) {
+    /** The lines are unknown, and not needed: errors come from reading the file as YAML. */
+    private static Map<String, YamlField> releasedFields(String text) {
+        Map<String, YamlField> fields = new HashMap<>();
+        RELEASED_FIELD.matcher(text.replaceAll("#.*|[\"']", "")).results().forEach(found -> {
+            String value = Objects.requireNonNullElse(found.group(2), found.group(3));
+            var field = new YamlField(0, value, List.of(value.split(",", -1)));
+            fields.merge(found.group(1), field, (_, _) -> new YamlField(0, null, List.of()));
+        });
+        return fields;
+    }
+
+    private static Policy of(Map<String, YamlField> fields) {
+        YamlField accept = field(fields, "accept");
+        YamlField use = field(fields, "use");
+        List<Integer> accepted =
+                accept.items().stream().map(key -> number(accept, key)).toList();
+        int used = number(use, use.scalar());
+        Tls tls = isFirst(fields, "tls", "Optional", "Required") ? Tls.OPTIONAL : Tls.REQUIRED;
+        boolean anonymous = isFirst(fields, "anonymous", "true", "false");
+        External external = external(fields);
+        return checked(use, () -> new Policy(accepted, used, tls, anonymous, external));
+    }
+
+    private static @Nullable External external(Map<String, YamlField> fields) {
+        YamlField host = fields.get("externalHost");
+        if (host == null) {
             return null;
         }
-        String port = field(fields, "externalPort");
-        return new External(field(fields, "externalHost"), port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : 0);
+        String port = Objects.toString(field(fields, "externalPort").scalar(), "");
+        int number = port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : 0;
+        return checked(host, () -> new External(Objects.toString(host.scalar(), ""), number));
     }
 
-    private static String field(List<MatchResult> fields, String name) {
-        List<MatchResult> found =
-                fields.stream().filter(field -> field.group(1).equals(name)).toList();
-        if (found.size() != 1) {
-            throw invalid("it must set " + name + " once, as in " + OPEN.text().strip());
+    private static <T> T checked(YamlField field, Supplier<T> constructor) {
+        try {
+            return constructor.get();
+        } catch (InvalidKeys e) {
+            throw field.invalid(String.valueOf(e.getMessage()));
         }
-        return Objects.requireNonNullElse(
-                found.getFirst().group(2), found.getFirst().group(3));
     }
 
-    private static boolean isFirst(List<MatchResult> fields, String name, String first, String second) {
-        String value = field(fields, name);
-        if (!value.equals(first) && !value.equals(second)) {
-            throw invalid(name + " must be " + first + " or " + second);
+    private static YamlField field(Map<String, YamlField> fields, String name) {
+        YamlField field = fields.get(name);
+        if (field == null) {
+            throw new InvalidKeys(
+                    "it must set " + name + ", as in " + OPEN.text().strip());
         }
-        return value.equals(first);
+        return field;
     }
 
-    private static int number(String text) {
-        String word = text.strip();
+    private static boolean isFirst(Map<String, YamlField> fields, String name, String first, String second) {
+        YamlField field = field(fields, name);
+        if (!first.equals(field.scalar()) && !second.equals(field.scalar())) {
+            throw field.invalid(name + " must be " + first + " or " + second);
+        }
+        return first.equals(field.scalar());
+    }
+
+    private static int number(YamlField field, @Nullable String text) {
+        String word = text == null ? "" : text.strip();
         if (!word.matches("plain|[1-9][0-9]{0,8}")) {
-            throw invalid("a key in accept or use must be plain, or a number from 1");
+            throw field.invalid("a key in accept or use must be plain, or a number from 1");
         }
         return word.equals("plain") ? PLAIN : Integer.parseInt(word);
-    }
-
-    private static InvalidKeys invalid(String why) {
-        return new InvalidKeys("policy.yaml: " + why);
     }
 
     /** An address that clients dial. An IPv6 host has no brackets. */
@@ -121,7 +151,7 @@ public record Policy(
 
         public External {
             if (!host.matches("[\\w.:-]{1,253}") || port < 1 || port > 65_535) {
-                throw invalid("externalHost must be a name or an address, and externalPort a port");
+                throw new InvalidKeys("externalHost must be a name or an address, and externalPort a port");
             }
         }
 
