@@ -15,6 +15,10 @@ import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.Advice.Estimate;
+import dev.kvorum.operator.observe.LoadPoller.Slot;
+import dev.kvorum.operator.observe.StatsConsumer.Disks;
+import dev.kvorum.operator.observe.StatsConsumer.Homes;
+import dev.kvorum.operator.observe.StatsConsumer.Load;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Instant;
@@ -23,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 /**
@@ -45,14 +50,15 @@ public class Advisor {
     Observed advise(KVCluster resource, Observed seen, Instant now) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of());
+        LoadPoller.Watched sampled = load.watch(seen.cluster());
         return seen.advised(new Advice(
                 now,
                 annotations,
                 Optional.empty(),
-                load.decision(seen.cluster()),
+                sampled.load.get().flatMap(known -> known.memory().decision),
                 fullTargets(seen),
-                load.homes.takeMove(seen.cluster()),
-                load.disks.disks(seen.cluster())));
+                sampled.homes.get().flatMap(known -> known.memory().takeMove()),
+                sampled.disks.get().map(known -> known.memory().get()).orElse(Map.of())));
     }
 
     private Set<String> fullTargets(Observed seen) {
@@ -81,29 +87,39 @@ public class Advisor {
         seen.pods().stream()
                 .filter(pod -> pod.answer().heard().map(NodeReport::clusterId).isPresent())
                 .forEach(pod -> doors.put(pod.name(), door(seen, pod.name())));
-        situation.ifPresentOrElse(
-                now -> load.watch(
-                        seen.cluster(),
-                        new LoadPoller.Task(
-                                now,
-                                doors,
-                                claimBytes(seen),
-                                seen.advice().isSet(ClusterRef.WHOLE_VOLUME) ? DiskUse::shareOfVolume : DiskUse::share,
-                                seen.advice().autoscaler())),
-                () -> load.forget(seen.cluster()));
-        sampleHomes(seen, doors);
+        LoadPoller.Watched sampled = load.watch(seen.cluster());
+        situation.ifPresentOrElse(now -> sampleLoad(sampled.load, seen, now, doors), sampled.load::clear);
+        sampleHomes(sampled.homes, seen, doors);
         if (seen.spec().storage().autoGrow() == null) {
-            load.disks.forget(seen.cluster());
+            sampled.disks.clear();
         } else {
-            load.disks.watch(seen.cluster(), new DiskPoller.Task(doors, claimBytes(seen)));
+            var memory = sampled.disks.get().map(Disks::memory).orElseGet(() -> new AtomicReference<>(Map.of()));
+            sampled.disks.set(new Disks(memory, doors, claimBytes(seen)));
         }
     }
 
-    private void sampleHomes(Observed seen, Map<String, Door> doorsByPod) {
+    private void sampleLoad(Slot<Load> slot, Observed seen, Situation now, Map<String, Door> doors) {
+        // While autoscaling is off, samples serve only the history. Switching it on begins a new look-back.
+        if (slot.get().filter(known -> known.situation().isOff() != now.isOff()).isPresent()) {
+            slot.clear();
+        }
+        slot.set(new Load(
+                slot.get()
+                        .map(Load::memory)
+                        .orElseGet(() ->
+                                new Load.Memory(load.histories(), seen.cluster().uid())),
+                now,
+                doors,
+                claimBytes(seen),
+                seen.advice().isSet(ClusterRef.WHOLE_VOLUME) ? DiskUse::shareOfVolume : DiskUse::share,
+                seen.advice().autoscaler()));
+    }
+
+    private static void sampleHomes(Slot<Homes> slot, Observed seen, Map<String, Door> doorsByPod) {
         boolean isWanted = seen.spec().rebalance().approval() == Rebalance.Approval.AUTO
                 && !seen.spec().paused();
         if (!isWanted || seen.ring().isEmpty() || !seen.moves().isEmpty()) {
-            load.homes.forget(seen.cluster());
+            slot.clear();
             return;
         }
         RingReport ring = seen.ring().get();
@@ -116,7 +132,7 @@ public class Advisor {
                 doors.put(node.id(), door);
             }
         }
-        load.homes.watch(seen.cluster(), new HomePoller.Task(ring, doors));
+        slot.set(new Homes(slot.get().map(Homes::memory).orElseGet(Homes.Memory::new), ring, doors));
     }
 
     /**

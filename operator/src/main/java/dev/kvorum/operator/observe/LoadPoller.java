@@ -1,11 +1,6 @@
 package dev.kvorum.operator.observe;
 
-import dev.kvorum.operator.autoscale.Autoscaler;
-import dev.kvorum.operator.autoscale.Decision;
-import dev.kvorum.operator.autoscale.DiskUse;
-import dev.kvorum.operator.autoscale.NodeLoad;
-import dev.kvorum.operator.autoscale.Policy;
-import dev.kvorum.operator.autoscale.Sample;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.history.Histories;
 import dev.kvorum.operator.node.NodeAdmin;
@@ -17,18 +12,22 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Samples the load of each cluster in the background and hands it to the cluster's autoscaler. The load differs with
- * every sample, so a pass is triggered only when the decided size, its reason or the silent nodes change.
+ * Fetches the stats of each cluster's nodes in the background, for the three kinds of {@link StatsConsumer}. Each has
+ * its own interval. The intervals of a cluster count from the same moment, so that consumers which are due together
+ * share one request to each node.
  */
 @Singleton
 public class LoadPoller {
@@ -38,10 +37,7 @@ public class LoadPoller {
      * Sampling of a cluster ends when it has not been reconciled for this long. Its KVCluster must have been deleted
      * then, because existing ones are reconciled at least every two minutes.
      */
-    static final long FORGOTTEN_AFTER_MS = 600_000;
-
-    final HomePoller homes;
-    final DiskPoller disks;
+    private static final long FORGOTTEN_AFTER_MS = 600_000;
 
     private final NodeAdmin admin;
     private final Histories histories = new Histories();
@@ -50,35 +46,12 @@ public class LoadPoller {
             Thread.ofVirtual().name("ask-load-", 0).factory());
     private volatile long tickedAtMs;
 
-    /**
-     * The input that each pass leaves for the background thread that samples a cluster's load.
-     *
-     * @param situation the cluster's size, scaling policy and running operations, which the autoscaler needs besides
-     *     the load
-     * @param doors the admin API address of each node, by pod
-     * @param claimBytes the size of each volume claim, by pod
-     * @param share how full a disk counts for {@code storageUtilization}
-     * @param told the autoscaler's decision that the pass has followed and written to the status. Sampling pauses until
-     *     this is the latest decision, so that an outdated cluster size cannot undo it
-     */
-    record Task(
-            Situation situation,
-            Map<String, Door> doors,
-            Map<String, Long> claimBytes,
-            ToDoubleFunction<DiskUse> share,
-            Optional<Decision> told) {}
-
     @Inject
     public LoadPoller(NodeAdmin admin) {
         this.admin = admin;
-        this.homes = new HomePoller(admin);
-        this.disks = new DiskPoller(admin);
     }
 
-    /**
-     * Starts sampling the load in the background. {@code wake} is called to trigger a pass of a cluster whose
-     * autoscaler has made a new decision.
-     */
+    /** Starts sampling in the background. {@code wake} triggers a pass of a cluster. */
     public void start(Consumer<ClusterRef> wake) {
         long begunNs = System.nanoTime();
         threads.execute(() -> {
@@ -99,103 +72,113 @@ public class LoadPoller {
     }
 
     /**
-     * For each cluster that is due, fetches the load of its nodes and passes it to its autoscaler. Each cluster is a
-     * task of its own on the executor, so a silent node delays no other cluster.
-     *
-     * @param wake triggers a pass of a cluster whose autoscaler has made a new decision
+     * Samples each cluster that has consumers which are due. Each cluster is a task of its own on the executor, so a
+     * silent node delays no other cluster.
      */
     public void tick(long nowMs, Executor executor, Consumer<ClusterRef> wake) {
         tickedAtMs = nowMs;
         histories.tick(nowMs);
-        homes.tick(nowMs, executor, wake);
-        disks.tick(nowMs, executor, wake);
         watched.values().removeIf(cluster -> nowMs - cluster.watchedAtMs > FORGOTTEN_AFTER_MS);
         watched.forEach((name, cluster) -> {
-            if (cluster.isDue(nowMs)) {
-                cluster.dueAtMs = Long.MAX_VALUE;
-                executor.execute(() -> decide(name, cluster, nowMs, () -> wake.accept(name)));
+            List<Turn> due = Stream.of(cluster.homes, cluster.disks, cluster.load)
+                    .flatMap(slot -> slot.take(nowMs).stream())
+                    .toList();
+            if (!due.isEmpty()) {
+                long originMs = cluster.originMs(nowMs);
+                executor.execute(() -> {
+                    Map<Door, JsonNode> answers = fetch(due);
+                    due.forEach(turn -> executor.execute(() -> turn.run(originMs, answers, () -> wake.accept(name))));
+                });
             }
         });
     }
 
-    void watch(ClusterRef name, Task task) {
-        // While autoscaling is off, samples serve only the history. Switching it on begins a new look-back.
-        Watched cluster = watched.compute(
-                name,
-                (_, known) -> known == null
-                                || known.task.situation().isOff()
-                                        != task.situation().isOff()
-                        ? new Watched(task, tickedAtMs)
-                        : known);
-        cluster.task = task;
-        cluster.watchedAtMs = tickedAtMs;
+    /** The consumers of a cluster, for a pass to read and to replace. */
+    Watched watch(ClusterRef name) {
+        return watched.compute(name, (_, known) -> {
+            Watched cluster = known == null ? new Watched() : known;
+            cluster.watchedAtMs = tickedAtMs;
+            return cluster;
+        });
     }
 
-    void forget(ClusterRef name) {
-        watched.remove(name);
-    }
-
-    Optional<Decision> decision(ClusterRef name) {
-        return Optional.ofNullable(watched.get(name)).flatMap(cluster -> cluster.decision);
-    }
-
-    private void decide(ClusterRef name, Watched cluster, long nowMs, Runnable wake) {
-        Task task = cluster.task;
-        Policy policy = task.situation().policy();
-        try {
-            Sample sample = sample(task, nowMs);
-            Decision decision = cluster.autoscaler.decide(nowMs, sample, policy);
-            histories.add(name.uid(), sample, task.situation().needed(), decision, policy.spec());
-            if (!task.situation().isOff()
-                    && cluster.decision.filter(decision::agreesWith).isEmpty()) {
-                cluster.decision = Optional.of(decision);
-                wake.run();
-            }
-        } finally {
-            cluster.dueAtMs = nowMs + policy.sampleEveryMs();
-        }
-    }
-
-    private Sample sample(Task task, long nowMs) {
-        var loads = new ConcurrentHashMap<String, NodeLoad>();
+    /** Asks all nodes at once. A silent one is left out. */
+    private Map<Door, JsonNode> fetch(List<Turn> due) {
+        var answers = new ConcurrentHashMap<Door, JsonNode>();
         try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
-            task.doors()
-                    .forEach((pod, door) ->
-                            askers.execute(() -> ask(door, task.claimBytes().getOrDefault(pod, 0L), task.share())
-                                    .ifPresent(load -> loads.put(pod, load))));
+            due.stream()
+                    .flatMap(turn -> turn.consumer.doors().values().stream())
+                    .distinct()
+                    .forEach(door -> askers.execute(() -> ask(door).ifPresent(stats -> answers.put(door, stats))));
         }
-        Situation now = task.situation();
-        List<String> silent =
-                now.needed().stream().filter(pod -> !loads.containsKey(pod)).toList();
-        return new Sample(nowMs, now.replicas(), now.activity(), loads, silent, now.postponed(), now.hasNodeDown());
+        return answers;
     }
 
-    private Optional<NodeLoad> ask(Door door, long claimBytes, ToDoubleFunction<DiskUse> share) {
+    private Optional<JsonNode> ask(Door door) {
         try {
-            return Optional.of(NodeLoad.of(admin.resizing().stats(door), claimBytes, share));
+            return Optional.of(admin.resizing().stats(door));
         } catch (NodeAdminException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    private static final class Watched {
-        final Autoscaler autoscaler = new Autoscaler();
-        volatile Task task;
-        volatile Optional<Decision> decision = Optional.empty();
-        volatile long watchedAtMs;
-        volatile long dueAtMs;
+    static final class Watched {
+        final Slot<StatsConsumer.Load> load = new Slot<>();
+        final Slot<StatsConsumer.Disks> disks = new Slot<>();
+        final Slot<StatsConsumer.Homes> homes = new Slot<>();
+        private volatile long watchedAtMs;
+        private long originMs = -1;
 
-        Watched(Task task, long nowMs) {
-            this.task = task;
-            this.watchedAtMs = nowMs;
+        /** The time of the first sample. Only the ticking thread calls this. */
+        private long originMs(long nowMs) {
+            originMs = originMs < 0 ? nowMs : originMs;
+            return originMs;
+        }
+    }
+
+    /** Holds the latest consumer of one kind, if the cluster needs one. */
+    static final class Slot<C extends StatsConsumer> {
+        private @Nullable C consumer;
+        private AtomicLong dueAtMs = new AtomicLong();
+
+        synchronized Optional<C> get() {
+            return Optional.ofNullable(consumer);
         }
 
-        /**
-         * Whether to take the next sample now. Sampling pauses until a pass has acted on the autoscaler's last
-         * decision. Before that, a sample would still show the former cluster size, and could undo the decision.
-         */
-        boolean isDue(long nowMs) {
-            return nowMs >= dueAtMs && (task.situation().isOff() || task.told().equals(decision));
+        synchronized void set(C next) {
+            consumer = next;
+        }
+
+        /** Ends the sampling. The next consumer is due at once. */
+        synchronized void clear() {
+            consumer = null;
+            dueAtMs = new AtomicLong();
+        }
+
+        private synchronized Optional<Turn> take(long nowMs) {
+            if (consumer == null || nowMs < dueAtMs.get() || consumer.isPaused()) {
+                return Optional.empty();
+            }
+            dueAtMs.set(Long.MAX_VALUE);
+            return Optional.of(new Turn(consumer, nowMs, dueAtMs));
+        }
+    }
+
+    /** One sample for one consumer, which is not due again before it has ended. */
+    private record Turn(StatsConsumer consumer, long nowMs, AtomicLong dueAtMs) {
+
+        void run(long originMs, Map<Door, JsonNode> answers, Runnable wake) {
+            try {
+                var stats = new TreeMap<String, JsonNode>();
+                consumer.doors().forEach((node, door) -> stats.compute(node, (_, _) -> answers.get(door)));
+                if (consumer.accept(nowMs, stats)) {
+                    wake.run();
+                }
+            } finally {
+                // Rounding brings a consumer that has begun late, or has paused, in step with the others.
+                long everyMs = consumer.sampleEveryMs();
+                dueAtMs.set(originMs + (nowMs - originMs + everyMs * 3 / 2) / everyMs * everyMs);
+            }
         }
     }
 }
