@@ -24,6 +24,7 @@
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-client</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-storage</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-keys</artifactId></dependency>
+    <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-testkit</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>

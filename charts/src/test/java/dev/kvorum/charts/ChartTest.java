@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.charts.Manifests.Kind;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,10 +159,10 @@ class ChartTest {
     @MethodSource("badValues")
     @Tag("slow")
     void badValueIsRefusedByName(BadValue bad) {
-        Tool.Said said = Tool.HELM.run(Manifests.templateArguments("--set", bad.set()));
+        Shell.Result said = Tool.HELM.run(Manifests.templateArguments("--set", bad.set()));
 
         assertThat(said.code()).isNotZero();
-        assertThat(said.text()).contains(bad.says());
+        assertThat(said.both()).contains(bad.says());
     }
 
     static List<BadValue> badValues() {

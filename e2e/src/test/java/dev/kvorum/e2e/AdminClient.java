@@ -3,13 +3,9 @@ package dev.kvorum.e2e;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.testkit.Http;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -19,10 +15,7 @@ final class AdminClient implements AutoCloseable {
 
     private static final int PORT = 9600;
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(2))
-            .build();
+    private final Http http = Http.within(Duration.ofSeconds(2), Duration.ofSeconds(10));
     private final String token;
 
     /** A node's HTTP answer; {@code body} is an empty object if it sent none. */
@@ -46,7 +39,7 @@ final class AdminClient implements AutoCloseable {
      * @throws IOException when the node does not answer
      */
     Answer get(Node node, String path) throws IOException, InterruptedException {
-        return send(HttpRequest.newBuilder(uri(node, path)));
+        return send("GET", node, path, "");
     }
 
     /**
@@ -55,7 +48,7 @@ final class AdminClient implements AutoCloseable {
      * @throws IOException when the node does not answer
      */
     Answer post(Node node, String path, String json) throws IOException, InterruptedException {
-        return send(HttpRequest.newBuilder(uri(node, path)).POST(BodyPublishers.ofString(json)));
+        return send("POST", node, path, json);
     }
 
     /** Gets this path from the node's admin API, and returns the JSON; an empty object if the node does not answer. */
@@ -81,17 +74,10 @@ final class AdminClient implements AutoCloseable {
         }
     }
 
-    private static URI uri(Node node, String path) {
+    private Answer send(String method, Node node, String path, String body) throws IOException, InterruptedException {
         String host = node.address().contains(":") ? "[" + node.address() + "]" : node.address();
-        return URI.create("http://" + host + ":" + PORT + path);
-    }
-
-    private Answer send(HttpRequest.Builder request) throws IOException, InterruptedException {
-        HttpResponse<String> answer = http.send(
-                request.header("Authorization", "Bearer " + token)
-                        .timeout(Duration.ofSeconds(10))
-                        .build(),
-                BodyHandlers.ofString());
+        String url = "http://" + host + ":" + PORT + path;
+        HttpResponse<String> answer = http.call(Http.request(method, url, body, "Authorization", "Bearer " + token));
         return new Answer(answer.statusCode(), Ground.json(answer.body().isEmpty() ? "{}" : answer.body()));
     }
 

@@ -1,7 +1,7 @@
 package dev.kvorum.e2e;
 
 import dev.kvorum.e2e.ground.Ground;
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,46 +1,26 @@
 package dev.kvorum.e2e;
 
-import java.io.ByteArrayInputStream;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.TlsClient;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
+import java.time.Duration;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 
 /** What a KVUser's Secret held at one time: all that a client needs to verify the nodes and to log in. */
 record Binding(String host, String username, String password, String ca) {
 
     /** Begins TLS on a connection to a node, whose certificate must name {@link #host}. No session is resumed. */
     SSLSocket secure(Socket plain) throws IOException {
-        try {
-            var trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(trustStore(ca));
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            var socket = (SSLSocket) context.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
-            SSLParameters parameters = socket.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            socket.setSSLParameters(parameters);
-            socket.startHandshake();
-            return socket;
-        } catch (GeneralSecurityException unusable) {
-            throw new IOException(unusable);
-        }
+        return new TlsClient(ca, host).secure(plain);
     }
 
-    static KeyStore trustStore(String pem) throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        var bytes = new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8));
-        for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(bytes)) {
-            store.setCertificateEntry("ca-" + store.size(), certificate);
-        }
-        return store;
+    RedisTalk overTls(String address, Duration timeout) throws IOException {
+        return new RedisTalk(secure(RedisTalk.connect(address, RedisTalk.PORT, timeout)));
+    }
+
+    RedisTalk logIn(String address, Duration timeout) throws IOException {
+        return overTls(address, timeout).prepare("AUTH", username, password);
     }
 
     @Override

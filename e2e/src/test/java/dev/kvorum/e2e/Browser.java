@@ -2,7 +2,7 @@ package dev.kvorum.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.Shell;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;

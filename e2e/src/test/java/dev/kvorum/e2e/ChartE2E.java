@@ -7,6 +7,7 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -71,13 +72,13 @@ class ChartE2E {
     }
 
     private static void set(Node node, String value) throws IOException {
-        try (RespClient resp = new RespClient(node.address(), Duration.ofSeconds(5))) {
+        try (RedisTalk resp = new RedisTalk(node.address(), Duration.ofSeconds(5))) {
             resp.call("SET", "release", value);
         }
     }
 
     private static @Nullable String get(Node node) throws IOException {
-        try (RespClient resp = new RespClient(node.address(), Duration.ofSeconds(5))) {
+        try (RedisTalk resp = new RedisTalk(node.address(), Duration.ofSeconds(5))) {
             return resp.call("GET", "release");
         }
     }

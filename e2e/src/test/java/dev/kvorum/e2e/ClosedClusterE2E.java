@@ -8,7 +8,8 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +84,7 @@ class ClosedClusterE2E {
         Shell.Result trusting =
                 applications.run(program, "/binding/ca.crt", ways).mustSucceed();
         assertThat(trusting.out().lines()).as(trusting.err()).isEqualTo(Applications.values(ways));
-        try (RespClient user = logIn(ground.addresses(cluster.name()).getFirst())) {
+        try (RedisTalk user = logIn(ground.addresses(cluster.name()).getFirst())) {
             for (String value : Applications.values(ways)) {
                 assertThat(user.call("GET", program + ":" + value)).isEqualTo(value);
             }
@@ -112,7 +113,7 @@ class ClosedClusterE2E {
             assertThat(cluster.curl(binding.host(), binding.ca(), url)).contains("unauthenticated");
             assertThat(cluster.curl(binding.host(), binding.ca(), "--oauth2-bearer", binding.password(), url))
                     .isEqualTo("of-outside:jedis:0");
-            try (RespClient byInnerName = logIn(binding.host())) {
+            try (RedisTalk byInnerName = logIn(binding.host())) {
                 assertThat(byInnerName.call("CLUSTER", "NODES"))
                         .asString()
                         .contains(cluster.binding().host() + ":6380");
@@ -134,11 +135,11 @@ class ClosedClusterE2E {
     void aClientWithoutCredentialsReadsAndChangesNothing() throws IOException {
         Binding binding = cluster.binding();
         for (String address : ground.addresses(cluster.name())) {
-            try (RespClient user = logIn(address)) {
+            try (RedisTalk user = logIn(address)) {
                 user.call("SET", "guarded", "kept");
 
-                isRefused(new RespClient(address, SecuredCluster.TIMEOUT), "ERR tls_required");
-                isRefused(RespClient.overTls(address, SecuredCluster.TIMEOUT, binding), "NOAUTH");
+                isRefused(new RedisTalk(address, SecuredCluster.TIMEOUT), "ERR tls_required");
+                isRefused(binding.overTls(address, SecuredCluster.TIMEOUT), "NOAUTH");
                 for (String method : List.of("GET", "PUT", "DELETE")) {
                     isRefused(address, binding, method, KEYS + "guarded");
                 }
@@ -149,7 +150,7 @@ class ClosedClusterE2E {
         }
     }
 
-    private static void isRefused(RespClient client, String reply) throws IOException {
+    private static void isRefused(RedisTalk client, String reply) throws IOException {
         try (client) {
             for (String command : List.of("GET guarded", "SET guarded changed", "DEL guarded", "SCAN 0")) {
                 assertThatThrownBy(() -> client.call(command.split(" ", -1))).hasMessageStartingWith(reply);
@@ -194,7 +195,7 @@ class ClosedClusterE2E {
 
     private void writeAndReadCards(String address, Binding binding) throws IOException {
         String value = CARD.repeat(40);
-        try (RespClient user = logIn(address)) {
+        try (RedisTalk user = logIn(address)) {
             for (int i = 0; i < CARDS; i++) {
                 user.call("SET", "card-" + i, value);
                 assertThat(user.call("GET", "card-" + i)).isEqualTo(value);
@@ -208,14 +209,14 @@ class ClosedClusterE2E {
 
     /** Shows that the search can succeed, and that tcpdump has written all earlier packets. */
     private static void findsWhatIsSentInPlain(Capture capture, String address) throws IOException {
-        try (var plain = new RespClient(address, SecuredCluster.TIMEOUT)) {
+        try (var plain = new RedisTalk(address, SecuredCluster.TIMEOUT)) {
             assertThatThrownBy(() -> plain.call("SET", "control", "sent in plain"))
                     .hasMessageContaining("tls_required");
         }
         SecuredCluster.await().until(() -> capture.contains("sent in plain"));
     }
 
-    private RespClient logIn(String address) throws IOException {
-        return RespClient.logIn(address, SecuredCluster.TIMEOUT, cluster.binding());
+    private RedisTalk logIn(String address) throws IOException {
+        return cluster.binding().logIn(address, SecuredCluster.TIMEOUT);
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -82,7 +83,7 @@ final class Closing {
                 .mustSucceed();
         cluster.awaitClosed();
         assertThat(ground.addresses(cluster.name())).allSatisfy(address -> {
-            try (var plain = new RespClient(address, SecuredCluster.TIMEOUT)) {
+            try (var plain = new RedisTalk(address, SecuredCluster.TIMEOUT)) {
                 assertThatThrownBy(() -> plain.call("GET", "value-0")).hasMessageContaining("tls_required");
             }
         });
@@ -125,7 +126,7 @@ final class Closing {
     }
 
     private static void logIn(String address, Binding binding) throws IOException {
-        RespClient.logIn(address, SecuredCluster.TIMEOUT, binding).close();
+        binding.logIn(address, SecuredCluster.TIMEOUT).close();
     }
 
     private void use(Binding binding) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Node;
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.Base64;
@@ -27,8 +27,7 @@ final class ConsoleVisit implements AutoCloseable {
     ConsoleVisit(Ground ground, ScaledCluster cluster, Browser browser) throws IOException {
         this.cluster = cluster;
         this.browser = browser;
-        console = new ProcessBuilder(ground.home().resolve("kvorum").toString(), "console", cluster.name(), "--write")
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
+        console = Shell.of(ground.home().resolve("kvorum").toString(), "console", cluster.name(), "--write")
                 .start();
         address = console.inputReader(UTF_8).readLine();
         assertThat(address).as("the console's address").isNotNull();

@@ -1,5 +1,6 @@
 package dev.kvorum.e2e;
 
+import dev.kvorum.testkit.Pace;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -8,9 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
@@ -54,15 +53,12 @@ final class CounterLoad implements AutoCloseable {
 
     private void start(int perSecond) {
         var random = new SplittableRandom(1);
-        long dueNs = System.nanoTime();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            while (running) {
+            Pace.keep(perSecond, () -> running, (_, _) -> {
                 Counter counter = counters.get(random.nextInt(COUNTERS));
                 int node = random.nextInt(1 << 20);
                 threads.execute(() -> increment(counter, node));
-                dueNs += TimeUnit.SECONDS.toNanos(1) / perSecond;
-                LockSupport.parkNanos(dueNs - System.nanoTime());
-            }
+            });
         }
     }
 

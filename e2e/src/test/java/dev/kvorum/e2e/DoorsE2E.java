@@ -8,11 +8,10 @@ import dev.kvorum.e2e.ground.Ability;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.Http;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,8 +29,7 @@ class DoorsE2E {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final List<String> hosts = Grounds.shared().addresses("demo");
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Http http = Http.within(TIMEOUT, TIMEOUT);
 
     @Test
     void everyNodeAnswersForEveryKey() throws Exception {
@@ -41,7 +39,7 @@ class DoorsE2E {
                 assertThat(send(writer, "PUT", KEYS + key, "v-" + key).statusCode())
                         .isEqualTo(201);
                 assertThat(send(reader, "GET", KEYS + key, "").body()).isEqualTo("v-" + key);
-                try (RespClient resp = new RespClient(reader, TIMEOUT)) {
+                try (RedisTalk resp = new RedisTalk(reader, TIMEOUT)) {
                     assertThat(resp.call("GET", key)).isEqualTo("v-" + key);
                     assertThat(resp.call("DEL", key)).isEqualTo("1");
                 }
@@ -56,12 +54,7 @@ class DoorsE2E {
         HttpResponse<String> seen = send(hosts.get(1), "GET", KEYS + "ctx", "");
         String context = seen.headers().firstValue("Kvorum-Context").orElseThrow();
 
-        HttpResponse<String> written = http.send(
-                request(hosts.get(2), KEYS + "ctx")
-                        .header("Kvorum-Context", context)
-                        .PUT(HttpRequest.BodyPublishers.ofString("two"))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> written = send(hosts.get(2), "PUT", KEYS + "ctx", "two", "Kvorum-Context", context);
 
         assertThat(written.statusCode()).isEqualTo(204);
         assertThat(send(hosts.get(0), "GET", KEYS + "ctx", "").body()).isEqualTo("two");
@@ -75,12 +68,7 @@ class DoorsE2E {
                 .firstValue("Kvorum-Context")
                 .orElseThrow();
         for (String value : List.of("left", "right")) {
-            http.send(
-                    request(hosts.get(0), KEYS + "twins")
-                            .header("Kvorum-Context", context)
-                            .PUT(HttpRequest.BodyPublishers.ofString(value))
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
+            send(hosts.get(0), "PUT", KEYS + "twins", value, "Kvorum-Context", context);
         }
 
         HttpResponse<String> both = send(hosts.get(1), "GET", KEYS + "twins", "");
@@ -92,12 +80,8 @@ class DoorsE2E {
     @Test
     void thePlainApiKeepsJsonAsItWas() throws Exception {
         String value = "{\"total\":90071992547409931,\"tags\":[\"a\",1.5,null]}";
-        HttpResponse<String> put = http.send(
-                request(hosts.get(0), "/api/v1/put")
-                        .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"plain\",\"value\":" + value + "}"))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
+        String body = "{\"key\":\"plain\",\"value\":" + value + "}";
+        HttpResponse<String> put = send(hosts.get(0), "POST", "/api/v1/put", body, "Content-Type", "application/json");
         assertThat(put.statusCode()).as(put.body()).isEqualTo(200);
 
         HttpResponse<String> got = send(hosts.get(1), "GET", "/api/v1/getValue?key=plain", "");
@@ -111,9 +95,9 @@ class DoorsE2E {
         HttpResponse<String> http413 = send(hosts.get(0), "PUT", KEYS + key, "v".repeat(10_200));
         assertThat(http413.statusCode()).isEqualTo(413);
         assertThat(code(http413)).isEqualTo("value_too_large");
-        try (RespClient resp = new RespClient(hosts.get(0), TIMEOUT)) {
+        try (RedisTalk resp = new RedisTalk(hosts.get(0), TIMEOUT)) {
             assertThatThrownBy(() -> resp.call("SET", key, "v".repeat(10_200)))
-                    .isInstanceOf(RespClient.ErrorReply.class)
+                    .isInstanceOf(RedisTalk.ErrorReply.class)
                     .hasMessageStartingWith("ERR");
             assertThat(resp.call("SET", key, "v".repeat(10_199))).isEqualTo("OK");
         }
@@ -147,12 +131,7 @@ class DoorsE2E {
     @ParameterizedTest
     @CsvSource({"Kvorum-Context,not~a~token", "Kvorum-TTL,soon", "Kvorum-Colour,blue"})
     void aBadHeaderIsNamed(String header, String value) throws Exception {
-        HttpResponse<String> answer = http.send(
-                request(hosts.get(0), KEYS + "k")
-                        .header(header, value)
-                        .PUT(HttpRequest.BodyPublishers.ofString("v"))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> answer = send(hosts.get(0), "PUT", KEYS + "k", "v", header, value);
 
         assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(Ground.json(answer.body()).get("detail").asText()).containsIgnoringCase(header);
@@ -194,10 +173,10 @@ class DoorsE2E {
 
     @Test
     void malformedRespIsAnsweredAndClosed() throws Exception {
-        String answer = rawTo(hosts.get(0), RespClient.PORT, "*2\r\n$3\r\nGET\r\n$x\r\n");
+        String answer = rawTo(hosts.get(0), RedisTalk.PORT, "*2\r\n$3\r\nGET\r\n$x\r\n");
 
         assertThat(answer).startsWith("-ERR Protocol error");
-        assertThat(rawTo(hosts.get(0), RespClient.PORT, "*1\r\n$4\r\nQUIT\r\n")).startsWith("+OK");
+        assertThat(rawTo(hosts.get(0), RedisTalk.PORT, "*1\r\n$4\r\nQUIT\r\n")).startsWith("+OK");
     }
 
     @Test
@@ -221,15 +200,8 @@ class DoorsE2E {
         return Ground.json(answer.body()).get("code").asText();
     }
 
-    private HttpResponse<String> send(String host, String method, String path, String body) throws Exception {
-        HttpRequest.BodyPublisher publisher =
-                body.isEmpty() ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(body);
-        return http.send(request(host, path).method(method, publisher).build(), HttpResponse.BodyHandlers.ofString());
-    }
-
-    private static HttpRequest.Builder request(String host, String path) {
-        return HttpRequest.newBuilder(URI.create("http://" + host + ":8080" + path))
-                .timeout(TIMEOUT);
+    private HttpResponse<String> send(String host, String method, String path, String body, String... headers) {
+        return http.send(method, "http://" + host + ":8080" + path, body, headers);
     }
 
     private String raw(String request) throws IOException {

@@ -8,6 +8,7 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -109,7 +110,7 @@ class FaultsE2E {
     @Needs(Ability.FREEZE_NODE)
     void aThawedNodeServesOnceItSaysSo() throws Exception {
         Node node = ground.nodes("demo").getFirst();
-        try (RespClient client = new RespClient(node.address(), READY_LIMIT)) {
+        try (RedisTalk client = new RedisTalk(node.address(), READY_LIMIT)) {
             client.call("PING");
             ground.freeze(node);
             try {

@@ -2,16 +2,15 @@ package dev.kvorum.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.Sweep;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -32,8 +31,8 @@ record Filling(int keys, int valueBytes) {
      *
      * @param doors the addresses of the nodes to which the commands are sent
      */
-    void write(List<String> doors) throws Exception {
-        assertThat(run(doors, new Talk(key -> new String[] {"SET", "filled-" + key, value(key)}, key -> "OK")))
+    void write(List<String> doors) {
+        assertThat(wrongReplies(doors, key -> RedisTalk.words("SET", "filled-" + key, value(key)), _ -> "OK"))
                 .isZero();
     }
 
@@ -42,8 +41,8 @@ record Filling(int keys, int valueBytes) {
      *
      * @param doors the addresses of the nodes to which the commands are sent
      */
-    int missing(List<String> doors) throws Exception {
-        return run(doors, new Talk(key -> new String[] {"GET", "filled-" + key}, this::value));
+    int missing(List<String> doors) {
+        return wrongReplies(doors, key -> RedisTalk.words("GET", "filled-" + key), this::value);
     }
 
     String value(int key) {
@@ -52,54 +51,19 @@ record Filling(int keys, int valueBytes) {
         return Base64.getEncoder().encodeToString(bytes).substring(0, valueBytes);
     }
 
-    private record Talk(IntFunction<String[]> command, IntFunction<String> expected) {
-        int wrongReplies(RespClient client, int from, int to) throws IOException {
-            for (int key = from; key < to; key++) {
-                client.send(command.apply(key));
+    /** After an error reply or a broken connection, the unanswered commands go to the next node. */
+    private int wrongReplies(List<String> doors, IntFunction<byte[][]> command, IntFunction<String> expected) {
+        var wrong = new AtomicInteger();
+        var sweep = new Sweep("test data", command, (key, value) -> {
+            if (!Arrays.equals(value, expected.apply(key).getBytes(StandardCharsets.US_ASCII))) {
+                wrong.incrementAndGet();
             }
-            int wrong = 0;
-            for (int key = from; key < to; key++) {
-                wrong += expected.apply(key).equals(client.reply()) ? 0 : 1;
-            }
-            return wrong;
-        }
-    }
-
-    private int run(List<String> doors, Talk talk) throws Exception {
-        List<Callable<Integer>> parts = IntStream.range(0, CONNECTIONS)
-                .<Callable<Integer>>mapToObj(part -> () -> runPart(doors, talk, part))
-                .toList();
-        int wrong = 0;
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (Future<Integer> part : threads.invokeAll(parts)) {
-                wrong += part.get();
-            }
-        }
-        return wrong;
-    }
-
-    /**
-     * Sends the commands of one connection in pipelined batches, and returns the number of wrong replies. After an
-     * error reply or a broken connection, it sends the whole batch again to the next node.
-     */
-    private int runPart(List<String> doors, Talk talk, int part) throws IOException {
+        });
         int depth = Math.clamp(PIPELINE_BYTES / valueBytes, 1, MOST_IN_PIPELINE);
-        int from = part * depth;
-        int wrong = 0;
-        int tries = 0;
-        while (from < keys) {
-            try (RespClient client = new RespClient(doors.get((part + tries) % doors.size()), TIMEOUT)) {
-                for (; from < keys; from += CONNECTIONS * depth) {
-                    wrong += talk.wrongReplies(client, from, Math.min(keys, from + depth));
-                    tries = 0;
-                }
-            } catch (IOException failed) {
-                if (++tries == MOST_TRIES) {
-                    throw failed;
-                }
-                LockSupport.parkNanos(BACK_OFF.toNanos());
-            }
-        }
-        return wrong;
+        sweep.run(
+                new Sweep.Shape(CONNECTIONS, depth, depth, Sweep.Retry.NEXT_CONNECTION, MOST_TRIES, BACK_OFF),
+                List.of(number -> new RedisTalk(doors.get(number % doors.size()), TIMEOUT)),
+                List.of(IntStream.range(0, keys).toArray()));
+        return wrong.get();
     }
 }

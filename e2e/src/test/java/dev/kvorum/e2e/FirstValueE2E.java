@@ -6,7 +6,8 @@ import dev.kvorum.e2e.ground.Ability;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.time.Duration;
 import org.awaitility.Awaitility;
@@ -80,7 +81,7 @@ class FirstValueE2E {
 
     private void aPersonReachesItByPortForward() throws IOException {
         try (var forward = ground.forward(NAMESPACE, "service/" + CLUSTER + "-kv");
-                RespClient resp = new RespClient(forward.address(), Duration.ofSeconds(5))) {
+                RedisTalk resp = new RedisTalk(forward.address(), Duration.ofSeconds(5))) {
             assertThat(resp.call("GET", "user:1")).isEqualTo("ada");
             assertThat(resp.call("SET", "user:2", "grace")).isEqualTo("OK");
         }

@@ -52,7 +52,7 @@ final class FromOutside implements AutoCloseable {
         // Each kube-proxy opens the node ports in its own time, and the proxy dials the machines in turn.
         SecuredCluster.await().ignoreExceptions().untilAsserted(() -> {
             for (String _ : machines) {
-                RespClient.logIn(HOST, SecuredCluster.TIMEOUT, outside).close();
+                outside.logIn(HOST, SecuredCluster.TIMEOUT).close();
             }
         });
         return outside;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ class HotHomesE2E {
     void aBusyShardLeavesAHotNodeAndNoWriteFails() throws IOException {
         List<Node> nodes = ground.nodes("demo");
         try (AdminClient admin = new AdminClient(ground, "demo");
-                RespClient client = new RespClient(nodes.getFirst().address(), Duration.ofSeconds(30))) {
+                RedisTalk client = new RedisTalk(nodes.getFirst().address(), Duration.ofSeconds(30))) {
             Node hot = nodes.getLast();
             String hotId = admin.look(hot, "/admin/v1/node").required("id").asText();
             Map<Integer, String> tags = tagsWithHome(hot, hotId, admin, client);
@@ -72,7 +73,7 @@ class HotHomesE2E {
     }
 
     /** A hash tag for each of the hot shards, by shard. The node's counts tell to which shard a write has gone. */
-    private static Map<Integer, String> tagsWithHome(Node node, String id, AdminClient admin, RespClient client)
+    private static Map<Integer, String> tagsWithHome(Node node, String id, AdminClient admin, RedisTalk client)
             throws IOException {
         Map<Integer, String> tags = new HashMap<>();
         JsonNode table = table(admin, node);
@@ -96,14 +97,14 @@ class HotHomesE2E {
     }
 
     /** Sends pipelines of increments at an even pace. An error reply fails the test. */
-    private static int write(RespClient client, List<String> keys, int rounds) throws IOException {
+    private static int write(RedisTalk client, List<String> keys, int rounds) throws IOException {
         for (int round = 0; round < rounds; round++) {
             long endNs = System.nanoTime() + ROUND_NS;
             for (String key : keys) {
-                client.send("INCR", key);
+                client.write(RedisTalk.words("INCR", key));
             }
             for (int i = 0; i < keys.size(); i++) {
-                client.reply();
+                client.value();
             }
             LockSupport.parkNanos(endNs - System.nanoTime());
         }

@@ -5,6 +5,7 @@ import dev.kvorum.client.ClientSecurity;
 import dev.kvorum.client.Key;
 import dev.kvorum.client.KvorumClient;
 import dev.kvorum.client.Value;
+import dev.kvorum.testkit.TlsClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.vertx.core.Vertx;
@@ -76,7 +77,7 @@ record JavaApplication(String library, Path ca, String mode, String port, String
     static SslOptions jedisTrust(Path ca) throws IOException, GeneralSecurityException {
         Path store = Files.createTempFile("trust", ".jks");
         try (var out = Files.newOutputStream(store)) {
-            Binding.trustStore(Files.readString(ca)).store(out, new char[0]);
+            TlsClient.trustStore(Files.readString(ca)).store(out, new char[0]);
         }
         return SslOptions.builder()
                 .truststore(store.toFile())

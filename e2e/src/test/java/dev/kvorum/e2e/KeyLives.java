@@ -1,12 +1,10 @@
 package dev.kvorum.e2e;
 
+import dev.kvorum.testkit.Http;
+import dev.kvorum.testkit.Pace;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +45,7 @@ final class KeyLives implements AutoCloseable {
 
     private final RetryingClient resp;
     private final String keys;
-    private final HttpClient http = newHttpClient();
+    private final Http http = Http.within(TIMEOUT, TIMEOUT);
     private final Queue<Life> lives = new ConcurrentLinkedQueue<>();
     private final Queue<String> harm = new ConcurrentLinkedQueue<>();
     private final LongAdder retries = new LongAdder();
@@ -62,14 +60,12 @@ final class KeyLives implements AutoCloseable {
     }
 
     private void start(int perSecond) {
-        long dueNs = System.nanoTime();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int number = 0; running; number++) {
-                int own = number;
-                threads.execute(() -> noting("life-" + own, () -> live("life-" + own, own)));
-                dueNs += Duration.ofSeconds(1).toNanos() / perSecond;
-                LockSupport.parkNanos(dueNs - System.nanoTime());
-            }
+            Pace.keep(
+                    perSecond,
+                    () -> running,
+                    (number, _) -> threads.execute(
+                            () -> noting("life-" + number, () -> live("life-" + number, (int) number))));
         }
     }
 
@@ -88,14 +84,13 @@ final class KeyLives implements AutoCloseable {
         } else if (fate == Fate.IS_DELETED && overHttp) {
             resp.call(number, "DEL", key);
         } else if (fate == Fate.IS_DELETED) {
-            send(request(key).DELETE());
+            send("DELETE", key, "");
         }
         lives.add(new Life(key, fate, System.nanoTime()));
     }
 
     private boolean put(String key, int seconds) throws IOException, InterruptedException {
-        HttpRequest.Builder put = request(key).PUT(BodyPublishers.ofString(key));
-        return send(seconds == 0 ? put : put.header("Kvorum-TTL", seconds + "s"))
+        return (seconds == 0 ? send("PUT", key, key) : send("PUT", key, key, "Kvorum-TTL", seconds + "s"))
                 .firstFailed();
     }
 
@@ -125,7 +120,7 @@ final class KeyLives implements AutoCloseable {
         boolean isThere = life.fate() == Fate.STAYS || life.fate() == Fate.EXPIRES_TOMORROW;
         expect(life, "GET", resp.call(0, "GET", life.key()).text(), isThere ? life.key() : null);
         // A PUT that was tried twice may have left two siblings.
-        Answer answer = send(request(life.key()).GET());
+        Answer answer = send("GET", life.key(), "");
         boolean isShown = answer.status() != 404 && answer.body().contains(life.key());
         expect(life, "HTTP " + answer.status(), isShown, isThere);
         if (isThere) {
@@ -150,39 +145,30 @@ final class KeyLives implements AutoCloseable {
         }
     }
 
-    private HttpRequest.Builder request(String key) {
-        return HttpRequest.newBuilder(URI.create(keys + key)).timeout(TIMEOUT);
-    }
-
-    private Answer send(HttpRequest.Builder request) throws IOException, InterruptedException {
+    private Answer send(String method, String key, String body, String... headers)
+            throws IOException, InterruptedException {
+        HttpRequest request = Http.request(method, keys + key, body, headers);
         try {
-            HttpResponse<String> answer = once(http, request.build());
+            HttpResponse<String> answer = once(http, request);
             return new Answer(answer.statusCode(), answer.body(), false);
         } catch (IOException failed) {
             retries.increment();
             LockSupport.parkNanos(BACK_OFF.toNanos());
-            try (HttpClient anew = newHttpClient()) {
-                HttpResponse<String> answer = once(anew, request.build());
+            try (Http anew = Http.within(TIMEOUT, TIMEOUT)) {
+                HttpResponse<String> answer = once(anew, request);
                 return new Answer(answer.statusCode(), answer.body(), true);
             }
         }
     }
 
-    private static HttpResponse<String> once(HttpClient client, HttpRequest request)
+    private static HttpResponse<String> once(Http client, HttpRequest request)
             throws IOException, InterruptedException {
-        HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
+        HttpResponse<String> answer = client.call(request);
         boolean isAbsent = answer.statusCode() == 404 && request.method().equals("GET");
         if (answer.statusCode() >= 400 && !isAbsent) {
             throw new IOException(request.method() + " got " + answer.statusCode() + " " + answer.body());
         }
         return answer;
-    }
-
-    private static HttpClient newHttpClient() {
-        return HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TIMEOUT)
-                .build();
     }
 
     /** Stops the load and checks all keys. Returns the requests that failed twice and the answers that were wrong. */
@@ -206,6 +192,6 @@ final class KeyLives implements AutoCloseable {
     @Override
     public void close() {
         running = false;
-        http.shutdownNow();
+        http.close();
     }
 }

@@ -7,7 +7,7 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Release;
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.Shell;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import dev.kvorum.e2e.ground.Ability;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +38,7 @@ class LongStopE2E {
         cluster.awaitClosed();
         Binding binding = cluster.binding();
         String door = ground.addresses(cluster.name()).getFirst();
-        try (RespClient user = RespClient.logIn(door, SecuredCluster.TIMEOUT, binding)) {
+        try (RedisTalk user = binding.logIn(door, SecuredCluster.TIMEOUT)) {
             user.call("SET", "before", "kept");
         }
         assertThat(cluster.certificates(binding))
@@ -65,7 +66,7 @@ class LongStopE2E {
         List<String> addresses = ground.addresses(cluster.name());
         assertThat(addresses).hasSize(3);
         for (String address : addresses) {
-            try (RespClient user = RespClient.logIn(address, Duration.ofSeconds(3), binding)) {
+            try (RedisTalk user = binding.logIn(address, Duration.ofSeconds(3))) {
                 assertThat(user.call("GET", "before")).isEqualTo("kept");
                 assertThat(user.call("SET", "after", address)).isEqualTo("OK");
             }

@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Node;
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;

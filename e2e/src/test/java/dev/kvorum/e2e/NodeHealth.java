@@ -1,5 +1,6 @@
 package dev.kvorum.e2e;
 
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -53,7 +54,7 @@ final class NodeHealth {
     }
 
     private boolean answers() {
-        try (RespClient probe = new RespClient(host, PROBE_TIMEOUT)) {
+        try (RedisTalk probe = new RedisTalk(host, PROBE_TIMEOUT)) {
             String info = probe.call("CLUSTER", "INFO");
             if (info == null || !info.contains("cluster_state:ok")) {
                 return false;

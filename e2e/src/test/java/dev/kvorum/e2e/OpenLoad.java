@@ -1,5 +1,7 @@
 package dev.kvorum.e2e;
 
+import dev.kvorum.testkit.Pace;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +15,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,18 +71,13 @@ final class OpenLoad implements AutoCloseable {
     }
 
     private void start(int perSecond, SplittableRandom random) {
-        long intervalNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
-        long dueNs = System.nanoTime();
-        while (running.get()) {
+        Pace.keep(perSecond, running::get, (_, dueNs) -> {
             int key = random.nextInt(ledger.size());
             int node = random.nextInt(1 << 20);
             boolean write = random.nextBoolean();
             inFlight.acquireUninterruptibly();
-            long ownDueNs = dueNs;
-            threads.execute(() -> run(write ? () -> write(key, node) : () -> read(key, node), ownDueNs));
-            dueNs += intervalNs;
-            LockSupport.parkNanos(dueNs - System.nanoTime());
-        }
+            threads.execute(() -> run(write ? () -> write(key, node) : () -> read(key, node), dueNs));
+        });
     }
 
     private void run(Runnable operation, long dueNs) {
@@ -143,7 +139,7 @@ final class OpenLoad implements AutoCloseable {
     }
 
     static boolean isRefusalOfFullDisk(@Nullable Throwable why) {
-        return why instanceof RespClient.ErrorReply
+        return why instanceof RedisTalk.ErrorReply
                 && String.valueOf(why.getMessage()).startsWith("READONLY");
     }
 

@@ -8,12 +8,11 @@ import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.e2e.ground.PodLog;
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.Http;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,14 +34,14 @@ class OperatorE2E {
     @Test
     void aDeletedPodComesBackWithItsData() throws Exception {
         List<Node> nodes = ground.nodes("demo");
-        try (RespClient resp = new RespClient(nodes.get(1).address(), Duration.ofSeconds(5))) {
+        try (RedisTalk resp = new RedisTalk(nodes.get(1).address(), Duration.ofSeconds(5))) {
             resp.call("SET", "before-delete", "kept");
         }
 
         ground.kubectl("delete", "pod", nodes.get(0).name()).mustSucceed();
 
         Node back = ground.awaitAnother("demo", nodes.get(0), REPAIR_LIMIT);
-        try (RespClient resp = new RespClient(back.address(), Duration.ofSeconds(5))) {
+        try (RedisTalk resp = new RedisTalk(back.address(), Duration.ofSeconds(5))) {
             assertThat(resp.call("GET", "before-delete")).isEqualTo("kept");
         }
     }
@@ -199,18 +198,14 @@ class OperatorE2E {
      * reply.
      */
     private static String durability(Node node) {
-        URI key = URI.create("http://" + node.address() + ":8080/v1/buckets/default/keys/durability");
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            return client.send(
-                            HttpRequest.newBuilder(key)
-                                    .PUT(HttpRequest.BodyPublishers.ofString("v"))
-                                    .build(),
-                            HttpResponse.BodyHandlers.ofString())
+        String key = "http://" + node.address() + ":8080/v1/buckets/default/keys/durability";
+        try {
+            return Http.once("PUT", key, "v")
                     .headers()
                     .firstValue("Kvorum-Durability")
                     .orElse("none");
-        } catch (IOException | InterruptedException e) {
-            return "none: " + e;
+        } catch (UncheckedIOException e) {
+            return "none: " + e.getCause();
         }
     }
 

@@ -6,11 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.testkit.Http;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +32,7 @@ class OperatorSessionE2E {
     private static final int BUCKET_UNKNOWN = 404;
 
     private final Ground ground = Grounds.empty();
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final Http http = new Http(HttpClient.newBuilder(), Duration.ofSeconds(10));
 
     @BeforeEach
     void aClusterOfItsOwn() {
@@ -157,12 +155,8 @@ class OperatorSessionE2E {
     }
 
     private int put(Node node, String bucket) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(
-                        URI.create("http://" + node.address() + ":8080/v1/buckets/" + bucket + "/keys/a"))
-                .timeout(Duration.ofSeconds(10))
-                .PUT(HttpRequest.BodyPublishers.ofString("1"))
-                .build();
-        return http.send(request, HttpResponse.BodyHandlers.ofString()).statusCode();
+        String url = "http://" + node.address() + ":8080/v1/buckets/" + bucket + "/keys/a";
+        return http.call(Http.request("PUT", url, "1")).statusCode();
     }
 
     private JsonNode condition(String type) {

@@ -5,6 +5,7 @@ import dev.kvorum.client.ClientSecurity;
 import dev.kvorum.client.Key;
 import dev.kvorum.client.KvorumClient;
 import dev.kvorum.client.Value;
+import dev.kvorum.testkit.Shell;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.ScanArgs;
 import io.lettuce.core.ScanIterator;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -84,9 +86,9 @@ record OutsideClient(
     }
 
     static OutsideClient redisPy(Binding binding, Path ca, Path programs) throws IOException {
-        var builder = new ProcessBuilder(programs + "/redis-py-outside", binding.host(), ca.toString());
-        builder.environment().put("PASSWORD", binding.password());
-        Process python = builder.redirectErrorStream(true).start();
+        Process python = Shell.of(programs + "/redis-py-outside", binding.host(), ca.toString())
+                .environment(Map.of("PASSWORD", binding.password()))
+                .startMerged();
         return new OutsideClient(
                 "redis-py",
                 (key, value) -> ask(python, "set " + key + " " + value),

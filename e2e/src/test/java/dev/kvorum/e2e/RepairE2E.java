@@ -7,10 +7,7 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import dev.kvorum.testkit.Http;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -113,12 +110,10 @@ class RepairE2E {
      * other replica and trigger no read repair.
      */
     private static void assertOwnReplica(Node node, int round) throws Exception {
-        try (HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        try (Http http = new Http()) {
             eachKey(key -> {
-                URI uri =
-                        URI.create("http://" + node.address() + ":8080/v1/buckets/default/keys/repair-" + key + "?r=1");
-                var shown = http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+                String url = "http://" + node.address() + ":8080/v1/buckets/default/keys/repair-" + key + "?r=1";
+                var shown = http.send("GET", url, "");
                 assertThat(shown.statusCode() == 404 ? "gone" : shown.body())
                         .as("key %d", key)
                         .isEqualTo(isDeleted(key, round) ? "gone" : "round " + round);

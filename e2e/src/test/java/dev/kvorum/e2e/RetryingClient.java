@@ -1,5 +1,6 @@
 package dev.kvorum.e2e;
 
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ final class RetryingClient implements AutoCloseable {
 
     private final Supplier<List<String>> addresses;
     private volatile List<String> hosts;
-    private final Map<String, ConcurrentLinkedDeque<RespClient>> idle = new ConcurrentHashMap<>();
+    private final Map<String, ConcurrentLinkedDeque<Connection>> idle = new ConcurrentHashMap<>();
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
     private final LongAdder retries = new LongAdder();
     private final Map<Thread, Long> firstTrySinceNs = new ConcurrentHashMap<>();
@@ -54,6 +55,9 @@ final class RetryingClient implements AutoCloseable {
      * @param firstFailed whether this is the reply to a retry; the failed first attempt may then still take effect
      */
     record Answer(@Nullable String text, boolean firstFailed) {}
+
+    /** The binding is the one with which the connection has logged in, if any. */
+    private record Connection(RedisTalk talk, @Nullable Binding binding) {}
 
     /**
      * Sends a command to the node with this index. After a failure it waits briefly and retries once on the next
@@ -114,52 +118,52 @@ final class RetryingClient implements AutoCloseable {
     }
 
     private @Nullable String once(String host, String... words) throws IOException {
-        ConcurrentLinkedDeque<RespClient> pool = idle.computeIfAbsent(host, known -> new ConcurrentLinkedDeque<>());
-        RespClient connection = null;
+        ConcurrentLinkedDeque<Connection> pool = idle.computeIfAbsent(host, known -> new ConcurrentLinkedDeque<>());
+        Connection connection = null;
         try {
             connection = connection(host, pool);
-            String reply = connection.call(words);
+            String reply = connection.talk().call(words);
             pool.push(connection);
             health(host).worked();
             return reply;
-        } catch (RespClient.ErrorReply refused) {
+        } catch (RedisTalk.ErrorReply refused) {
             pool.push(connection);
             throw refused;
         } catch (IOException broken) {
             health(host).broke();
             if (connection != null) {
-                connection.close();
+                connection.talk().close();
             }
             forget(pool);
             throw broken;
         }
     }
 
-    private RespClient connection(String host, ConcurrentLinkedDeque<RespClient> pool) throws IOException {
+    private Connection connection(String host, ConcurrentLinkedDeque<Connection> pool) throws IOException {
         Binding wanted = binding;
-        RespClient pooled = reusable(pool, wanted);
+        Connection pooled = reusable(pool, wanted);
         if (pooled != null || wanted == null) {
-            return pooled != null ? pooled : new RespClient(host, TIMEOUT);
+            return pooled != null ? pooled : new Connection(new RedisTalk(host, TIMEOUT), null);
         }
         // One at a time, or each slow handshake would let more requests begin one, until this JVM finishes none.
         handshake.acquireUninterruptibly();
         try {
             pooled = reusable(pool, wanted);
-            return pooled != null ? pooled : RespClient.logIn(host, TIMEOUT, wanted);
+            return pooled != null ? pooled : new Connection(wanted.logIn(host, TIMEOUT), wanted);
         } finally {
             handshake.release();
         }
     }
 
-    private @Nullable RespClient reusable(ConcurrentLinkedDeque<RespClient> pool, @Nullable Binding wanted)
+    private @Nullable Connection reusable(ConcurrentLinkedDeque<Connection> pool, @Nullable Binding wanted)
             throws IOException {
         // With a binding the oldest goes first, so that no connection with a former one stays open unused.
-        Supplier<@Nullable RespClient> next = wanted == null ? pool::pollFirst : pool::pollLast;
-        for (RespClient pooled = next.get(); pooled != null; pooled = next.get()) {
+        Supplier<@Nullable Connection> next = wanted == null ? pool::pollFirst : pool::pollLast;
+        for (Connection pooled = next.get(); pooled != null; pooled = next.get()) {
             if (keepsConnections && Objects.equals(pooled.binding(), wanted)) {
                 return pooled;
             }
-            pooled.close();
+            pooled.talk().close();
         }
         return null;
     }
@@ -174,9 +178,9 @@ final class RetryingClient implements AutoCloseable {
     }
 
     /** Closes a node's idle connections. If one broke because the process ended, the others are dead too. */
-    private static void forget(ConcurrentLinkedDeque<RespClient> pool) throws IOException {
-        for (RespClient old = pool.poll(); old != null; old = pool.poll()) {
-            old.close();
+    private static void forget(ConcurrentLinkedDeque<Connection> pool) throws IOException {
+        for (Connection old = pool.poll(); old != null; old = pool.poll()) {
+            old.talk().close();
         }
     }
 
@@ -192,7 +196,7 @@ final class RetryingClient implements AutoCloseable {
     }
 
     private void forgetAll() throws IOException {
-        for (ConcurrentLinkedDeque<RespClient> pool : idle.values()) {
+        for (ConcurrentLinkedDeque<Connection> pool : idle.values()) {
             forget(pool);
         }
     }

@@ -2,6 +2,7 @@ package dev.kvorum.e2e;
 
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -61,12 +62,10 @@ final class S3Server implements AutoCloseable {
     }
 
     private Process start() throws IOException {
-        Process started = new ProcessBuilder(
+        Process started = Shell.of(
                         "rclone", "serve", "s3", ".", "--addr=" + endpoint(), "--auth-key=made-up,made-up-too")
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+                .in(directory)
+                .start(Shell.NOWHERE);
         Awaitility.await("rclone listens")
                 .atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()

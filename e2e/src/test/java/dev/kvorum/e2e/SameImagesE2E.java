@@ -3,7 +3,7 @@ package dev.kvorum.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.e2e.ground.Ground;
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,7 +68,7 @@ record SecuredCluster(Ground ground, String name) {
     List<X509Certificate> certificates(Binding binding) throws IOException {
         List<X509Certificate> shown = new ArrayList<>();
         for (String address : ground.addresses(name)) {
-            try (var plain = RespClient.connect(address, TIMEOUT);
+            try (var plain = RedisTalk.connect(address, RedisTalk.PORT, TIMEOUT);
                     var secured = binding.secure(plain)) {
                 shown.add((X509Certificate) secured.getSession().getPeerCertificates()[0]);
             }

@@ -11,6 +11,7 @@ import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.node.NodeServer;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.Socket;
@@ -35,11 +36,7 @@ final class Servers {
 
     Servers(Path directory) throws IOException {
         node = new NodeServer(config(directory), () -> {});
-        redis = new ProcessBuilder("env", "LC_ALL=C", "redis-server", "-")
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("redis.log").toFile())
-                .start();
+        redis = Shell.of("env", "LC_ALL=C", "redis-server", "-").in(directory).start(directory.resolve("redis.log"));
         try (Writer settings = redis.outputWriter(UTF_8)) {
             settings.write("bind %s%nport %s%nrequirepass '%s'%nsave ''%n".formatted(HOST, REDIS_PORT, PASSWORD));
         }

@@ -6,18 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kvorum.cli.Main;
 import dev.kvorum.cli.Run;
 import dev.kvorum.cli.pairs.FileHints;
 import dev.kvorum.cli.pairs.Pair;
 import dev.kvorum.cli.pairs.PairFormat;
+import dev.kvorum.testkit.Http;
+import dev.kvorum.testkit.Shell;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,10 +52,7 @@ class TransferIT {
 
     @BeforeAll
     static void start(@TempDir Path home) throws IOException {
-        assumeTrue(
-                Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                        .anyMatch(place -> new File(place, "redis-server").canExecute()),
-                "there is no redis-server on the PATH");
+        assumeTrue(Shell.has("redis-server"), "there is no redis-server on the PATH");
         servers = new Servers(home);
         servers.start();
     }
@@ -179,7 +175,7 @@ class TransferIT {
     @Test
     void anExportNamesEachKeyOfWhichItOmitsASibling() throws Exception {
         try (Session bucket = Servers.bucket("siblings");
-                HttpClient http = HttpClient.newHttpClient()) {
+                Http http = Http.upgrading()) {
             // Each key names its concurrent writes, the newest last.
             List<String> keys = List.of("list", "list-list", "text-list", "list-text", "text-text", "list-delete");
             for (String key : keys) {
@@ -188,7 +184,7 @@ class TransferIT {
                     switch (write) {
                         case "text" -> bucket.ask("KV.PUT", key, "v", "CONTEXT", context);
                         case "delete" -> bucket.ask("KV.DEL", key, "CONTEXT", context);
-                        default -> http.send(putOfList(key, context), HttpResponse.BodyHandlers.discarding());
+                        default -> http.send(putOfList(key, context));
                     }
                 }
             }
@@ -201,10 +197,8 @@ class TransferIT {
     }
 
     private static HttpRequest putOfList(String key, String context) {
-        return HttpRequest.newBuilder(URI.create("http://" + Servers.HOST + ":8080/v1/buckets/siblings/keys/" + key))
-                .headers("Kvorum-Kind", "list", "Kvorum-Context", context)
-                .PUT(HttpRequest.BodyPublishers.ofString("[\"a\"]"))
-                .build();
+        String url = "http://" + Servers.HOST + ":8080/v1/buckets/siblings/keys/" + key;
+        return Http.request("PUT", url, "[\"a\"]", "Kvorum-Kind", "list", "Kvorum-Context", context);
     }
 
     private static Run run(String... arguments) {
@@ -278,22 +272,12 @@ class TransferIT {
 
     /** Starts the command with a heap that is far smaller than the long run's keys. */
     private Process command(String... arguments) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                System.getProperty("java.home") + "/bin/java",
-                "-Xmx32m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "dev.kvorum.cli.Main",
-                "--server",
-                "http://" + Servers.HOST + ":8080");
-        builder.command().addAll(List.of(arguments));
-        builder.environment().clear();
-        builder.environment()
-                .putAll(Map.of("CLASSPATH", System.getProperty("java.class.path"), "REDISCLI_AUTH", Servers.PASSWORD));
-        return builder.directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("log").toFile())
-                .start();
+        Shell java = Shell.java(Main.class, "-Xmx32m").arguments("--server", "http://" + Servers.HOST + ":8080");
+        java.builder().environment().clear();
+        return java.arguments(arguments)
+                .environment(Map.of("REDISCLI_AUTH", Servers.PASSWORD))
+                .in(directory)
+                .start(directory.resolve("log"));
     }
 
     private void measure(String... arguments) throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package dev.kvorum.e2e.ground;
 
+import dev.kvorum.testkit.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ sealed interface Delivery {
         private static final Duration LIMIT = Duration.ofMinutes(3);
 
         static boolean isHere() {
-            return GroundKind.isOnPath("helm");
+            return Shell.has("helm");
         }
 
         @Override

@@ -1,7 +1,6 @@
 package dev.kvorum.e2e.ground;
 
-import java.io.File;
-import java.nio.file.Files;
+import dev.kvorum.testkit.Shell;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -16,7 +15,7 @@ enum GroundKind {
     STAND_IN("the stand-in") {
         @Override
         Optional<String> absence() {
-            return isOnPath("kubectl")
+            return Shell.has("kubectl")
                     ? Optional.empty()
                     : Optional.of("the stand-in is not here: kubectl is not installed");
         }
@@ -31,7 +30,7 @@ enum GroundKind {
                     Ability.SIX_NODES,
                     Ability.ZONE_AWAY,
                     Ability.KILL_OPERATOR);
-            if (isOnPath("tcpdump") && "root".equals(System.getProperty("user.name"))) {
+            if (Shell.has("tcpdump") && "root".equals(System.getProperty("user.name"))) {
                 plain.add(Ability.CAPTURE);
             }
             return plain;
@@ -144,11 +143,5 @@ enum GroundKind {
 
     static Optional<String> setting(String name) {
         return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isBlank());
-    }
-
-    static boolean isOnPath(String program) {
-        return setting("PATH").stream()
-                .flatMap(path -> Stream.of(path.split(File.pathSeparator, -1)))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.kvorum.e2e.ground;
 
+import dev.kvorum.testkit.Shell;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;

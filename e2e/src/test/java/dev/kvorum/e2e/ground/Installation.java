@@ -1,6 +1,7 @@
 package dev.kvorum.e2e.ground;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kvorum.testkit.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

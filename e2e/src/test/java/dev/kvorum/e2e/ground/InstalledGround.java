@@ -1,5 +1,6 @@
 package dev.kvorum.e2e.ground;
 
+import dev.kvorum.testkit.Shell;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,10 +1,8 @@
 package dev.kvorum.e2e.ground;
 
+import dev.kvorum.testkit.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 
 /** Runs kubectl against one Kubernetes cluster. */
@@ -13,7 +11,7 @@ record Kubectl(Path kubeconfig) {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     Shell.Result run(String... arguments) {
-        return Shell.run(LIMIT, environment(), command(arguments));
+        return command(arguments).runWithin(LIMIT);
     }
 
     Map<String, String> environment() {
@@ -21,9 +19,7 @@ record Kubectl(Path kubeconfig) {
         return Map.of("KUBECONFIG", kubeconfig.toString(), "GOGC", "800");
     }
 
-    List<String> command(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("kubectl"));
-        command.addAll(Arrays.asList(arguments));
-        return command;
+    Shell command(String... arguments) {
+        return Shell.of("kubectl").arguments(arguments).environment(environment());
     }
 }

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
@@ -29,11 +28,8 @@ public final class PodLog {
     static PodLog follow(Kubectl kubectl, String namespace, String pod) {
         try {
             Path file = Files.createTempFile("kvorum-e2e-", ".log");
-            List<String> command = kubectl.command("logs", "--follow", pod, "-n", namespace);
-            ProcessBuilder builder =
-                    new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(file.toFile());
-            builder.environment().putAll(kubectl.environment());
-            Process process = builder.start();
+            Process process =
+                    kubectl.command("logs", "--follow", pod, "-n", namespace).start(file);
             Awaitility.await().atMost(LIMIT).until(() -> Files.size(file) > 0);
             return new PodLog(process, file);
         } catch (IOException e) {

@@ -1,11 +1,11 @@
 package dev.kvorum.e2e.ground;
 
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
 
@@ -29,14 +29,10 @@ public final class PortForward implements AutoCloseable {
      * @param words kubectl's arguments: the pod or Service, its namespace if needed, and the ports, including 6379
      */
     static PortForward open(Kubectl kubectl, String address, List<String> words) {
-        List<String> command = new ArrayList<>(kubectl.command("port-forward", "--address", address));
-        command.addAll(words);
         try {
-            ProcessBuilder builder = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-            builder.environment().putAll(kubectl.environment());
-            Process process = builder.start();
+            Process process = kubectl.command("port-forward", "--address", address)
+                    .arguments(words.toArray(String[]::new))
+                    .start(Shell.NOWHERE);
             Awaitility.await().atMost(LIMIT).until(() -> isOpen(address));
             return new PortForward(process, address);
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.kvorum.e2e.ground;
 
+import dev.kvorum.testkit.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -16,6 +16,7 @@ import dev.kvorum.keys.backup.StoreSettings;
 import dev.kvorum.storage.transfer.ImportStep;
 import dev.kvorum.storage.transfer.SlotExport;
 import dev.kvorum.storage.transfer.SlotImport;
+import dev.kvorum.testkit.Directories;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,6 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -244,8 +244,6 @@ class ArchiveIT {
     }
 
     private static List<Path> files(Path below) throws IOException {
-        try (Stream<Path> all = Files.walk(below)) {
-            return all.filter(Files::isRegularFile).toList();
-        }
+        return Directories.files(below);
     }
 }

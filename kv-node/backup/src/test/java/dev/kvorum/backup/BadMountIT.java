@@ -7,6 +7,7 @@ import dev.kvorum.backup.store.BackupStore;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.keys.backup.Place;
 import dev.kvorum.keys.backup.StoreSettings;
+import dev.kvorum.testkit.Shell;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ class BadMountIT {
     @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aMountThatHangsIsSlow(@TempDir Path directory) throws Exception {
         String pipe = directory.resolve("file").toString();
-        assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
+        Shell.run("mkfifo", pipe).mustSucceed();
         var settings = new StoreSettings(new Place.Directory(directory.toString()), "", new TreeMap<>());
 
         try (BackupStore store = BackupStore.open(settings, Map.of(), Duration.ofMillis(250))) {

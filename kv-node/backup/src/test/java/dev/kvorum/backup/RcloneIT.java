@@ -12,6 +12,7 @@ import dev.kvorum.keys.Issuer;
 import dev.kvorum.keys.backup.AccessKey;
 import dev.kvorum.keys.backup.Place;
 import dev.kvorum.keys.backup.StoreSettings;
+import dev.kvorum.testkit.Shell;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -64,15 +65,13 @@ class RcloneIT {
         String command = "rclone serve s3 s3 --config /dev/null --addr 127.0.0.1:0 --auth-key tester,made-up"
                 + " --cert crt --key key";
         try {
-            STARTED.add(new ProcessBuilder(command.split(" ", -1))
-                    .directory(directory.toFile())
-                    .start());
+            STARTED.add(Shell.of(command.split(" ", -1)).in(directory).startMerged());
         } catch (IOException missing) {
             abort("rclone is not installed");
         }
         Pattern address = Pattern.compile("https://127\\.0\\.0\\.1:\\d+");
         endpoint = STARTED.getFirst()
-                .errorReader(StandardCharsets.UTF_8)
+                .inputReader(StandardCharsets.UTF_8)
                 .lines()
                 .flatMap(line -> address.matcher(line).results())
                 .findFirst()

@@ -1,11 +1,12 @@
 package dev.kvorum.lua;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kvorum.testkit.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,23 +28,11 @@ class LocaleIT {
     @Test
     void scriptsIgnoreTheLocaleOfTheHost(@TempDir Path directory) throws Exception {
         assumeTrue(Files.exists(Path.of("/usr/share/i18n/locales/tr_TR")), "the package locales is not installed");
-        run(new ProcessBuilder("localedef", "-i", "tr_TR", "-f", "ISO-8859-9", directory + "/" + LOCALE));
-        var child = new ProcessBuilder(
-                System.getProperty("java.home") + "/bin/java",
-                "--enable-native-access=ALL-UNNAMED",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                LocaleIT.class.getName());
-        child.environment().putAll(Map.of("LOCPATH", directory.toString(), "LC_ALL", LOCALE));
+        Shell.run("localedef", "-i", "tr_TR", "-f", "ISO-8859-9", directory + "/" + LOCALE)
+                .mustSucceed();
+        Shell child = Shell.java(LocaleIT.class).environment(Map.of("LOCPATH", directory.toString(), "LC_ALL", LOCALE));
 
-        assertThat(run(child)).contains("tr \"[1.5] 1.5 x0.5 2.5 true 73\"");
-    }
-
-    private static String run(ProcessBuilder builder) throws Exception {
-        Process process = builder.redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-        return output;
+        assertThat(child.runWithin(Duration.ofMinutes(1)).orFail())
+                .contains("tr \"[1.5] 1.5 x0.5 2.5 true 73\"");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.keys.KeyFiles;
 import dev.kvorum.keys.Keys;
 import dev.kvorum.keys.Policy;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -89,21 +90,10 @@ class MainIT {
 
     private Process start(String configuration, Map<String, String> environment) throws IOException {
         Path file = Files.writeString(directory.resolve("kv-node.yaml"), configuration);
-        ProcessBuilder builder = new ProcessBuilder(List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-Xmx128m",
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "dev.kvorum.server.Main",
-                "--config",
-                file.toString()));
-        builder.environment().putAll(environment);
-        return builder.redirectErrorStream(true)
-                .redirectOutput(directory.resolve("output").toFile())
-                .start();
+        return Shell.java(Main.class, "-Xmx128m")
+                .arguments("--config", file.toString())
+                .environment(environment)
+                .start(directory.resolve("output"));
     }
 
     private String output() throws IOException {

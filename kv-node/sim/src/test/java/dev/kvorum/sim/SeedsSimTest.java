@@ -7,6 +7,7 @@ import dev.kvorum.core.step.Machine;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.swarm.Scenario;
 import dev.kvorum.sim.world.WorldSettings;
+import dev.kvorum.testkit.Shell;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.io.PrintStream;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -202,24 +204,13 @@ class SeedsSimTest {
         assertThat(hash(runInAnotherJvm(arguments))).isEqualTo(hash(here.toString(StandardCharsets.UTF_8)));
     }
 
-    private static String runInAnotherJvm(String... arguments) throws IOException, InterruptedException {
+    private static String runInAnotherJvm(String... arguments) {
         String classes =
                 String.join(File.pathSeparator, place(Main.class), place(Machine.class), place(CommandLine.class));
-        Process other = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        classes,
-                        Main.class.getName(),
-                        arguments[0],
-                        arguments[1],
-                        arguments[2],
-                        arguments[3])
-                .redirectErrorStream(true)
-                .start();
-        String printed = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(other.waitFor()).as(printed).isZero();
-        return printed;
+        return Shell.of(Shell.JAVA, "-XX:TieredStopAtLevel=1", "-cp", classes, Main.class.getName())
+                .arguments(arguments)
+                .runWithin(Duration.ofMinutes(10))
+                .orFail();
     }
 
     private static String place(Class<?> type) {

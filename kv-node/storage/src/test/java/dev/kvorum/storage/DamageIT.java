@@ -16,6 +16,7 @@ import dev.kvorum.storage.rocks.RocksErrors;
 import dev.kvorum.storage.rocks.RocksOptions;
 import dev.kvorum.storage.rocks.RocksStore;
 import dev.kvorum.storage.rocks.StorageConfig;
+import dev.kvorum.testkit.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -295,12 +296,7 @@ class DamageIT {
     }
 
     private static List<Path> files(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(Files::isRegularFile)
-                    .map(root::relativize)
-                    .sorted()
-                    .toList();
-        }
+        return Directories.files(root).stream().map(root::relativize).toList();
     }
 
     private static String kind(Path file) {

@@ -3,11 +3,12 @@ package dev.kvorum.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kvorum.testkit.Pause;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** A tmpfs of 64 MiB and 1,000 inodes that a test fills. The test is skipped if the process may not mount. */
@@ -71,19 +72,10 @@ record SmallDisk(Path root) {
     }
 
     static void await(BooleanSupplier condition) {
-        long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("10 s are over").isLessThan(giveUpNanos);
-            // Sleep instead of spinning: the condition often waits for a compaction, which needs the CPU.
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-        }
+        Pause.until("the condition holds", Duration.ofSeconds(10), Duration.ofMillis(1), condition);
     }
 
-    private static boolean run(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        return process.waitFor() == 0;
+    private static boolean run(String... command) {
+        return Shell.run(command).code() == 0;
     }
 }

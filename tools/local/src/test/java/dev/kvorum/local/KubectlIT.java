@@ -3,7 +3,8 @@ package dev.kvorum.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.kvorum.local.TestCluster.Said;
+import dev.kvorum.testkit.Shell;
+import dev.kvorum.testkit.Shell.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ final class KubectlIT {
 
     @BeforeAll
     void start() throws IOException {
-        assumeTrue(TestCluster.hasKubectl(), "kubectl is not on the PATH");
+        assumeTrue(Shell.has("kubectl"), "kubectl is not on the PATH");
         cluster = new TestCluster(directory);
     }
 
@@ -83,13 +84,13 @@ final class KubectlIT {
 
     @Test
     void aMisspeltKindIsNamed() {
-        Said said = cluster.tryApply(named(CLUSTER, "kind").replace("kind: KVCluster", "kind: KvCluster"));
+        Result said = cluster.tryApply(named(CLUSTER, "kind").replace("kind: KVCluster", "kind: KvCluster"));
         assertThat(said.err()).contains("no matches for kind \"KvCluster\"");
     }
 
     @Test
     void aBrokenRuleIsRefusedWithItsMessageAndFieldPath() {
-        Said said = cluster.tryApply(named(CLUSTER, "bad").replace("replicas: 3", "replicas: 2"));
+        Result said = cluster.tryApply(named(CLUSTER, "bad").replace("replicas: 3", "replicas: 2"));
         assertThat(said.code()).isEqualTo(1);
         assertThat(said.err())
                 .contains("The KVCluster \"bad\" is invalid")
@@ -106,21 +107,21 @@ final class KubectlIT {
 
     @Test
     void anUnknownFieldIsRefusedByName() {
-        Said said = cluster.tryApply(named(CLUSTER, "typo").replace("replicas:", "replica:"));
+        Result said = cluster.tryApply(named(CLUSTER, "typo").replace("replicas:", "replica:"));
         assertThat(said.err()).contains("strict decoding error: unknown field \"spec.replica\"");
-        Said builtIn = cluster.tryApply(named(CONFIG, "typo").replace("\ndata:", "\ndta:"));
+        Result builtIn = cluster.tryApply(named(CONFIG, "typo").replace("\ndata:", "\ndta:"));
         assertThat(builtIn.err()).contains("unknown field \"dta\"");
     }
 
     @Test
     void aWrongTypeIsRefusedWithTheFieldPath() {
-        Said said = cluster.tryApply(named(CLUSTER, "typed").replace("replicas: 3", "replicas: three"));
+        Result said = cluster.tryApply(named(CLUSTER, "typed").replace("replicas: 3", "replicas: three"));
         assertThat(said.err()).contains("spec.replicas in body must be of type integer: \"string\"");
     }
 
     @Test
     void aServiceWithTwoPortsOfOneNameIsRefused() {
-        Said said = cluster.tryApply("""
+        Result said = cluster.tryApply("""
                 apiVersion: v1
                 kind: Service
                 metadata: {name: twice}
@@ -181,7 +182,7 @@ final class KubectlIT {
         String config = named(CONFIG, "owned");
         cluster.apply(config, "--server-side", "--field-manager=first");
         cluster.kubectl("patch", "cm", "owned", "-p", "{\"data\":{\"a\":\"9\",\"c\":\"3\"}}");
-        Said conflict = cluster.tryApply(config, "--server-side", "--field-manager=first");
+        Result conflict = cluster.tryApply(config, "--server-side", "--field-manager=first");
         assertThat(conflict.err()).contains("conflict with \"kubectl-patch\" using v1: .data.a");
         cluster.apply(config, "--server-side", "--field-manager=first", "--force-conflicts");
         cluster.apply(config.replace(", b: \"2\"", ""), "--server-side", "--field-manager=first");

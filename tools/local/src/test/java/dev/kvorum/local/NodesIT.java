@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kvorum.local.kubelet.Children;
+import dev.kvorum.testkit.Http;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
+import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,12 +30,12 @@ final class NodesIT {
     @TempDir
     Path directory = Path.of("");
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final Http http = new Http(HttpClient.newBuilder(), Duration.ofSeconds(2));
     private TestCluster cluster;
 
     @BeforeEach
     void start() throws IOException {
-        assumeTrue(TestCluster.hasKubectl(), "kubectl is not on the PATH");
+        assumeTrue(Shell.has("kubectl"), "kubectl is not on the PATH");
         cluster = new TestCluster(directory);
         Awaitility.setDefaultTimeout(Duration.ofSeconds(15));
         Awaitility.setDefaultPollInterval(Duration.ofMillis(50));
@@ -76,15 +76,9 @@ final class NodesIT {
      */
     private String ask(String uri) {
         try {
-            HttpRequest request = HttpRequest.newBuilder(URI.create(uri))
-                    .timeout(Duration.ofSeconds(2))
-                    .POST(HttpRequest.BodyPublishers.noBody())
-                    .build();
-            return http.send(request, BodyHandlers.ofString()).body();
-        } catch (IOException e) {
+            return http.send("POST", uri, "").body();
+        } catch (UncheckedIOException e) {
             return "";
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
         }
     }
 

@@ -1,23 +1,18 @@
 package dev.kvorum.local;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.kvorum.local.api.ApiServer;
 import dev.kvorum.local.kubelet.Children;
 import dev.kvorum.local.kubelet.Programs;
 import dev.kvorum.local.launch.StandIn;
 import dev.kvorum.local.objects.Objects;
-import java.io.File;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A test fixture that runs the stand-in in this JVM on a free port, and runs kubectl against it. Its pods run
@@ -25,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestCluster implements AutoCloseable {
 
-    /** The exit code and output of a program. */
-    record Said(int code, String out, String err) {}
+    private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final Path state;
     private final StandIn standIn;
@@ -54,13 +48,6 @@ final class TestCluster implements AutoCloseable {
                 """.formatted(url));
     }
 
-    static boolean hasKubectl() {
-        String path = System.getenv("PATH");
-        return path != null
-                && Stream.of(path.split(File.pathSeparator, -1))
-                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "kubectl")));
-    }
-
     Objects objects() {
         return standIn.objects();
     }
@@ -75,17 +62,12 @@ final class TestCluster implements AutoCloseable {
 
     /** Runs kubectl and expects success. */
     String kubectl(String... arguments) {
-        Said said = kubectlWith(null, arguments);
-        if (said.code() != 0) {
-            throw new AssertionError(
-                    "kubectl " + List.of(arguments) + " ended with " + said.code() + ": " + said.err());
-        }
-        return said.out();
+        return command(arguments).runWithin(LIMIT).mustSucceed().out();
     }
 
     /** Runs kubectl, expects it to fail, and returns its stderr. */
     String kubectlFails(String... arguments) {
-        Said said = kubectlWith(null, arguments);
+        Shell.Result said = command(arguments).runWithin(LIMIT);
         if (said.code() == 0) {
             throw new AssertionError("kubectl " + List.of(arguments) + " should have failed: " + said.out());
         }
@@ -94,56 +76,29 @@ final class TestCluster implements AutoCloseable {
 
     /** Applies YAML and expects success. */
     String apply(String yaml, String... options) {
-        Said said = tryApply(yaml, options);
-        if (said.code() != 0) {
-            throw new AssertionError("kubectl apply ended with " + said.code() + ": " + said.err());
-        }
-        return said.out();
+        return tryApply(yaml, options).mustSucceed().out();
     }
 
-    Said tryApply(String yaml, String... options) {
-        List<String> arguments = new ArrayList<>(List.of("apply", "-f", "-"));
-        arguments.addAll(List.of(options));
-        return kubectlWith(yaml, arguments.toArray(String[]::new));
+    Shell.Result tryApply(String yaml, String... options) {
+        try {
+            Shell apply = command("apply", "-f", "-").arguments(options);
+            apply.builder()
+                    .redirectInput(Files.writeString(Files.createTempFile(state, "in", ""), yaml)
+                            .toFile());
+            return apply.runWithin(LIMIT);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     Process startKubectl(Path output, String... arguments) throws IOException {
-        return builder(arguments)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+        return command(arguments).start(output);
     }
 
-    private Said kubectlWith(@Nullable String input, String... arguments) {
-        try {
-            Path out = Files.createTempFile(state, "out", "");
-            Path err = Files.createTempFile(state, "err", "");
-            Process process = builder(arguments)
-                    .redirectOutput(out.toFile())
-                    .redirectError(err.toFile())
-                    .start();
-            try (var stdin = process.getOutputStream()) {
-                stdin.write((input == null ? "" : input).getBytes(UTF_8));
-            }
-            if (!process.waitFor(30, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new AssertionError("kubectl " + List.of(arguments) + " did not end within 30 s");
-            }
-            return new Said(process.exitValue(), Files.readString(out), Files.readString(err));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    private ProcessBuilder builder(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("kubectl"));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().put("KUBECONFIG", state.resolve("kubeconfig").toString());
-        builder.environment().put("KUBECACHEDIR", state.resolve("kubectl").toString());
-        return builder;
+    private Shell command(String... arguments) {
+        return Shell.of("kubectl")
+                .arguments(arguments)
+                .environment(Map.of("KUBECONFIG", state + "/kubeconfig", "KUBECACHEDIR", state + "/kubectl"));
     }
 
     @Override

@@ -32,6 +32,7 @@ final class Layers {
     private static final String LOCAL = "dev.kvorum.local..";
     private static final String CLIENT = "dev.kvorum.client..";
     private static final String BENCHMARKS = "dev.kvorum.benchmarks..";
+    private static final String TESTKIT = "dev.kvorum.testkit..";
     private static final String E2E = "dev.kvorum.e2e..";
     private static final String[] KUBERNETES = {
         "io.fabric8..", "io.javaoperatorsdk..", "io.quarkus..", CRDS, OPERATOR, LOCAL
@@ -182,6 +183,13 @@ final class Layers {
             .because("a script reaches the node only through its caller")
             .allowEmptyShould(true);
 
+    static final ArchRule TESTKIT_IS_NOT_SHIPPED = noClasses()
+            .that(not(resideInAnyPackage(TESTKIT, BENCHMARKS, E2E)))
+            .should()
+            .dependOnClassesThat(resideInAPackage(TESTKIT))
+            .because("only tests and benchmarks have the test kit on their class path")
+            .allowEmptyShould(true);
+
     static final ArchRule NO_PACKAGE_CYCLES = slices().matching("dev.kvorum.(**)")
             .should()
             .beFreeOfCycles()
@@ -206,6 +214,7 @@ final class Layers {
             KUBERNETES_SIDE_KNOWS_NO_STORE,
             STORAGE_STANDS_ON_CORE,
             LUA_STANDS_ON_CORE,
+            TESTKIT_IS_NOT_SHIPPED,
             NO_PACKAGE_CYCLES);
 
     private Layers() {}

@@ -54,6 +54,12 @@ class LayersTest {
     }
 
     @Test
+    void aNodeMayNotUseTheTestKit() throws IOException {
+        planted.with("dev.kvorum.testkit.Shell").with("dev.kvorum.server.Main", "dev.kvorum.testkit.Shell shell;");
+        breaks(Layers.TESTKIT_IS_NOT_SHIPPED);
+    }
+
+    @Test
     void coreMayNotOpenSockets() throws IOException {
         planted.with("dev.kvorum.core.membership.Membership", "java.net.DatagramSocket socket;");
         breaks(Layers.CORE_TOUCHES_NOTHING);

@@ -15,11 +15,9 @@ import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.door.RespConnections.Report;
 import dev.kvorum.server.json.BootstrapJson;
+import dev.kvorum.testkit.Http;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +43,7 @@ class AdminDoorIT {
             + "\"halfRequestTimeoutMs\":null,\"durability\":null}";
 
     private final DoorFixture fixture = new DoorFixture();
-    private final HttpClient client = HttpClient.newHttpClient();
+    private final Http client = Http.upgrading();
     private final Control control = new Control();
     private int port = opened(Map.of());
 
@@ -436,33 +434,18 @@ class AdminDoorIT {
     }
 
     private HttpResponse<String> get(String path, String... headers) {
-        HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path));
-        return send((headers.length == 0 ? builder : builder.headers(headers)).build());
+        return client.send("GET", "http://127.0.0.1:" + port + path, "", headers);
     }
 
     private HttpResponse<String> post(String path, String body) {
-        return send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .POST(HttpRequest.BodyPublishers.ofString(body))
-                .build());
+        return client.send("POST", "http://127.0.0.1:" + port + path, body);
     }
 
     private HttpResponse<String> patch(String body) {
-        return send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/admin/v1/settings"))
-                .method("PATCH", HttpRequest.BodyPublishers.ofString(body))
-                .build());
+        return client.send("PATCH", "http://127.0.0.1:" + port + "/admin/v1/settings", body);
     }
 
     private HttpResponse<String> send(String method, String path) {
-        return send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .method(method, HttpRequest.BodyPublishers.noBody())
-                .build());
-    }
-
-    private HttpResponse<String> send(HttpRequest request) {
-        try {
-            return client.send(request, HttpResponse.BodyHandlers.ofString());
-        } catch (IOException | InterruptedException e) {
-            throw new AssertionError(request.toString(), e);
-        }
+        return client.send(method, "http://127.0.0.1:" + port + path, "");
     }
 }

@@ -18,12 +18,10 @@ import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.FakeAuthority;
 import dev.kvorum.server.door.FakeNode;
 import dev.kvorum.server.door.WebUsers;
+import dev.kvorum.testkit.Http;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,8 +41,7 @@ class AdminUsersIT {
 
     private final DoorFixture fixture = new DoorFixture();
     private final FakeAuthority authority = new FakeAuthority();
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Http client = new Http();
     private int port = opened(Map.of());
 
     @AfterEach
@@ -252,14 +249,6 @@ class AdminUsersIT {
     }
 
     private HttpResponse<String> send(String method, String path, String body, String... headers) {
-        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .method(method, HttpRequest.BodyPublishers.ofString(body));
-        try {
-            return client.send(
-                    (headers.length == 0 ? request : request.headers(headers)).build(),
-                    HttpResponse.BodyHandlers.ofString());
-        } catch (IOException | InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        return client.send(method, "http://127.0.0.1:" + port + path, body, headers);
     }
 }

@@ -16,15 +16,11 @@ import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.FakeAuthority;
 import dev.kvorum.server.door.FakeNode;
 import dev.kvorum.server.door.RepairControl;
+import dev.kvorum.testkit.Http;
 import io.vertx.core.Future;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +37,7 @@ class AuthorityDoorIT {
 
     private final DoorFixture fixture = new DoorFixture();
     private final FakeAuthority authority = new FakeAuthority();
-    private final HttpClient client = HttpClient.newHttpClient();
+    private final Http client = Http.upgrading();
     private final int port = opened();
 
     /** A stub: these tests neither bootstrap nor drain a node. */
@@ -337,16 +333,10 @@ class AuthorityDoorIT {
     }
 
     private HttpResponse<String> send(String method, String path, String body, String... session) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .method(method, BodyPublishers.ofString(body));
-        for (String number : session) {
-            request.header("Kvorum-Operator-Session", number);
-        }
-        try {
-            return client.send(request.build(), BodyHandlers.ofString());
-        } catch (IOException | InterruptedException e) {
-            throw new AssertionError(request.toString(), e);
-        }
+        String[] headers = Stream.of(session)
+                .flatMap(number -> Stream.of("Kvorum-Operator-Session", number))
+                .toArray(String[]::new);
+        return client.send(method, "http://127.0.0.1:" + port + path, body, headers);
     }
 
     private static void assertProblem(HttpResponse<String> answer, int status, String code, String detail) {

@@ -29,16 +29,11 @@ import dev.kvorum.core.version.Sibling;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.PageLimits;
 import dev.kvorum.storage.Read;
-import dev.kvorum.storage.Recovery;
 import dev.kvorum.storage.StoreNotes;
-import dev.kvorum.storage.files.IdentityFile;
-import dev.kvorum.storage.files.PageCache;
-import dev.kvorum.storage.rocks.StorageConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,12 +53,7 @@ class FifthFormatIT {
 
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
-        FirstReleaseIT.unpack("/fifth-format.zip", directory);
-        assertThat(IdentityFile.format(directory.resolve("store/identity"))).isEqualTo(5);
-        Recovery verdict = NodeStorage.open(
-                StorageConfig.of(directory, "node-0").with(dataDir -> new PageCache(new UUID(5, 5), 1)));
-        assertThat(verdict).isInstanceOf(Recovery.AfterKernelRestart.class);
-        storage = ((Recovery.AfterKernelRestart) verdict).storage();
+        storage = SampleVolumes.open("/fifth-format.zip", 5, "node-0", directory);
     }
 
     @AfterEach

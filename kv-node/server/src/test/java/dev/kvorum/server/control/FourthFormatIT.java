@@ -11,18 +11,11 @@ import dev.kvorum.core.access.Right;
 import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.authority.state.AuthorityState;
-import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.storage.NodeStorage;
-import dev.kvorum.storage.Recovery;
-import dev.kvorum.storage.files.IdentityFile;
-import dev.kvorum.storage.files.PageCache;
-import dev.kvorum.storage.rocks.StorageConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,19 +24,8 @@ class FourthFormatIT {
 
     @Test
     void volumeOpensWithItsUsersAndTheirPasswordsStillFit(@TempDir Path directory) throws IOException {
-        FirstReleaseIT.unpack("/fourth-format.zip", directory);
-        assertThat(IdentityFile.format(directory.resolve("store/identity"))).isEqualTo(4);
-
-        Recovery verdict = NodeStorage.open(
-                StorageConfig.of(directory, "node-0").with(dataDir -> new PageCache(new UUID(4, 4), 1)));
-
-        try (NodeStorage storage = ((Recovery.AfterKernelRestart) verdict).storage()) {
-            FoundingDocument.Kept kept = Objects.requireNonNull(new FoundingDocument(storage).load());
-            ServerConfig config = ServerConfig.load(null, Map.of("KVORUM_NAME", "node-0"));
-            GroupWrites.Found found =
-                    AuthorityStart.of(config, storage, kept).read().found();
-            assertThat(found.damage()).isNull();
-            assertUser(found.state().read().state());
+        try (NodeStorage storage = SampleVolumes.open("/fourth-format.zip", 4, "node-0", directory)) {
+            assertUser(SampleVolumes.authority(storage, "node-0"));
         }
     }
 

@@ -6,19 +6,12 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.PageLimits;
-import dev.kvorum.storage.Recovery;
 import dev.kvorum.storage.StoreNotes;
-import dev.kvorum.storage.files.IdentityFile;
-import dev.kvorum.storage.files.PageCache;
-import dev.kvorum.storage.rocks.StorageConfig;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,14 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SecondFormatIT {
     @Test
     void volumeOpensWithItsObjectsHorizonsAndRunningChange(@TempDir Path directory) throws IOException {
-        FirstReleaseIT.unpack("/second-format.zip", directory);
-        assertThat(IdentityFile.format(directory.resolve("store/identity"))).isEqualTo(2);
-
-        Recovery verdict = NodeStorage.open(
-                StorageConfig.of(directory, "node-1").with(dataDir -> new PageCache(new UUID(1, 1), 1)));
-
-        assertThat(verdict).isInstanceOf(Recovery.AfterKernelRestart.class);
-        try (NodeStorage storage = ((Recovery.AfterKernelRestart) verdict).storage()) {
+        try (NodeStorage storage = SampleVolumes.open("/second-format.zip", 2, "node-1", directory)) {
             assertThat(FirstReleaseIT.objects(storage)).containsOnlyKeys("0/k0", "0/k1");
             assertThat(new StoreNotes(storage).read(Note.Range.of(Note.HORIZON), new PageLimits(16, 1_000)))
                     .isNotEmpty();
@@ -46,13 +32,8 @@ class SecondFormatIT {
     }
 
     private static void assertChangeRuns(NodeStorage storage) throws IOException {
-        FoundingDocument.Kept kept = Objects.requireNonNull(new FoundingDocument(storage).load());
-        ServerConfig config = ServerConfig.load(null, Map.of("KVORUM_NAME", "node-1"));
-        GroupWrites.Found found =
-                AuthorityStart.of(config, storage, kept).read().found();
-        AuthorityState state = found.state().read().state();
+        AuthorityState state = SampleVolumes.authority(storage, "node-1");
 
-        assertThat(found.damage()).isNull();
         assertThat(state.ring().layout()).isEqualTo(new ShardLayout(16, 1));
         assertThat(Objects.requireNonNull(state.history().running()).moves()).isEqualTo(16);
         assertThat(state.history().target().movesFrom(state.rows())).isEqualTo(16);

@@ -24,15 +24,10 @@ import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Read;
-import dev.kvorum.storage.Recovery;
-import dev.kvorum.storage.files.IdentityFile;
-import dev.kvorum.storage.files.PageCache;
-import dev.kvorum.storage.rocks.StorageConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -55,12 +50,7 @@ class SixthFormatIT {
 
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
-        FirstReleaseIT.unpack("/sixth-format.zip", directory);
-        assertThat(IdentityFile.format(directory.resolve("store/identity"))).isEqualTo(6);
-        Recovery verdict =
-                NodeStorage.open(StorageConfig.of(directory, "n").with(dataDir -> new PageCache(new UUID(5, 5), 1)));
-        assertThat(verdict).isInstanceOf(Recovery.AfterKernelRestart.class);
-        storage = ((Recovery.AfterKernelRestart) verdict).storage();
+        storage = SampleVolumes.open("/sixth-format.zip", 6, "n", directory);
     }
 
     @AfterEach

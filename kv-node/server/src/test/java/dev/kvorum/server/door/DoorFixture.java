@@ -4,15 +4,16 @@ import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.net.Sockets;
+import dev.kvorum.testkit.Pause;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -91,25 +92,16 @@ public final class DoorFixture implements AutoCloseable {
 
     /** Waits until the fake node holds back this many unanswered requests. */
     public void waitUntilHeld(int count) {
-        long deadline = System.nanoTime() + 10_000_000_000L;
-        int[] held = {-1};
-        while (held[0] != count && System.nanoTime() < deadline) {
-            run(() -> held[0] = requests.held());
-        }
-        if (held[0] != count) {
-            throw new AssertionError("the node keeps " + held[0] + " requests, not " + count);
-        }
+        waitUntil("the node keeps " + count + " requests", () -> requests.held() == count);
     }
 
     /** Waits until the condition holds on the event loop. */
     public void waitUntil(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + 10_000_000_000L;
-        while (!on(() -> Future.succeededFuture(condition.getAsBoolean()))) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("after 10 s it is not so that " + what);
-            }
-            LockSupport.parkNanos(1_000_000);
-        }
+        Pause.until(
+                what,
+                Duration.ofSeconds(10),
+                Duration.ofMillis(1),
+                () -> on(() -> Future.succeededFuture(condition.getAsBoolean())));
     }
 
     private static <T> T await(Future<T> future) {

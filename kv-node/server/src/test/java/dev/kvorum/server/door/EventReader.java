@@ -2,12 +2,11 @@ package dev.kvorum.server.door;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.testkit.Http;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,10 +22,7 @@ public final class EventReader implements AutoCloseable {
     public EventReader(HttpClient.Version version, String url, String... headers)
             throws IOException, InterruptedException {
         client = HttpClient.newBuilder().version(version).build();
-        var request = HttpRequest.newBuilder(URI.create(url));
-        var response = client.send(
-                (headers.length == 0 ? request : request.headers(headers)).build(),
-                HttpResponse.BodyHandlers.ofInputStream());
+        var response = client.send(Http.request("GET", url, "", headers), HttpResponse.BodyHandlers.ofInputStream());
         assertThat(response.headers().firstValue("Content-Type")).contains("text/event-stream");
         lines = new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8));
     }

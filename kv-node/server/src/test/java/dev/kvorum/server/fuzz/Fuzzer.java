@@ -3,15 +3,15 @@ package dev.kvorum.server.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.Jazzer;
+import dev.kvorum.testkit.Directories;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Runs Jazzer on one target, in a JVM of its own. By default the seed and the number of inputs are fixed, so that every
@@ -32,17 +32,6 @@ public record Fuzzer(Class<?> target, String guide, int runs, List<String> examp
     private static final int PATIENCE_S = 600;
     private static final int SHOWN_CHARACTERS = 6_000;
 
-    private static final List<String> JAVA = List.of(
-            ProcessHandle.current().info().command().orElseThrow(),
-            "-Xmx512m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+EnableDynamicAgentLoading",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            // Jazzer looks up the name of every address that its target dials. Keep that from the name server.
-            "-Djdk.net.hosts.file=/etc/hosts");
-
     /** Whether this is a search with a fresh seed, whose inputs need not be the same each time. */
     public static boolean searches() {
         return SECONDS > 0;
@@ -52,11 +41,7 @@ public record Fuzzer(Class<?> target, String guide, int runs, List<String> examp
     public void run() throws IOException, InterruptedException {
         Path directory = Path.of("target", "fuzz", target.getSimpleName()).toAbsolutePath();
         Path log = Files.createDirectories(directory).resolve("output");
-        Process jazzer = new ProcessBuilder(command(directory))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+        Process jazzer = command(directory).in(directory).start(log);
         try {
             boolean ended = jazzer.waitFor(SECONDS + PATIENCE_S, TimeUnit.SECONDS);
             String output = Files.readString(log, StandardCharsets.ISO_8859_1);
@@ -71,23 +56,24 @@ public record Fuzzer(Class<?> target, String guide, int runs, List<String> examp
         }
     }
 
-    private List<String> command(Path directory) throws IOException {
-        List<String> command = new ArrayList<>(JAVA);
-        command.addAll(List.of(
-                "-Djava.io.tmpdir=" + emptied(directory.resolve("tmp")),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Jazzer.class.getName(),
+    private Shell command(Path directory) throws IOException {
+        // Jazzer looks up the name of every address that its target dials. Keep that from the name server.
+        Shell command = Shell.java(
+                Jazzer.class,
+                "-Xmx512m",
+                "-XX:+EnableDynamicAgentLoading",
+                "-Djdk.net.hosts.file=/etc/hosts",
+                "-Djava.io.tmpdir=" + emptied(directory.resolve("tmp")));
+        command.arguments(
                 "--target_class=" + target.getName(),
                 "--instrumentation_includes=" + guide,
                 "--custom_hook_includes=" + guide,
                 "-artifact_prefix=" + directory + "/",
                 // libFuzzer would count the peak memory of the JVM that starts it. The heap's limit finds leaks.
                 "-rss_limit_mb=0",
-                "-timeout=120"));
+                "-timeout=120");
         String input = System.getProperty("kvorum.fuzz.input");
-        command.addAll(input == null ? search(directory) : List.of(input));
-        return command;
+        return command.arguments((input == null ? search(directory) : List.of(input)).toArray(String[]::new));
     }
 
     private List<String> search(Path directory) throws IOException {
@@ -109,11 +95,7 @@ public record Fuzzer(Class<?> target, String guide, int runs, List<String> examp
     }
 
     private static Path emptied(Path directory) throws IOException {
-        try (Stream<Path> all = Files.walk(Files.createDirectories(directory))) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
+        Directories.delete(directory);
         return Files.createDirectories(directory);
     }
 }

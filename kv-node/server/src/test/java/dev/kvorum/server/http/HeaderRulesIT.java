@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.server.door.RawSocket;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -90,10 +88,8 @@ class HeaderRulesIT extends HttpTalk {
     }
 
     private int postFrom(String origin, int at) {
-        var post = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + at + "/api/v1/put"))
-                .header("Origin", origin)
-                .POST(HttpRequest.BodyPublishers.ofString(PLAIN));
-        return send(client, post.build()).statusCode();
+        return client.send("POST", "http://127.0.0.1:" + at + "/api/v1/put", PLAIN, "Origin", origin)
+                .statusCode();
     }
 
     private int put(String... headers) {

@@ -13,6 +13,7 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.server.door.RawSocket;
+import dev.kvorum.testkit.Http;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ class HttpDoorIT extends HttpTalk {
         if (version != HttpClient.Version.HTTP_1_1 && version != HttpClient.Version.HTTP_2) {
             return;
         }
-        try (HttpClient own = HttpClient.newBuilder().version(version).build()) {
+        try (Http own = new Http(HttpClient.newBuilder().version(version), null)) {
             HttpResponse<String> created = send(own, request("PUT", KEYS + "k", "hello", "Content-Type", "text/plain"));
             assertThat(created.version()).isEqualTo(version);
             assertThat(created.statusCode()).isEqualTo(201);

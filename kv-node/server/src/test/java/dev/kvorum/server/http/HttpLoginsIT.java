@@ -13,6 +13,7 @@ import dev.kvorum.server.door.AuditLines;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.WebUsers;
 import dev.kvorum.server.keyring.KeysDirectory;
+import dev.kvorum.testkit.Http;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpMethod;
@@ -75,10 +76,9 @@ class HttpLoginsIT extends HttpTalk {
     @Test
     void aSettingServesAGatewaysTokenOnEveryPathButOnlyWhereAnonymousRequestsAreServed() {
         int at = opened(Map.of("KVORUM_WHILE_USERS_UNKNOWN", "anonymous"));
-        var put = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + at + "/api/v1/put"))
-                .header("Authorization", "Bearer " + "x".repeat(300))
-                .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"k\",\"value\":1}"))
-                .build();
+        String url = "http://127.0.0.1:" + at + "/api/v1/put";
+        var put =
+                Http.request("POST", url, "{\"key\":\"k\",\"value\":1}", "Authorization", "Bearer " + "x".repeat(300));
         assertProblem(send(client, put), 401, "unauthenticated", "the user or the password is wrong");
 
         fixture.node.users(null);
@@ -210,8 +210,8 @@ class HttpLoginsIT extends HttpTalk {
         int tls = opened(new KeysDirectory(directory).write(0, 0).variables("boringssl"));
         fixture.node.policy(WebUsers.ONLY_TLS);
         var ask = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + tls + "/v1/buckets/default/keys/k"));
-        try (HttpClient shop = showing("spiffe://shop");
-                HttpClient other = showing("spiffe://other")) {
+        try (Http shop = showing("spiffe://shop");
+                Http other = showing("spiffe://other")) {
             assertProblem(send(shop, ask.build()), 403, "forbidden", "user shop");
             assertProblem(send(other, ask.build()), 401, "unauthenticated", "send");
             assertProblem(send(shop, ask.copy().headers(bearer("wrong")).build()), 401, "unauthenticated", "the user");
@@ -220,9 +220,8 @@ class HttpLoginsIT extends HttpTalk {
         }
     }
 
-    private static HttpClient showing(String name) throws Exception {
-        return HttpClient.newBuilder()
-                .sslContext(KeysDirectory.client(KeysDirectory.DOORS, KeysDirectory.signed(name)))
-                .build();
+    private static Http showing(String name) throws Exception {
+        var tls = KeysDirectory.client(KeysDirectory.DOORS, KeysDirectory.signed(name));
+        return new Http(HttpClient.newBuilder().sslContext(tls), null);
     }
 }

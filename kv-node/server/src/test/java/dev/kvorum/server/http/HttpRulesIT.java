@@ -3,6 +3,7 @@ package dev.kvorum.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.server.door.RawSocket;
+import dev.kvorum.testkit.Http;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -24,7 +25,7 @@ class HttpRulesIT extends HttpTalk {
      */
     @Test
     void whoWaitsForContinueGetsThatBeforeAnyOtherProtocol() {
-        try (HttpClient own = HttpClient.newHttpClient()) {
+        try (Http own = Http.upgrading()) {
             HttpRequest put = HttpRequest.newBuilder(request("PUT", KEYS + "k", "hello"), (name, value) -> true)
                     .expectContinue(true)
                     .timeout(Duration.ofSeconds(5))
@@ -32,7 +33,7 @@ class HttpRulesIT extends HttpTalk {
             assertThat(send(own, put).statusCode()).isEqualTo(201);
             assertThat(send(own, request("GET", KEYS + "k", "")).body()).isEqualTo("hello");
         }
-        try (HttpClient own = HttpClient.newHttpClient()) {
+        try (Http own = Http.upgrading()) {
             assertThat(send(own, request("GET", KEYS + "k", "")).version()).isEqualTo(HttpClient.Version.HTTP_2);
         }
     }

@@ -3,9 +3,7 @@ package dev.kvorum.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.server.door.DoorFixture;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
+import dev.kvorum.testkit.Http;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Map;
@@ -18,8 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 class HttpTalk {
 
     final DoorFixture fixture = new DoorFixture();
-    final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    final Http client = new Http();
     final int port = opened(Map.of());
 
     int opened(Map<String, String> variables) {
@@ -53,21 +50,11 @@ class HttpTalk {
     }
 
     HttpRequest request(String method, String path, String body, String... headers) {
-        HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .method(
-                        method,
-                        body.isEmpty()
-                                ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers.ofString(body));
-        return (headers.length == 0 ? builder : builder.headers(headers)).build();
+        return Http.request(method, "http://127.0.0.1:" + port + path, body, headers);
     }
 
-    static HttpResponse<String> send(HttpClient client, HttpRequest request) {
-        try {
-            return client.send(request, HttpResponse.BodyHandlers.ofString());
-        } catch (IOException | InterruptedException e) {
-            throw new AssertionError(request.toString(), e);
-        }
+    static HttpResponse<String> send(Http client, HttpRequest request) {
+        return client.send(request);
     }
 
     static String header(HttpResponse<?> answer, String name) {

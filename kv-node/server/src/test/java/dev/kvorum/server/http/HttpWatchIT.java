@@ -147,13 +147,7 @@ class HttpWatchIT extends HttpTalk {
             String url = url(opened(Map.of("KVORUM_CONNECTIONS", connections)), "key=k");
             try (EventReader only = new EventReader(HttpClient.Version.HTTP_1_1, url)) {
                 only.until("progress");
-                assertReconnects(
-                        send(
-                                client,
-                                HttpRequest.newBuilder(URI.create(url))
-                                        .headers(accept)
-                                        .build()),
-                        "overloaded");
+                assertReconnects(client.send("GET", url, "", accept), "overloaded");
             }
         }
         assertProblem(get(WATCH + "key=", accept), 400, "bad_request", "");

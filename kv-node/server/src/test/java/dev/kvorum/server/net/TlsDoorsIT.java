@@ -16,6 +16,7 @@ import dev.kvorum.server.http.HttpDoor;
 import dev.kvorum.server.keyring.DoorKind;
 import dev.kvorum.server.keyring.KeysDirectory;
 import dev.kvorum.server.resp.RespDoor;
+import dev.kvorum.testkit.Http;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -25,10 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,19 +84,11 @@ class TlsDoorsIT {
     @Test
     void bothVersionsOfHttpAreServedBothWays() throws Exception {
         for (HttpClient.Version version : HttpClient.Version.values()) {
-            try (HttpClient web =
-                    HttpClient.newBuilder().sslContext(client).version(version).build()) {
+            try (Http web = new Http(HttpClient.newBuilder().sslContext(client).version(version), null)) {
                 String key = "://127.0.0.1:" + http + "/v1/buckets/default/keys/" + version;
-                var put =
-                        HttpRequest.newBuilder(URI.create("https" + key)).PUT(HttpRequest.BodyPublishers.ofString(BIG));
-                assertThat(web.send(put.build(), HttpResponse.BodyHandlers.ofString())
-                                .version())
-                        .isEqualTo(version);
+                assertThat(web.send("PUT", "https" + key, BIG).version()).isEqualTo(version);
                 for (String scheme : List.of("http", "https")) {
-                    var get = HttpRequest.newBuilder(URI.create(scheme + key)).build();
-                    assertThat(web.send(get, HttpResponse.BodyHandlers.ofString())
-                                    .body())
-                            .isEqualTo(BIG);
+                    assertThat(web.send("GET", scheme + key, "").body()).isEqualTo(BIG);
                 }
             }
         }

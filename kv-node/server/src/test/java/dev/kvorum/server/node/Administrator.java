@@ -2,11 +2,8 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.testkit.Http;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Arrays;
@@ -15,8 +12,7 @@ import java.util.stream.Collectors;
 
 /** A client of the test cluster's admin API. Tests use it to add nodes, move shards and retire nodes. */
 final class Administrator implements AutoCloseable {
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Http http = Http.within(Duration.ofSeconds(20), Duration.ofSeconds(20));
     private final LoopbackNodes nodes;
 
     Administrator(LoopbackNodes nodes) {
@@ -24,14 +20,7 @@ final class Administrator implements AutoCloseable {
     }
 
     HttpResponse<String> send(int node, String method, String portAndPath, String body) {
-        var request = HttpRequest.newBuilder(URI.create("http://" + nodes.host(node) + portAndPath))
-                .timeout(Duration.ofSeconds(20))
-                .method(method, HttpRequest.BodyPublishers.ofString(body));
-        try {
-            return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        } catch (IOException | InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        return http.send(method, "http://" + nodes.host(node) + portAndPath, body);
     }
 
     /** Sends a request to the node's admin API. Returns the error code in the response, or "ok" if there is none. */
@@ -92,6 +81,6 @@ final class Administrator implements AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 }

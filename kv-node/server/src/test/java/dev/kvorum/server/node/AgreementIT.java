@@ -2,8 +2,8 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -47,7 +47,7 @@ class AgreementIT {
             throws IOException {
         long lookUps = sum(nodes, LOOK_UPS);
         long takeOverReads = sum(nodes, TAKE_OVER_READS);
-        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(0), 6379))) {
+        try (RedisTalk talk = new RedisTalk(nodes.host(0), 6379)) {
             for (int first = 0; first < KEYS; first += 50) {
                 assertThat(talk.ask(IntStream.range(first, first + 50)
                                 .mapToObj(key -> command.apply("key-" + key))

@@ -11,10 +11,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.door.AuthorityControl.Decision;
 import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.door.CurrentRing;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import dev.kvorum.testkit.Http;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -123,20 +120,14 @@ class AuthorityIT {
     }
 
     private static int put(String host, String bucket, String key) throws Exception {
-        return send(HttpRequest.newBuilder(uri(host, bucket, key)).PUT(HttpRequest.BodyPublishers.ofString("value")));
+        return Http.once("PUT", url(host, bucket, key), "value").statusCode();
     }
 
     private static int get(String host, String bucket, String key) throws Exception {
-        return send(HttpRequest.newBuilder(uri(host, bucket, key)));
+        return Http.once("GET", url(host, bucket, key), "").statusCode();
     }
 
-    private static URI uri(String host, String bucket, String key) {
-        return URI.create("http://" + host + ":8080/v1/buckets/" + bucket + "/keys/" + key);
-    }
-
-    private static int send(HttpRequest.Builder request) throws Exception {
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            return client.send(request.build(), BodyHandlers.ofString()).statusCode();
-        }
+    private static String url(String host, String bucket, String key) {
+        return "http://" + host + ":8080/v1/buckets/" + bucket + "/keys/" + key;
     }
 }

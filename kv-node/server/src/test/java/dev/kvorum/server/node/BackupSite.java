@@ -6,9 +6,10 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.keys.KeyFiles;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.server.json.BootstrapJson;
+import dev.kvorum.testkit.Directories;
+import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Real nodes with an encrypted backup store in a directory, and the ways to harm it. */
 final class BackupSite implements AutoCloseable {
@@ -118,9 +118,7 @@ final class BackupSite implements AutoCloseable {
     }
 
     List<Path> files() throws IOException {
-        try (Stream<Path> all = Files.walk(store)) {
-            return all.filter(Files::isRegularFile).sorted().toList();
-        }
+        return Directories.files(store);
     }
 
     /** Repeats a request that changes nothing the second time, until its answer is as wanted. */
@@ -147,7 +145,7 @@ final class BackupSite implements AutoCloseable {
 
     /** The reply to a command in a database: 0 is a quorum bucket, 1 a leader bucket. */
     String ask(int database, String line) throws IOException {
-        try (var talk = new RedisTalk(new InetSocketAddress(nodes.host(0), 6380))) {
+        try (var talk = new RedisTalk(nodes.host(0), 6380)) {
             return talk.ask(List.of(List.of("SELECT", "" + database), List.of(line.split(" ", -1))))
                     .getLast();
         }

@@ -11,12 +11,12 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.storage.Count;
 import dev.kvorum.storage.NodeStorage;
+import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.json.JsonArray;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -136,7 +136,7 @@ class BucketDeletionIT {
     }
 
     private RedisTalk connect(int node) throws IOException {
-        return new RedisTalk(new InetSocketAddress(nodes.host(node), 6379));
+        return new RedisTalk(nodes.host(node), 6379);
     }
 
     private List<String> ask(int node, String commands) throws IOException {

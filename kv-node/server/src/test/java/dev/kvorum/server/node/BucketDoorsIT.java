@@ -9,13 +9,12 @@ import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.server.door.EventReader;
+import dev.kvorum.testkit.Http;
+import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,8 +45,7 @@ class BucketDoorsIT {
     @SuppressWarnings("NullAway.Init") // set before all tests
     private static LoopbackNodes nodes;
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Http http = new Http();
     private final RedisTalk talk = connect(0);
 
     BucketDoorsIT() throws IOException {}
@@ -346,7 +344,7 @@ class BucketDoorsIT {
     }
 
     private static RedisTalk connect(int node) throws IOException {
-        return new RedisTalk(new InetSocketAddress(nodes.host(node), 6379));
+        return new RedisTalk(nodes.host(node), 6379);
     }
 
     private List<String> ask(String commands) throws IOException {
@@ -360,12 +358,7 @@ class BucketDoorsIT {
     }
 
     private HttpResponse<String> send(String method, String path, String body, String... headers) {
-        var request = HttpRequest.newBuilder(URI.create("http://" + nodes.host(1) + ":8080/v1/buckets/" + path))
-                .method(method, HttpRequest.BodyPublishers.ofString(body));
-        return http.sendAsync(
-                        (headers.length == 0 ? request : request.headers(headers)).build(),
-                        HttpResponse.BodyHandlers.ofString())
-                .join();
+        return http.send(method, "http://" + nodes.host(1) + ":8080/v1/buckets/" + path, body, headers);
     }
 
     private static String header(HttpResponse<?> answer, String name) {

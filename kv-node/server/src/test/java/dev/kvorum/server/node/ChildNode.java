@@ -1,10 +1,11 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.server.Main;
+import dev.kvorum.testkit.Shell;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -31,31 +32,24 @@ final class ChildNode implements AutoCloseable {
     /** The lines that it has logged as errors. */
     final Queue<String> errors = new ConcurrentLinkedQueue<>();
 
-    private final ProcessBuilder builder;
+    private final Shell java;
     private volatile @Nullable Trap trap;
     private volatile Process process;
 
     ChildNode(Path directory, Map<String, String> environment) throws IOException {
         Path logging = Files.writeString(directory.resolve("logback.xml"), LOGGING);
-        builder = new ProcessBuilder(List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-Xmx192m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                // A killed JVM leaves the native libraries that it has unpacked.
-                "-Djava.io.tmpdir=" + directory,
-                "-Dlogback.configurationFile=" + logging,
-                "-cp",
-                System.getProperty("java.class.path"),
-                "dev.kvorum.server.Main"));
-        builder.redirectErrorStream(true).environment().putAll(environment);
+        // A killed JVM leaves the native libraries that it has unpacked in its temporary directory.
+        java = Shell.java(
+                        Main.class,
+                        "-Xmx192m",
+                        "-Djava.io.tmpdir=" + directory,
+                        "-Dlogback.configurationFile=" + logging)
+                .environment(environment);
         process = start();
     }
 
     private Process start() throws IOException {
-        Process started = builder.start();
+        Process started = java.startMerged();
         Thread.ofPlatform().daemon().start(() -> follow(started));
         return started;
     }

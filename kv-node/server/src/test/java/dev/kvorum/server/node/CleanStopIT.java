@@ -2,15 +2,13 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.testkit.Http;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.SocketException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +61,7 @@ class CleanStopIT {
             commands.add(List.of("INCR", counter));
         }
         long answered = 0;
-        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(host, 6379))) {
+        try (RedisTalk talk = new RedisTalk(host, 6379)) {
             while (true) {
                 for (String reply : talk.ask(commands)) {
                     assertThat(reply).isEqualTo(":" + ++answered);
@@ -77,19 +75,14 @@ class CleanStopIT {
     @Test
     void httpClientIsToldToConnectAnewBeforeItsConnectionEnds() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory);
-                HttpClient client = HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .build()) {
+                Http client = new Http()) {
             nodes.foundAll();
-            HttpRequest put = HttpRequest.newBuilder(
-                            URI.create("http://" + nodes.host(0) + ":8080/v1/buckets/default/keys/key"))
-                    .PUT(HttpRequest.BodyPublishers.ofString("value"))
-                    .build();
-            assertThat(client.send(put, BodyHandlers.ofString()).headers().firstValue("Connection"))
-                    .isEmpty();
+            HttpRequest put =
+                    Http.request("PUT", "http://" + nodes.host(0) + ":8080/v1/buckets/default/keys/key", "value");
+            assertThat(client.send(put).headers().firstValue("Connection")).isEmpty();
 
             var stopped = nodes.server(0).stop().toCompletionStage().toCompletableFuture();
-            HttpResponse<String> last = client.send(put, BodyHandlers.ofString());
+            HttpResponse<String> last = client.send(put);
 
             assertThat(last.statusCode()).isLessThan(300);
             assertThat(last.headers().firstValue("Connection")).contains("close");

@@ -2,10 +2,8 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.testkit.Http;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;
@@ -21,8 +19,7 @@ class ClusterSmokeTest {
     /** The first requests of a JVM load many classes, which takes seconds while another module is being compiled. */
     private static final Map<String, String> PATIENT = Map.of("KVORUM_REQUEST_TIMEOUT_MS", "9000");
 
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Http client = new Http();
     private final LoopbackNodes nodes;
 
     ClusterSmokeTest(@TempDir Path directory) throws Exception {
@@ -59,11 +56,8 @@ class ClusterSmokeTest {
     /** Writes by HTTP through one node, and reads by RESP through another. */
     private void writeAndRead(String prefix, int writer, int reader) throws IOException, InterruptedException {
         for (int key = 0; key < KEYS; key++) {
-            URI uri = URI.create("http://" + nodes.host(writer) + ":8080/v1/buckets/default/keys/" + prefix + key);
-            HttpRequest put = HttpRequest.newBuilder(uri)
-                    .PUT(HttpRequest.BodyPublishers.ofString("v" + key))
-                    .build();
-            HttpResponse<String> answer = client.send(put, HttpResponse.BodyHandlers.ofString());
+            String url = "http://" + nodes.host(writer) + ":8080/v1/buckets/default/keys/" + prefix + key;
+            HttpResponse<String> answer = client.send("PUT", url, "v" + key);
             assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
             assertThat(Redis.call(nodes.host(reader), "GET", prefix + key)).isEqualTo(Wire.bulk("v" + key));
         }

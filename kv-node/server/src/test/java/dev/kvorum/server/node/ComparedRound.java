@@ -2,7 +2,8 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.server.node.RedisTalk.Said;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.RedisTalk.Said;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -13,9 +13,10 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.server.keyring.KeysDirectory;
 import dev.kvorum.storage.StoreHashes;
+import dev.kvorum.testkit.Directories;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -130,7 +131,7 @@ final class CopyingCluster implements AutoCloseable {
     }
 
     private List<String> ask(int node, List<List<String>> commands) throws IOException {
-        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(node), 6379))) {
+        try (RedisTalk talk = new RedisTalk(nodes.host(node), 6379)) {
             return talk.ask(commands);
         }
     }
@@ -141,7 +142,7 @@ final class CopyingCluster implements AutoCloseable {
             admin.change(DOOR, 1, 2, target);
         } else {
             nodes.stop(target);
-            VolumesIT.delete(nodes.volume(target));
+            Directories.delete(nodes.volume(target));
             nodes.startAgain(target);
             nodes.found(target, document);
             nodes.awaitEndAndRestart(target);

@@ -1,5 +1,6 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.testkit.Directories;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -30,11 +31,11 @@ enum FileHarm {
         Path file = kind.in(volume).getLast();
         switch (this) {
             case FLIPPED_BIT, CUT, ZEROED_PAGE -> change(file);
-            case DELETED -> VolumesIT.delete(file);
+            case DELETED -> Directories.delete(file);
             case OLDER_COPY -> {
-                VolumesIT.delete(file);
+                Directories.delete(file);
                 // An SST file has no older version, so another, older SST file takes its place.
-                VolumesIT.copy(kind.in(olderVolume).getFirst(), file);
+                Directories.copy(kind.in(olderVolume).getFirst(), file);
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kvorum.testkit.Shell;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -59,7 +60,7 @@ class FullDisksIT {
         assertThat(site.ask(database, "DBSIZE")).isEqualTo(":0");
     }
 
-    private static boolean run(String... command) throws IOException, InterruptedException {
-        return new ProcessBuilder(command).start().waitFor() == 0;
+    private static boolean run(String... command) {
+        return Shell.run(command).code() == 0;
     }
 }

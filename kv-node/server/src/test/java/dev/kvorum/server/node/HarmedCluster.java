@@ -8,10 +8,11 @@ import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Recovery;
 import dev.kvorum.storage.files.DurableFiles;
 import dev.kvorum.storage.rocks.StorageConfig;
+import dev.kvorum.testkit.Directories;
+import dev.kvorum.testkit.Http;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -38,8 +39,7 @@ final class HarmedCluster implements AutoCloseable {
     final LoopbackNodes nodes;
     private final Path older;
     private final Bootstrap document;
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Http client = new Http();
     private final SplittableRandom random = new SplittableRandom(20_261_225);
     private final Map<String, String> acknowledged = new TreeMap<>();
     private int writes;
@@ -67,7 +67,7 @@ final class HarmedCluster implements AutoCloseable {
     }
 
     private boolean set(Map<String, String> values) {
-        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(0), 6379))) {
+        try (RedisTalk talk = new RedisTalk(nodes.host(0), 6379)) {
             var commands = values.entrySet().stream()
                     .map(each -> List.of("SET", each.getKey(), each.getValue()))
                     .toList();
@@ -84,7 +84,7 @@ final class HarmedCluster implements AutoCloseable {
     void age() throws Exception {
         nodes.stop(HARMED);
         DurableFiles.deleteTree(older);
-        VolumesIT.copy(nodes.volume(HARMED), older);
+        Directories.copy(nodes.volume(HARMED), older);
         nodes.startAgain(HARMED);
         awaitWhole(() -> true);
     }

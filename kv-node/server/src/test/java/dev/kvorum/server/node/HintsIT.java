@@ -2,11 +2,8 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.testkit.Http;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +22,7 @@ class HintsIT {
     @Test
     void whatHappenedWhileANodeWasAwayReachesItWithoutARead() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory);
-                HttpClient client = HttpClient.newHttpClient()) {
+                Http client = Http.upgrading()) {
             nodes.foundAll();
             for (int key = 0; key < KEYS; key++) {
                 assertThat(Redis.call(nodes.host(0), "SET", "k" + key, "old")).isEqualTo("+OK\r\n");
@@ -55,14 +52,8 @@ class HintsIT {
     }
 
     /** Reads with R = 1, so that the node answers from its own replica and repairs nothing. */
-    static String ownReplica(HttpClient client, String host, String key) {
-        URI uri = URI.create("http://" + host + ":8080/v1/buckets/default/keys/" + key + "?r=1");
-        try {
-            HttpResponse<String> shown =
-                    client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
-            return shown.statusCode() == 404 ? "404" : shown.statusCode() + " " + shown.body();
-        } catch (IOException | InterruptedException e) {
-            throw new AssertionError(e);
-        }
+    static String ownReplica(Http client, String host, String key) {
+        var shown = client.send("GET", "http://" + host + ":8080/v1/buckets/default/keys/" + key + "?r=1", "");
+        return shown.statusCode() == 404 ? "404" : shown.statusCode() + " " + shown.body();
     }
 }

@@ -6,11 +6,9 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.testkit.Http;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -33,7 +31,7 @@ class HotKeysIT {
     void aHotKeyIsShownToItsReadersAndItsHomeMoves() throws Exception {
         try (var nodes = new LoopbackNodes(directory);
                 var admin = new Administrator(nodes);
-                var client = HttpClient.newHttpClient()) {
+                var client = Http.upgrading()) {
             nodes.buckets.add(BucketSettings.led("locks").with(new BucketTraits(true, false, 10_240, false)));
             nodes.foundAll();
             LoopbackNodes.awaitTrue(
@@ -46,7 +44,7 @@ class HotKeysIT {
     }
 
     /** Reads the key until a user who may read this prefix finds it in the stats. */
-    private static JsonObject topKey(LoopbackNodes nodes, Administrator admin, HttpClient client, String prefix) {
+    private static JsonObject topKey(LoopbackNodes nodes, Administrator admin, Http client, String prefix) {
         JsonObject user = JsonObject.of("defaultBucket", "locks", "password", PASSWORD, "admin", "View")
                 .put("rights", List.of(Map.of("bucket", "locks", "prefix", prefix, "allow", List.of("read"))));
         LoopbackNodes.awaitTrue(
@@ -54,15 +52,12 @@ class HotKeysIT {
                 () -> admin.send(0, "PUT", ":9600/admin/v1/users/viewer", user.encode())
                                 .statusCode()
                         == 200);
-        var stats = HttpRequest.newBuilder(URI.create("http://" + nodes.host(0) + ":9600/admin/v1/stats"))
-                .header("Authorization", "Bearer " + PASSWORD)
-                .build();
+        String stats = "http://" + nodes.host(0) + ":9600/admin/v1/stats";
         var batch = JsonObject.of("operations", Collections.nCopies(200, Map.of("op", "get", "key", "secret")));
         JsonArray top = new JsonArray();
         LoopbackNodes.awaitTrue("the key is shown", () -> {
             admin.send(0, "POST", ":8080/v1/buckets/locks/batch", batch.encode());
-            String body = client.sendAsync(stats, HttpResponse.BodyHandlers.ofString())
-                    .join()
+            String body = client.send("GET", stats, "", "Authorization", "Bearer " + PASSWORD)
                     .body();
             return !top.addAll(new JsonObject(body).getJsonArray("topKeys", new JsonArray()))
                     .isEmpty();

@@ -7,13 +7,11 @@ import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.Reading;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.kvorum.testkit.Directories;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,7 +65,7 @@ class IdentityIT {
                     Objects.requireNonNull(nodes.server(2).process().identity()).id();
             nodes.stop(2);
             Path copy = directory.resolve("copy");
-            copy(nodes.volume(2), copy);
+            Directories.copy(nodes.volume(2), copy);
             nodes.startAgain(2);
             nodes.awaitLinked();
             LoopbackNodes.awaitTrue("the second start is registered", () -> AuthorityIT.boot(nodes, 0, 2) == 2);
@@ -87,14 +85,6 @@ class IdentityIT {
         nodes.foundAll(clusterId);
         for (int node = 0; node < 3; node++) {
             AuthorityIT.awaitRegistered(nodes, node);
-        }
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(from.relativize(file).toString()));
-            }
         }
     }
 

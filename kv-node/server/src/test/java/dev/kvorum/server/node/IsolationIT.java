@@ -2,11 +2,7 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import dev.kvorum.testkit.Http;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,12 +42,7 @@ class IsolationIT {
     }
 
     private static String get(LoopbackNodes nodes, int node, String path) {
-        var request = HttpRequest.newBuilder(URI.create("http://" + nodes.host(node) + ":9600" + path));
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            return client.send(request.build(), HttpResponse.BodyHandlers.ofString())
-                    .body();
-        } catch (IOException | InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        return Http.once("GET", "http://" + nodes.host(node) + ":9600" + path, "")
+                .body();
     }
 }

@@ -3,8 +3,8 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.Slots;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ class KeyspaceIT {
     }
 
     private static List<String> scanOnOneConnection(String host, Meanwhile meanwhile) throws IOException {
-        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(host, 6379))) {
+        try (RedisTalk talk = new RedisTalk(host, 6379)) {
             return scan(
                     words -> {
                         String reply = talk.ask(List.of(List.of(words))).getFirst();

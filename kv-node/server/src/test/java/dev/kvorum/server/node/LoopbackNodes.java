@@ -13,13 +13,13 @@ import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.thread.Contexts;
+import dev.kvorum.testkit.Http;
+import dev.kvorum.testkit.Pause;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -155,13 +155,7 @@ final class LoopbackNodes implements AutoCloseable {
     }
 
     static void awaitTrue(String what, BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadlineNs) {
-                throw new AssertionError("after " + WAIT_SECONDS + " s it is not so that " + what);
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
+        Pause.until(what, Duration.ofSeconds(WAIT_SECONDS), Duration.ofMillis(20), condition);
     }
 
     void restart(int node) throws Exception {
@@ -194,15 +188,8 @@ final class LoopbackNodes implements AutoCloseable {
 
     /** Sends the node an HTTP request for a path below {@code /v1/buckets/}. A PUT writes the text "value". */
     HttpResponse<String> http(int node, String method, String path, String... headers) {
-        var request = HttpRequest.newBuilder(URI.create("http://" + host(node) + ":8080/v1/buckets/" + path))
-                .method(method, HttpRequest.BodyPublishers.ofString(method.equals("PUT") ? "value" : ""));
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            return client.send(
-                    (headers.length == 0 ? request : request.headers(headers)).build(),
-                    HttpResponse.BodyHandlers.ofString());
-        } catch (IOException | InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        String url = "http://" + host(node) + ":8080/v1/buckets/" + path;
+        return Http.once(method, url, method.equals("PUT") ? "value" : "", headers);
     }
 
     Bootstrap document(String clusterId) {

@@ -3,11 +3,7 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.server.keyring.KeysDirectory;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import dev.kvorum.testkit.Http;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,12 +63,11 @@ class MetricsPageIT {
                 .hasContent(page);
     }
 
-    private static List<String> scrape(String host) throws IOException, InterruptedException {
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + host + ":9600/metrics"))
-                    .build();
-            return http.send(request, BodyHandlers.ofLines()).body().toList();
-        }
+    private static List<String> scrape(String host) {
+        return Http.once("GET", "http://" + host + ":9600/metrics", "")
+                .body()
+                .lines()
+                .toList();
     }
 
     private static SortedMap<String, Metric> metrics(List<String> lines) {

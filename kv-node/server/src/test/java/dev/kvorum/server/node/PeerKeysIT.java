@@ -24,6 +24,7 @@ import dev.kvorum.keys.KeyFiles;
 import dev.kvorum.server.keyring.KeysDirectory;
 import dev.kvorum.server.keyring.LoadedKeys;
 import dev.kvorum.server.peer.ControlLinks;
+import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -114,7 +115,7 @@ class PeerKeysIT {
 
     /** Two of three keys have their home on another node. */
     private void write(int node) {
-        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(node), 6379))) {
+        try (RedisTalk talk = new RedisTalk(nodes.host(node), 6379)) {
             while (!isOver) {
                 String value = Long.toString(written.incrementAndGet());
                 List<String> names =

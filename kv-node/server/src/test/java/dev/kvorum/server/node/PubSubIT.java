@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +124,7 @@ class PubSubIT {
     }
 
     private static RedisTalk open(LoopbackNodes nodes, int node, String bucket) throws IOException {
-        RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(node), 6379));
+        RedisTalk talk = new RedisTalk(nodes.host(node), 6379);
         assertThat(ask(talk, "KV.BUCKET " + bucket)).isEqualTo("+OK");
         return talk;
     }

@@ -12,13 +12,10 @@ import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.rocks.StorageConfig;
 import dev.kvorum.storage.rocks.StoredKey;
+import dev.kvorum.testkit.Http;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +39,7 @@ class RepairIT {
     @Test
     void nodeFetchesExactlyTheWritesAndDeletesThatNobodyRemembersForIt() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory, Map.of("KVORUM_HINT_BYTES", "0"));
-                HttpClient client = HttpClient.newHttpClient()) {
+                Http client = Http.upgrading()) {
             found(nodes);
             write(nodes, key -> List.of("SET", name(key), "old"));
             nodes.stop(2);
@@ -62,7 +59,7 @@ class RepairIT {
     @Test
     void fullCheckFindsAMissingObjectOfWhichTheTreeKnowsNothing() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory);
-                HttpClient client = HttpClient.newHttpClient()) {
+                Http client = Http.upgrading()) {
             found(nodes);
             Redis.call(nodes.host(0), "SET", "k", "v");
             LoopbackNodes.awaitTrue(
@@ -114,7 +111,7 @@ class RepairIT {
     }
 
     private static void write(LoopbackNodes nodes, IntFunction<List<String>> command) throws IOException {
-        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(0), 6379))) {
+        try (RedisTalk talk = new RedisTalk(nodes.host(0), 6379)) {
             for (int first = 0; first < KEYS; first += 50) {
                 assertThat(talk.ask(IntStream.range(first, first + 50)
                                 .mapToObj(command)
@@ -131,13 +128,7 @@ class RepairIT {
     }
 
     static String ask(String host, String method, String path) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + host + ":9600/admin/v1/" + path))
-                .method(method, HttpRequest.BodyPublishers.noBody())
-                .build();
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-        } catch (IOException | InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        return Http.once(method, "http://" + host + ":9600/admin/v1/" + path, "")
+                .body();
     }
 }

@@ -13,10 +13,10 @@ import dev.kvorum.server.json.BootstrapJson;
 import dev.kvorum.server.keyring.KeysDirectory;
 import dev.kvorum.storage.PageLimits;
 import dev.kvorum.storage.Scan;
+import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -349,7 +349,7 @@ class RestoreIT {
     }
 
     private static List<String> redis(LoopbackNodes nodes, String commands) throws IOException {
-        try (var talk = new RedisTalk(new InetSocketAddress(nodes.host(0), 6379))) {
+        try (var talk = new RedisTalk(nodes.host(0), 6379)) {
             return talk.ask(Stream.of(commands.split(";", -1))
                     .map(command -> List.of(command.split(" ", -1)))
                     .toList());

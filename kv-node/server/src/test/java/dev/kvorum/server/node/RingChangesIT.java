@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.storage.Count;
+import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -153,7 +153,7 @@ class RingChangesIT {
     private void retireWhileClientsAreConnected(int node) throws IOException {
         assertThat(nodes.server(node).process().store().count(0, Slots.COUNT)).isEqualTo(new Count.Counted(0));
         try (Socket client = new Socket(nodes.host(node), 6379);
-                RedisTalk atEndpoint = new RedisTalk(new InetSocketAddress(nodes.host(node), 6380))) {
+                RedisTalk atEndpoint = new RedisTalk(nodes.host(node), 6380)) {
             client.setSoTimeout(20_000);
             admin.retire(3, admin.id(node));
             assertThatExceptionOfType(IOException.class).isThrownBy(() -> writeUntilClosed(atEndpoint));
@@ -198,7 +198,7 @@ class RingChangesIT {
     }
 
     private void scanEndpointOf(int at) {
-        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(at), 6380))) {
+        try (RedisTalk talk = new RedisTalk(nodes.host(at), 6380)) {
             String page = talk.ask(List.of(List.of("SCAN", respCursor))).getFirst();
             assertThat(page).startsWith("*2 ");
             List<String> words = List.of(page.split(" ", -1));
@@ -227,7 +227,7 @@ class RingChangesIT {
     }
 
     private List<String> ask(int node, int count, IntFunction<List<String>> command) {
-        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(nodes.host(node), 6379))) {
+        try (RedisTalk talk = new RedisTalk(nodes.host(node), 6379)) {
             return talk.ask(IntStream.range(0, count).mapToObj(command).toList());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

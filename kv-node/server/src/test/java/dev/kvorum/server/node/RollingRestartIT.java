@@ -3,11 +3,9 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.testkit.Http;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +61,7 @@ class RollingRestartIT {
      * new value.
      */
     private static List<String> count(String host, List<List<String>> increments) throws IOException {
-        try (RedisTalk talk = new RedisTalk(new InetSocketAddress(host, 6379))) {
+        try (RedisTalk talk = new RedisTalk(host, 6379)) {
             List<String> replies = talk.ask(increments);
             return IntStream.range(0, replies.size())
                     .filter(counter -> replies.get(counter).startsWith(":"))
@@ -75,9 +73,7 @@ class RollingRestartIT {
     @Test
     void noItemLeavesABasketThatIsWrittenWithContexts() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory);
-                HttpClient client = HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .build()) {
+                Http client = Http.within(Duration.ofSeconds(10), Duration.ofSeconds(10))) {
             Basket basket = new Basket(client);
 
             restartUnder(nodes, basket::addItem);
@@ -153,10 +149,10 @@ class RollingRestartIT {
 
         final Set<String> acknowledged = new ConcurrentSkipListSet<>();
 
-        private final HttpClient client;
+        private final Http client;
         private final AtomicInteger numbers = new AtomicInteger();
 
-        Basket(HttpClient client) {
+        Basket(Http client) {
             this.client = client;
         }
 
@@ -179,20 +175,16 @@ class RollingRestartIT {
         }
 
         HttpResponse<String> read(String host) throws IOException, InterruptedException {
-            return client.send(request(host).build(), HttpResponse.BodyHandlers.ofString());
+            return client.call(Http.request("GET", url(host), ""));
         }
 
         private int write(String host, Set<String> items, String context) throws IOException, InterruptedException {
-            HttpRequest put = request(host)
-                    .header("Kvorum-Context", context)
-                    .PUT(HttpRequest.BodyPublishers.ofString(String.join(" ", items)))
-                    .build();
-            return client.send(put, HttpResponse.BodyHandlers.discarding()).statusCode();
+            return client.call(Http.request("PUT", url(host), String.join(" ", items), "Kvorum-Context", context))
+                    .statusCode();
         }
 
-        private static HttpRequest.Builder request(String host) {
-            return HttpRequest.newBuilder(URI.create("http://" + host + ":8080/v1/buckets/default/keys/basket"))
-                    .timeout(Duration.ofSeconds(10));
+        private static String url(String host) {
+            return "http://" + host + ":8080/v1/buckets/default/keys/basket";
         }
     }
 }

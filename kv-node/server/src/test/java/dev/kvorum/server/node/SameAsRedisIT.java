@@ -7,7 +7,8 @@ import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
-import java.io.File;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -49,25 +50,11 @@ class SameAsRedisIT {
 
     @BeforeEach
     void start() throws IOException {
-        boolean installed = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .anyMatch(place -> new File(place, "redis-server").canExecute());
-        assumeTrue(installed, "there is no redis-server on the PATH to compare with");
-        redis = new ProcessBuilder(
-                        "env",
-                        "LC_ALL=C",
-                        "redis-server",
-                        "--port",
-                        "0",
-                        "--unixsocket",
-                        socket().toString(),
-                        "--save",
-                        "",
-                        "--hz",
-                        "100")
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("redis.log").toFile())
-                .start();
+        assumeTrue(Shell.has("redis-server"), "there is no redis-server on the PATH to compare with");
+        redis = Shell.of("env", "LC_ALL=C", "redis-server", "--port", "0", "--unixsocket", socket().toString())
+                .arguments("--save", "", "--hz", "100")
+                .in(directory)
+                .start(directory.resolve("redis.log"));
         LoopbackNodes.awaitTrue("Redis listens", () -> Files.exists(socket()));
     }
 

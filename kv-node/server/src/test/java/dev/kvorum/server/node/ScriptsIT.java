@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +130,7 @@ class ScriptsIT {
 
     /** The reply to the last command. */
     private String ask(int node, String bucket, String... commands) {
-        try (var talk = new RedisTalk(new InetSocketAddress(nodes.host(node), 6379))) {
+        try (var talk = new RedisTalk(nodes.host(node), 6379)) {
             return talk.ask(Stream.concat(Stream.of("KV.BUCKET|" + bucket), Stream.of(commands))
                             .map(command -> List.of(command.split("[|]", -1)))
                             .toList())

@@ -3,10 +3,8 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.Slots;
+import dev.kvorum.testkit.Http;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,7 +25,7 @@ class SelfWatchIT {
     private static final int WAIT_SECONDS = 30;
     private static final Pattern SCORE = Pattern.compile("\"name\":\"node-0\".*?\"score\":(\\d+)");
 
-    private final HttpClient client = HttpClient.newHttpClient();
+    private final Http client = Http.upgrading();
 
     @TempDir
     Path directory;
@@ -119,10 +117,7 @@ class SelfWatchIT {
     }
 
     private HttpResponse<String> get(String host, String path) throws IOException, InterruptedException {
-        return client.send(
-                HttpRequest.newBuilder(URI.create("http://" + host + ":9600" + path))
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
+        return client.call(Http.request("GET", "http://" + host + ":9600" + path, ""));
     }
 
     private static void awaitEnd(CountDownLatch hangs) {

@@ -2,9 +2,7 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
+import dev.kvorum.testkit.Http;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -22,7 +20,7 @@ class SettingsIT {
     @Test
     void durabilityAndTimeoutsChangeWhileTheNodeRunsAndAreForgottenAtItsEnd() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory);
-                HttpClient client = HttpClient.newHttpClient()) {
+                Http client = Http.upgrading()) {
             nodes.foundAll();
             assertThat(durability(client, nodes)).isEqualTo("fsync");
 
@@ -41,7 +39,7 @@ class SettingsIT {
         }
     }
 
-    private static String durability(HttpClient client, LoopbackNodes nodes) {
+    private static String durability(Http client, LoopbackNodes nodes) {
         return send(client, nodes, "PUT", KEY, "v")
                 .headers()
                 .firstValue("Kvorum-Durability")
@@ -49,15 +47,7 @@ class SettingsIT {
     }
 
     private static HttpResponse<String> send(
-            HttpClient client, LoopbackNodes nodes, String method, String door, String body) {
-        try {
-            return client.send(
-                    HttpRequest.newBuilder(URI.create("http://" + nodes.host(0) + door))
-                            .method(method, HttpRequest.BodyPublishers.ofString(body))
-                            .build(),
-                    HttpResponse.BodyHandlers.ofString());
-        } catch (Exception e) {
-            throw new AssertionError(e);
-        }
+            Http client, LoopbackNodes nodes, String method, String door, String body) {
+        return client.send(method, "http://" + nodes.host(0) + door, body);
     }
 }

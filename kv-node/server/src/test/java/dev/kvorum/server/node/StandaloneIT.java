@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.config.SetUpException;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -122,7 +122,7 @@ class StandaloneIT {
     }
 
     private static List<String> ask(String... commands) throws IOException {
-        try (var talk = new RedisTalk(new InetSocketAddress(HOST, 6379))) {
+        try (var talk = new RedisTalk(HOST, 6379)) {
             return talk.ask(Stream.of(commands)
                     .map(line -> List.of(line.split(" ", -1)))
                     .toList());

@@ -10,11 +10,10 @@ import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.door.ClusterControl.Founding;
+import dev.kvorum.testkit.Directories;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -36,7 +35,7 @@ class VolumesIT {
             write(nodes, 0, "before");
 
             nodes.stop(LOST);
-            delete(nodes.volume(LOST));
+            Directories.delete(nodes.volume(LOST));
             nodes.startAgain(LOST);
             assertThat(nodes.server(LOST).process().standing().state()).isEqualTo(State.EMPTY);
             assertThat(id(nodes, LOST)).isNotEqualTo(former);
@@ -84,7 +83,7 @@ class VolumesIT {
             write(nodes, 0, "before");
             for (int node = 0; node < 3; node++) {
                 nodes.stop(node);
-                delete(nodes.volume(node));
+                Directories.delete(nodes.volume(node));
                 nodes.startAgain(node);
                 nodes.found(node, document);
                 nodes.awaitEndAndRestart(node);
@@ -105,14 +104,14 @@ class VolumesIT {
             NodeId former = id(nodes, LOST);
             nodes.stop(LOST);
             Path copy = directory.resolve("copy");
-            copy(nodes.volume(LOST), copy);
+            Directories.copy(nodes.volume(LOST), copy);
             nodes.startAgain(LOST);
             nodes.awaitLinked();
             write(nodes, LOST, "after the copy");
 
             nodes.stop(LOST);
-            delete(nodes.volume(LOST));
-            copy(copy, nodes.volume(LOST));
+            Directories.delete(nodes.volume(LOST));
+            Directories.copy(copy, nodes.volume(LOST));
             nodes.startAgain(LOST);
             nodes.awaitEndAndRestart(LOST);
             nodes.found(LOST, document);
@@ -202,26 +201,6 @@ class VolumesIT {
             byte[] bytes = Files.readAllBytes(commit);
             bytes[20] ^= 1;
             Files.write(commit, bytes);
-        }
-    }
-
-    static void delete(Path tree) throws IOException {
-        try (Stream<Path> files = Files.walk(tree)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
-    }
-
-    static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            files.forEach(file -> {
-                try {
-                    Files.copy(file, to.resolve(from.relativize(file).toString()));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
         }
     }
 }

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.kvorum.server.door.DoorFixture;
-import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
+import dev.kvorum.testkit.Shell;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -72,17 +69,10 @@ class RedisToolsIT {
     }
 
     private String run(String tool, String... arguments) {
-        boolean installed = Arrays.stream(
-                        System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .anyMatch(directory -> new File(directory, tool).canExecute());
-        assumeThat(installed).as(tool + " is installed").isTrue();
-        List<String> line = new ArrayList<>(List.of(tool, "-p", Integer.toString(port)));
-        line.addAll(List.of(arguments));
-        try {
-            Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        assumeThat(Shell.has(tool)).as(tool + " is installed").isTrue();
+        return Shell.of(tool, "-p", Integer.toString(port))
+                .arguments(arguments)
+                .runWithin(Duration.ofMinutes(5))
+                .both();
     }
 }

@@ -26,6 +26,7 @@ import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Recovery;
 import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.storage.rocks.StorageConfig;
+import dev.kvorum.testkit.Pause;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,7 +39,6 @@ import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,13 +102,11 @@ final class StreamNode implements Streams.Listener, PeerLinks.Self, PeerLinks.Li
 
     /** Waits until so many streams out of this node have their turn. */
     void awaitSending(int streams) {
-        long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(SOON_S);
-        while (reading("streams_running", "out") != streams) {
-            assertThat(System.nanoTime() - untilNs)
-                    .as("%s streams send", streams)
-                    .isNegative();
-            LockSupport.parkNanos(1_000_000);
-        }
+        Pause.until(
+                streams + " streams send",
+                Duration.ofSeconds(SOON_S),
+                Duration.ofMillis(1),
+                () -> reading("streams_running", "out") == streams);
     }
 
     List<Path> importedFiles() throws IOException {

@@ -6,6 +6,8 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.shard.WarmUp;
+import dev.kvorum.server.Main;
+import dev.kvorum.testkit.Shell;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,27 +36,19 @@ final class SmallNode implements AutoCloseable {
         host = "127.68.0." + (number + 1);
         name = "stress-" + number;
         log = Path.of("target", name + ".log");
-        var builder = new ProcessBuilder(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-Xms128m",
-                "-Xmx128m",
-                "-XX:+UseSerialGC",
-                "-XX:+UseCompactObjectHeaders",
-                "-XX:MetaspaceSize=96m",
-                "-XX:+IgnoreUnrecognizedVMOptions",
-                "-XX:+UseTransparentHugePages",
-                "-XX:+ExitOnOutOfMemoryError",
-                // The optimising compiler's CPU time would count against a PING that does not wait for it.
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-Djava.io.tmpdir=" + directory,
-                "-Dlogback.configurationFile=logback.xml",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "dev.kvorum.server.Main");
-        builder.environment()
-                .putAll(Map.of(
+        // This leaves out the optimising compiler, whose CPU time would count against a PING that does not wait for it.
+        process = Shell.java(
+                        Main.class,
+                        "-Xms128m",
+                        "-Xmx128m",
+                        "-XX:+UseCompactObjectHeaders",
+                        "-XX:MetaspaceSize=96m",
+                        "-XX:+IgnoreUnrecognizedVMOptions",
+                        "-XX:+UseTransparentHugePages",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-Djava.io.tmpdir=" + directory,
+                        "-Dlogback.configurationFile=logback.xml")
+                .environment(Map.of(
                         "KVORUM_NAME",
                         name,
                         "KVORUM_ZONE",
@@ -68,8 +62,8 @@ final class SmallNode implements AutoCloseable {
                         "KVORUM_LOOPS",
                         number == 1 ? "2" : "1",
                         "KVORUM_REQUEST_TIMEOUT_MS",
-                        System.getProperty("kvorum.stress.timeoutMs", "5000")));
-        process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+                        System.getProperty("kvorum.stress.timeoutMs", "5000")))
+                .start(log);
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     }
 

@@ -2,10 +2,11 @@ package dev.kvorum.storage.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,18 +31,12 @@ class DirectoryLockTest {
         }
     }
 
-    private static String anotherProcessTakes(Path file) throws IOException, InterruptedException {
-        Process other = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Other.class.getName(),
-                        file.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        String said = new String(other.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
-        assertThat(other.waitFor(20, TimeUnit.SECONDS)).isTrue();
-        return said.strip();
+    private static String anotherProcessTakes(Path file) {
+        return Shell.java(Other.class)
+                .arguments(file.toString())
+                .runWithin(Duration.ofSeconds(20))
+                .out()
+                .strip();
     }
 
     /** A child process that tries to take the directory's lock, and prints whether it got it. */

@@ -1,9 +1,11 @@
 package dev.kvorum.benchmarks.busy;
 
 import dev.kvorum.benchmarks.dataset.Dataset;
-import dev.kvorum.benchmarks.dataset.RespLink;
+import dev.kvorum.benchmarks.load.Requests;
 import dev.kvorum.benchmarks.servers.BucketKind;
-import dev.kvorum.benchmarks.servers.Pause;
+import dev.kvorum.benchmarks.servers.Entrance;
+import dev.kvorum.testkit.Pause;
+import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -95,7 +97,7 @@ final class BusyClients implements AutoCloseable {
         SplittableRandom random = new SplittableRandom(number);
         while (!isClosed) {
             int node = own == unready ? (own + 1 + number % (nodes.size() - 1)) % nodes.size() : own;
-            try (RespLink link = RespLink.to(nodes.get(node), bucket.database())) {
+            try (RedisTalk link = Entrance.OPEN.connect(nodes.get(node), bucket.database())) {
                 boolean isOpen = true;
                 while (isOpen && !isClosed && (node == own || unready != NONE)) {
                     isOpen = request(link, bucket, random);
@@ -108,13 +110,13 @@ final class BusyClients implements AutoCloseable {
     }
 
     /** Returns whether the connection can be used further. */
-    private boolean request(RespLink link, BucketKind bucket, SplittableRandom random) {
+    private boolean request(RedisTalk link, BucketKind bucket, SplittableRandom random) {
         long sentNs = System.nanoTime();
         try {
             call(link, counters(bucket), random);
             interval.succeeded(sentNs, System.nanoTime());
             return true;
-        } catch (RespLink.ErrorReply error) {
+        } catch (RedisTalk.ErrorReply error) {
             interval.failed(sentNs, System.nanoTime());
             failures.addError(bucket.word() + ": " + Failures.kindOf(String.valueOf(error.getMessage())));
             return true;
@@ -129,23 +131,22 @@ final class BusyClients implements AutoCloseable {
         }
     }
 
-    private void call(RespLink link, Counters ofBucket, SplittableRandom random)
-            throws IOException, RespLink.ErrorReply {
+    private void call(RedisTalk link, Counters ofBucket, SplittableRandom random) throws IOException {
         int key = random.nextInt(dataset.keys());
         int command = random.nextInt(3);
         if (command == 0) {
             byte[] value = new byte[dataset.valueBytes()];
             random.nextBytes(value);
-            link.set(key, value);
-            link.reply();
+            link.write(Requests.setWords(key, value));
+            link.value();
         } else if (command == 1) {
-            link.get(key);
-            if (link.reply() == null) {
+            link.write(Requests.getWords(key));
+            if (link.value() == null) {
                 misses.incrementAndGet();
             }
         } else {
-            link.increment(ofBucket.send(key));
-            link.reply();
+            link.write(Requests.incrementWords(ofBucket.send(key)));
+            link.value();
             ofBucket.acknowledge(key);
         }
     }

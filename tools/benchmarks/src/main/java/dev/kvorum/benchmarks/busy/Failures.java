@@ -14,7 +14,7 @@ final class Failures {
 
     /** The first two words of an error reply. The rest names keys, shards and nodes. */
     static String kindOf(String reply) {
-        return Stream.of(reply.substring(1).split("[ :]+", -1)).limit(2).collect(Collectors.joining(" "));
+        return Stream.of(reply.split("[ :]+", -1)).limit(2).collect(Collectors.joining(" "));
     }
 
     synchronized void addError(String kind) {

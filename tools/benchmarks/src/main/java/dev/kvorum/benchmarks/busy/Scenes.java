@@ -2,13 +2,14 @@ package dev.kvorum.benchmarks.busy;
 
 import dev.kvorum.benchmarks.copy.Copy;
 import dev.kvorum.benchmarks.dataset.Dataset;
+import dev.kvorum.benchmarks.dataset.Filling;
 import dev.kvorum.benchmarks.dataset.Placement;
-import dev.kvorum.benchmarks.dataset.RespLink;
-import dev.kvorum.benchmarks.dataset.Sweep;
+import dev.kvorum.benchmarks.load.Requests;
 import dev.kvorum.benchmarks.servers.Backups;
 import dev.kvorum.benchmarks.servers.BucketKind;
 import dev.kvorum.benchmarks.servers.KvorumCluster;
-import dev.kvorum.benchmarks.servers.Pause;
+import dev.kvorum.testkit.Pause;
+import dev.kvorum.testkit.Sweep;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -83,8 +84,7 @@ public final class Scenes {
                 dataset.keys(),
                 BucketKind.values().length * dataset.bytes() / 1e6);
         for (BucketKind bucket : BucketKind.values()) {
-            Sweep.Command write = (link, key) -> link.set(key, dataset.first(key));
-            sweep(new Sweep("writing", bucket.database(), write, (_, _) -> {}), IntStream.range(0, dataset.keys()));
+            sweep(new Sweep("writing", dataset::setFirst, (_, _) -> {}), bucket, IntStream.range(0, dataset.keys()));
         }
     }
 
@@ -168,7 +168,7 @@ public final class Scenes {
         long wrong = clients.misses();
         for (BucketKind bucket : BucketKind.values()) {
             Counters counters = clients.counters(bucket);
-            sweep(new Sweep("reading back", bucket.database(), RespLink::get, counters::check), counters.usedKeys());
+            sweep(new Sweep("reading back", Requests::getWords, counters::check), bucket, counters.usedKeys());
             System.out.println(bucket.word() + ": " + counters.acknowledged() + " increments acknowledged, "
                     + counters.lost() + " lost, " + counters.surplus() + " applied twice");
             wrong += counters.lost() + counters.surplus();
@@ -177,9 +177,13 @@ public final class Scenes {
         return wrong == 0;
     }
 
-    private void sweep(Sweep sweep, IntStream keys) {
+    private void sweep(Sweep sweep, BucketKind bucket, IntStream keys) {
         Placement placement = Placement.of(cluster.admin().get(0, "ring"));
-        sweep.run(cluster.addresses(), placement.divide(keys, replicas -> replicas.subList(0, 1)));
+        Filling.run(
+                sweep,
+                cluster.addresses(),
+                bucket.database(),
+                placement.divide(keys, replicas -> replicas.subList(0, 1)));
     }
 
     static String line(Scene scene, Interval before, Interval during, Failures failures) {

@@ -1,11 +1,12 @@
 package dev.kvorum.benchmarks.copy;
 
+import dev.kvorum.benchmarks.dataset.Filling;
 import dev.kvorum.benchmarks.dataset.Placement;
-import dev.kvorum.benchmarks.dataset.RespLink;
-import dev.kvorum.benchmarks.dataset.Sweep;
+import dev.kvorum.benchmarks.load.Requests;
 import dev.kvorum.benchmarks.servers.KvorumAdmin;
 import dev.kvorum.benchmarks.servers.KvorumCluster;
-import dev.kvorum.benchmarks.servers.Pause;
+import dev.kvorum.testkit.Pause;
+import dev.kvorum.testkit.Sweep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -79,13 +80,15 @@ record Audit(KvorumCluster cluster, Ledger ledger) {
 
     private Set<Integer> wrong(IntStream keys, UnaryOperator<List<Integer>> readers) {
         Set<Integer> wrong = ConcurrentHashMap.newKeySet();
-        Sweep sweep = new Sweep("reading back", RespLink::get, (key, value) -> {
+        Sweep sweep = new Sweep("reading back", Requests::getWords, (key, value) -> {
             if (!ledger.allows(key, value)) {
                 wrong.add(key);
             }
         });
-        sweep.run(
+        Filling.run(
+                sweep,
                 cluster.addresses(),
+                0,
                 Placement.of(cluster.admin().get(0, "ring")).divide(keys, readers));
         return wrong;
     }

@@ -1,11 +1,12 @@
 package dev.kvorum.benchmarks.copy;
 
 import dev.kvorum.benchmarks.dataset.Dataset;
-import dev.kvorum.benchmarks.dataset.Sweep;
+import dev.kvorum.benchmarks.dataset.Filling;
 import dev.kvorum.benchmarks.servers.Backups;
 import dev.kvorum.benchmarks.servers.KvorumCluster;
-import dev.kvorum.benchmarks.servers.Pause;
 import dev.kvorum.benchmarks.servers.ProcessUsage;
+import dev.kvorum.testkit.Pause;
+import dev.kvorum.testkit.Sweep;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -96,8 +97,8 @@ final class BackupTrial {
     private void changeOnePercent() {
         Dataset dataset = plan.dataset();
         IntStream keys = IntStream.range(0, dataset.keys()).filter(key -> key % 100 == 0);
-        new Sweep("changing", (link, key) -> link.set(key, dataset.second(key)), (key, _) -> ledger.acknowledge(key))
-                .run(cluster.addresses(), List.of(keys.toArray()));
+        var sweep = new Sweep("changing", dataset::setSecond, (key, _) -> ledger.acknowledge(key));
+        Filling.run(sweep, cluster.addresses(), 0, List.of(keys.toArray()));
     }
 
     private Transfer timed(int copies, Runnable work) {

@@ -1,7 +1,7 @@
 package dev.kvorum.benchmarks.copy;
 
-import dev.kvorum.benchmarks.dataset.RespLink;
-import dev.kvorum.benchmarks.dataset.Sweep;
+import dev.kvorum.benchmarks.servers.Entrance;
+import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.util.Deque;
@@ -18,34 +18,32 @@ final class Door implements AutoCloseable {
 
     private final SocketAddress address;
     private final Semaphore free = new Semaphore(MOST_LINKS, true);
-    private final Deque<RespLink> idle = new ConcurrentLinkedDeque<>();
+    private final Deque<RedisTalk> idle = new ConcurrentLinkedDeque<>();
 
     Door(SocketAddress address) {
         this.address = address;
     }
 
     /** Sends the command, and returns the value of its reply. */
-    byte @Nullable [] call(Sweep.Command command, int key)
-            throws IOException, RespLink.ErrorReply, InterruptedException {
+    byte @Nullable [] call(byte[][] command) throws IOException, InterruptedException {
         if (!free.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
             throw new IOException("all " + MOST_LINKS + " connections wait for answers");
         }
         try {
-            RespLink link = idle.poll();
-            return call(link == null ? new RespLink(address) : link, command, key);
+            RedisTalk link = idle.poll();
+            return call(link == null ? Entrance.OPEN.connect(address, 0) : link, command);
         } finally {
             free.release();
         }
     }
 
-    private byte @Nullable [] call(RespLink link, Sweep.Command command, int key)
-            throws IOException, RespLink.ErrorReply {
+    private byte @Nullable [] call(RedisTalk link, byte[][] command) throws IOException {
         try {
-            command.send(link, key);
-            byte[] value = link.reply();
+            link.write(command);
+            byte[] value = link.value();
             idle.push(link);
             return value;
-        } catch (RespLink.ErrorReply error) {
+        } catch (RedisTalk.ErrorReply error) {
             idle.push(link);
             throw error;
         } catch (IOException broken) {
@@ -56,6 +54,6 @@ final class Door implements AutoCloseable {
 
     @Override
     public void close() {
-        idle.forEach(RespLink::close);
+        idle.forEach(RedisTalk::close);
     }
 }

@@ -1,7 +1,7 @@
 package dev.kvorum.benchmarks.copy;
 
-import dev.kvorum.benchmarks.dataset.RespLink;
-import dev.kvorum.benchmarks.dataset.Sweep;
+import dev.kvorum.benchmarks.load.Requests;
+import dev.kvorum.testkit.Pace;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -10,7 +10,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SynchronizedHistogram;
@@ -80,12 +79,9 @@ public final class Traffic implements AutoCloseable {
 
     private void schedule(int perSecond) {
         SplittableRandom random = new SplittableRandom(1);
-        long beganNs = System.nanoTime();
         // Virtual threads would wake several further threads for each request, at the cost of the nodes.
         try (ExecutorService senders = Executors.newCachedThreadPool()) {
-            for (long number = 0; !isClosed; number++) {
-                long dueNs = beganNs + number * 1_000_000_000L / perSecond;
-                LockSupport.parkNanos(dueNs - System.nanoTime());
+            Pace.keep(perSecond, () -> !isClosed, (number, dueNs) -> {
                 int door = random.nextInt(doors.size());
                 int key = random.nextInt(ledger.dataset().keys());
                 Runnable request = number % 2 == 0 ? () -> write(door) : () -> read(door, key);
@@ -94,43 +90,42 @@ public final class Traffic implements AutoCloseable {
                     request.run();
                     phase.recordValue(Math.max(0, System.nanoTime() - dueNs));
                 });
-            }
+            });
         }
     }
 
     private void write(int door) {
         int next = ledger.nextWrite();
-        send(door, (link, key) -> link.set(key, ledger.dataset().second(key)), next, none -> ledger.acknowledge(next));
+        send(door, ledger.dataset().setSecond(next), none -> ledger.acknowledge(next));
     }
 
     private void read(int door, int key) {
         boolean wasAcknowledged = ledger.isAcknowledged(key);
-        send(door, RespLink::get, key, value -> {
+        send(door, Requests.getWords(key), value -> {
             if (!(wasAcknowledged ? ledger.allows(key, value) : ledger.allowsUnacknowledged(key, value))) {
                 wrong.incrementAndGet();
             }
         });
     }
 
-    private void send(int door, Sweep.Command command, int key, Consumer<byte @Nullable []> onReply) {
+    private void send(int door, byte[][] command, Consumer<byte @Nullable []> onReply) {
         requests.incrementAndGet();
         try {
-            onReply.accept(callTwice(door, command, key));
-        } catch (IOException | RespLink.ErrorReply | InterruptedException failure) {
+            onReply.accept(callTwice(door, command));
+        } catch (IOException | InterruptedException failure) {
             if (failed.incrementAndGet() <= MOST_FAILURES_SHOWN) {
                 System.out.println("  a request failed twice: " + failure.getMessage());
             }
         }
     }
 
-    private byte @Nullable [] callTwice(int door, Sweep.Command command, int key)
-            throws IOException, RespLink.ErrorReply, InterruptedException {
+    private byte @Nullable [] callTwice(int door, byte[][] command) throws IOException, InterruptedException {
         try {
-            return doors.get(door).call(command, key);
-        } catch (IOException | RespLink.ErrorReply first) {
+            return doors.get(door).call(command);
+        } catch (IOException first) {
             retried.incrementAndGet();
             Thread.sleep(RETRY_PAUSE);
-            return doors.get((door + 1) % doors.size()).call(command, key);
+            return doors.get((door + 1) % doors.size()).call(command);
         }
     }
 }

@@ -2,10 +2,11 @@ package dev.kvorum.benchmarks.copy;
 
 import dev.kvorum.benchmarks.dataset.Dataset;
 import dev.kvorum.benchmarks.dataset.Filling;
-import dev.kvorum.benchmarks.dataset.Sweep;
+import dev.kvorum.benchmarks.load.Requests;
 import dev.kvorum.benchmarks.servers.KvorumCluster;
-import dev.kvorum.benchmarks.servers.Pause;
 import dev.kvorum.benchmarks.servers.ProcessUsage;
+import dev.kvorum.testkit.Pause;
+import dev.kvorum.testkit.Sweep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -73,13 +74,7 @@ final class Trial {
         Dataset dataset = plan.dataset();
         Sweep sweep = new Sweep(
                 "warming up",
-                (link, key) -> {
-                    if (key % 3 == 0) {
-                        link.set(key % WARM_UP_WRITTEN_KEYS, dataset.first(key % WARM_UP_WRITTEN_KEYS));
-                    } else {
-                        link.get(key);
-                    }
-                },
+                key -> key % 3 == 0 ? dataset.setFirst(key % WARM_UP_WRITTEN_KEYS) : Requests.getWords(key),
                 (key, value) -> {});
         SplittableRandom random = new SplittableRandom(1);
         long endNs = System.nanoTime() + plan.warmUp().toNanos();
@@ -88,7 +83,7 @@ final class Trial {
                     .map(node ->
                             random.ints(WARM_UP_ROUND_KEYS, 0, dataset.keys()).toArray())
                     .toList();
-            sweep.run(cluster.addresses(), keys);
+            Filling.run(sweep, cluster.addresses(), 0, keys);
         }
         Filling.awaitRest(cluster);
     }

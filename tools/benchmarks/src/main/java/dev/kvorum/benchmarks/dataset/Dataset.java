@@ -19,6 +19,14 @@ public record Dataset(int keys, int valueBytes) {
         return value(2L * key + 1);
     }
 
+    public byte[][] setFirst(int key) {
+        return Requests.setWords(key, first(key));
+    }
+
+    public byte[][] setSecond(int key) {
+        return Requests.setWords(key, second(key));
+    }
+
     /** The size of all keys and values. */
     public long bytes() {
         return (long) keys * (Requests.KEY_BYTES + valueBytes);

@@ -1,9 +1,13 @@
 package dev.kvorum.benchmarks.dataset;
 
+import dev.kvorum.benchmarks.servers.Entrance;
 import dev.kvorum.benchmarks.servers.KvorumCluster;
-import dev.kvorum.benchmarks.servers.Pause;
 import dev.kvorum.benchmarks.servers.ProcessUsage;
+import dev.kvorum.testkit.Pause;
+import dev.kvorum.testkit.Sweep;
+import io.vertx.core.net.SocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
@@ -16,7 +20,20 @@ public final class Filling {
     /** A node that uses less of a core is neither compacting nor repairing. */
     private static final long QUIET_PERCENT = 8;
 
+    private static final Sweep.Shape DEEP =
+            new Sweep.Shape(4, 8, 160, Sweep.Retry.SAME_CONNECTION, 60, Duration.ofMillis(250));
+
     private Filling() {}
+
+    /** Sends each node the commands for its keys, in deep pipelines. */
+    public static void run(Sweep sweep, List<SocketAddress> nodes, int database, List<int[]> keysOfNode) {
+        sweep.run(
+                DEEP,
+                nodes.stream()
+                        .<Sweep.Connector>map(node -> _ -> Entrance.OPEN.connect(node, database))
+                        .toList(),
+                keysOfNode);
+    }
 
     /** Writes each key at its home, lets the nodes come to rest, and {@link KvorumCluster#save saves} their data. */
     public static void fillAndSave(String name, KvorumCluster cluster, Dataset dataset) {
@@ -29,10 +46,11 @@ public final class Filling {
                 dataset.bytes() / 1e6);
         long beganNs = System.nanoTime();
         Placement placement = Placement.of(cluster.admin().get(0, "ring"));
-        new Sweep("writing", (link, key) -> link.set(key, dataset.first(key)), (key, none) -> {})
-                .run(
-                        cluster.addresses(),
-                        placement.divide(IntStream.range(0, dataset.keys()), all -> all.subList(0, 1)));
+        run(
+                new Sweep("writing", dataset::setFirst, (_, _) -> {}),
+                cluster.addresses(),
+                0,
+                placement.divide(IntStream.range(0, dataset.keys()), all -> all.subList(0, 1)));
         awaitRest(cluster);
         cluster.save();
         System.out.printf(Locale.ROOT, "  written in %.0f s%n", (System.nanoTime() - beganNs) / 1e9);

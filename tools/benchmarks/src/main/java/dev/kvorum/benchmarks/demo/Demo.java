@@ -1,7 +1,6 @@
 package dev.kvorum.benchmarks.demo;
 
-import dev.kvorum.benchmarks.dataset.RespLink;
-import dev.kvorum.benchmarks.servers.Pause;
+import dev.kvorum.testkit.Pause;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +29,7 @@ public final class Demo implements Callable<Integer> {
     private String decision = "";
 
     @Override
-    public Integer call() throws IOException, RespLink.ErrorReply {
+    public Integer call() throws IOException {
         Tour tour = new Tour(Path.of(System.getProperty("kvorum.home", "")).toAbsolutePath());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(tour)));
         List<Tour.Node> first = begin(tour);
@@ -46,7 +45,7 @@ public final class Demo implements Callable<Integer> {
         return isComplete && tally.isClean() ? 0 : 1;
     }
 
-    private List<Tour.Node> begin(Tour tour) throws IOException, RespLink.ErrorReply {
+    private List<Tour.Node> begin(Tour tour) throws IOException {
         say("Starting three nodes in three zones, as a cluster of the demo's own.");
         tour.create();
         List<Tour.Node> first = tour.readyNodes();

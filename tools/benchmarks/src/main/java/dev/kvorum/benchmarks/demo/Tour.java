@@ -1,13 +1,13 @@
 package dev.kvorum.benchmarks.demo;
 
+import dev.kvorum.testkit.Shell;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,8 @@ final class Tour {
     /** A node's process. */
     record Node(String name, long pid, SocketAddress door) {}
 
-    private record Said(int code, String text) {}
+    /** Only against a command that hangs: the first {@code up} also builds. */
+    private static final Duration LIMIT = Duration.ofHours(1);
 
     private static final String NAME = "tour";
     private static final String NAMESPACE = "kvorum-tour";
@@ -39,7 +40,7 @@ final class Tour {
 
     /** Starts the console, and returns its address. */
     synchronized String openConsole() throws IOException {
-        console = launcher("console", NAME, "-n", NAMESPACE).start();
+        console = launcher("console", NAME, "-n", NAMESPACE).builder().start();
         String address = console.inputReader(StandardCharsets.UTF_8).readLine();
         if (address == null) {
             throw new IOException("the console did not start: "
@@ -85,32 +86,22 @@ final class Tour {
 
     private Stream<JsonObject> processes() {
         // It exits with 1 while any process is unready.
-        String status = run(launcher("status", "--output", "json").redirectError(Redirect.INHERIT))
-                .text();
-        return new JsonObject(status)
+        Shell.Result status = launcher("status", "--output", "json").runWithin(LIMIT);
+        System.err.print(status.err());
+        return new JsonObject(status.out())
                 .getJsonArray("processes", new JsonArray()).stream().map(JsonObject.class::cast);
     }
 
     private String succeed(String... arguments) {
-        Said said = run(launcher(arguments).redirectErrorStream(true));
+        Shell.Result said = launcher(arguments).runWithin(LIMIT);
         if (said.code() != 0) {
-            throw new IllegalStateException("./kvorum " + String.join(" ", arguments) + " failed: " + said.text());
+            throw new IllegalStateException("./kvorum " + String.join(" ", arguments) + " failed: "
+                    + said.both().strip());
         }
-        return said.text();
+        return said.out();
     }
 
-    private static Said run(ProcessBuilder command) {
-        try {
-            Process process = command.start();
-            String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return new Said(process.onExit().join().exitValue(), text.strip());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-    }
-
-    private ProcessBuilder launcher(String... arguments) {
-        return new ProcessBuilder(Stream.concat(Stream.of(home.resolve("kvorum").toString()), Stream.of(arguments))
-                .toList());
+    private Shell launcher(String... arguments) {
+        return Shell.of(home.resolve("kvorum").toString()).arguments(arguments);
     }
 }

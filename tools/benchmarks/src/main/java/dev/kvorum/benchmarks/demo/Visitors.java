@@ -3,8 +3,11 @@ package dev.kvorum.benchmarks.demo;
 import dev.kvorum.benchmarks.copy.Ledger;
 import dev.kvorum.benchmarks.copy.Traffic;
 import dev.kvorum.benchmarks.dataset.Dataset;
-import dev.kvorum.benchmarks.dataset.RespLink;
-import dev.kvorum.benchmarks.dataset.Sweep;
+import dev.kvorum.benchmarks.dataset.Filling;
+import dev.kvorum.benchmarks.load.Requests;
+import dev.kvorum.benchmarks.servers.Entrance;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.Sweep;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.util.List;
@@ -38,15 +41,15 @@ final class Visitors {
     private final Ledger ledger = new Ledger(DATASET);
     private final List<Traffic> phases = new CopyOnWriteArrayList<>();
 
-    static boolean haveBeenAt(SocketAddress door) throws IOException, RespLink.ErrorReply {
-        try (RespLink link = new RespLink(door)) {
-            link.get(0);
-            return link.reply() != null;
+    static boolean haveBeenAt(SocketAddress door) throws IOException {
+        try (RedisTalk link = Entrance.OPEN.connect(door, 0)) {
+            link.write(Requests.getWords(0));
+            return link.value() != null;
         }
     }
 
     void fill(SocketAddress door) {
-        overAllKeys(door, new Sweep("filling", (link, key) -> link.set(key, DATASET.first(key)), (_, _) -> {}));
+        overAllKeys(door, new Sweep("filling", DATASET::setFirst, (_, _) -> {}));
     }
 
     /** Replaces the present load. */
@@ -63,7 +66,7 @@ final class Visitors {
     Tally leave(SocketAddress door) {
         stop();
         AtomicLong lost = new AtomicLong();
-        overAllKeys(door, new Sweep("reading back", RespLink::get, (key, value) -> {
+        overAllKeys(door, new Sweep("reading back", Requests::getWords, (key, value) -> {
             if (!ledger.allows(key, value)) {
                 lost.incrementAndGet();
             }
@@ -77,7 +80,7 @@ final class Visitors {
     }
 
     private void overAllKeys(SocketAddress door, Sweep sweep) {
-        sweep.run(List.of(door), List.of(ledger.allKeys().toArray()));
+        Filling.run(sweep, List.of(door), 0, List.of(ledger.allKeys().toArray()));
     }
 
     private long sum(ToLongFunction<Traffic.Counts> figure) {

@@ -68,6 +68,19 @@ public final class Requests {
         return key;
     }
 
+    /** The words of a command, for a blocking connection. */
+    public static byte[][] getWords(int key) {
+        return new byte[][] {ascii("GET"), key(key)};
+    }
+
+    public static byte[][] setWords(int key, byte[] value) {
+        return new byte[][] {ascii("SET"), key(key), value};
+    }
+
+    public static byte[][] incrementWords(int key) {
+        return new byte[][] {ascii("INCR"), key(key)};
+    }
+
     public byte[] value() {
         return value;
     }

@@ -1,15 +1,18 @@
 package dev.kvorum.benchmarks.load;
 
 import dev.kvorum.benchmarks.servers.Entrance;
+import dev.kvorum.testkit.Sweep;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /**
  * Sends the load over plain Redis-protocol (RESP) connections, spread evenly over the servers. Requests are not routed
@@ -18,8 +21,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class RespClient implements Client {
 
     private static final int FILL_CONNECTIONS = 32;
+    private static final int MAX_FILL_PIPELINE = 64;
 
-    private final Vertx vertx;
+    /** Keeps the data in flight below a few megabytes, since newly started nodes let large pipelines time out. */
+    private static final int MAX_FILL_PIPELINE_BYTES = 64 << 10;
+
     private final NetClient client;
     private final List<SocketAddress> servers;
     private final Entrance entrance;
@@ -35,7 +41,6 @@ public final class RespClient implements Client {
 
     public RespClient(Vertx vertx, List<SocketAddress> servers, Entrance entrance, int database) {
         this.database = database;
-        this.vertx = vertx;
         this.client = vertx.createNetClient(entrance.sockets());
         this.servers = servers;
         this.entrance = entrance;
@@ -43,12 +48,16 @@ public final class RespClient implements Client {
 
     @Override
     public Future<Void> fill(Workload workload) {
-        AtomicInteger nextKey = new AtomicInteger();
-        List<Future<Void>> fills = new ArrayList<>();
-        for (int i = 0; i < FILL_CONNECTIONS; i++) {
-            fills.add(connect(i).compose(socket -> new Filler(vertx, socket, workload, nextKey).fill()));
-        }
-        return Future.all(fills).mapEmpty();
+        byte[] value = new Requests(workload, new SplittableRandom(1)).value();
+        int depth = Math.clamp(MAX_FILL_PIPELINE_BYTES / value.length, 1, MAX_FILL_PIPELINE);
+        var sweep = new Sweep("writing",
+                        key -> Requests.setWords(key, value),
+                        (_, reply) -> Objects.requireNonNull(reply, "a write was answered by null"));
+var shape = new Sweep.Shape(FILL_CONNECTIONS, 1, depth, Sweep.Retry.SAME_CONNECTION, 30, Duration.ofMillis(200));
+sweep.run(shape,
+                        List.of(number -> entrance.connect(servers.get(number % servers.size()), database)),
+                        List.of(IntStream.range(0, workload.keys()).toArray()));
+        return Future.succeededFuture();
     }
 
     @Override

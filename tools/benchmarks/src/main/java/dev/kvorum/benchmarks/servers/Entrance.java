@@ -1,6 +1,8 @@
 package dev.kvorum.benchmarks.servers;
 
 import dev.kvorum.client.ClientSecurity;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.TlsClient;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -8,15 +10,21 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.OpenSSLEngineOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.parsetools.RecordParser;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
 
 /**
- * What clients need to get into the servers: nothing, or a CA and a password. Their TLS is BoringSSL's, because they
- * share the processor with the servers.
+ * What clients need to get into the servers: nothing, or a CA and a password. The load's TLS is BoringSSL's, because
+ * clients share the processor with the servers.
  */
 public record Entrance(String caPem, String password) {
 
     public static final Entrance OPEN = new Entrance("", "");
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     public NetClientOptions sockets() {
         NetClientOptions options = new NetClientOptions().setTcpNoDelay(true);
@@ -26,6 +34,15 @@ public record Entrance(String caPem, String password) {
                         .setSslEngineOptions(new OpenSSLEngineOptions())
                         .setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(caPem)))
                         .setHostnameVerificationAlgorithm("HTTPS");
+    }
+
+    /** Opens a blocking connection, logs it in, and selects a database. */
+    public RedisTalk connect(SocketAddress server, int database) throws IOException {
+        Socket socket = RedisTalk.connect(server.host(), server.port(), TIMEOUT);
+        RedisTalk talk = isOpen()
+                ? new RedisTalk(socket)
+                : new RedisTalk(new TlsClient(caPem, server.host()).secure(socket)).prepare("AUTH", password);
+        return database == 0 ? talk : talk.prepare("SELECT", Integer.toString(database));
     }
 
     /** Logs a new RESP connection in. */

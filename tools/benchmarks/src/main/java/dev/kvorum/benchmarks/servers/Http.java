@@ -1,5 +1,6 @@
 package dev.kvorum.benchmarks.servers;
 
+import dev.kvorum.testkit.Pause;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

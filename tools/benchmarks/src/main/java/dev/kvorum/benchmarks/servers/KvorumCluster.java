@@ -1,5 +1,8 @@
 package dev.kvorum.benchmarks.servers;
 
+import dev.kvorum.testkit.Directories;
+import dev.kvorum.testkit.Pause;
+import dev.kvorum.testkit.Shell;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
@@ -320,7 +323,7 @@ public final class KvorumCluster implements Servers {
 
     private ProcessBuilder command() {
         ProcessBuilder builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                Shell.JAVA,
                 "-Xms256m",
                 "-Xmx256m",
                 "-XX:MaxDirectMemorySize=320m",

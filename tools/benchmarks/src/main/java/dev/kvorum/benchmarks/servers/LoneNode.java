@@ -1,5 +1,6 @@
 package dev.kvorum.benchmarks.servers;
 
+import dev.kvorum.testkit.Shell;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ public final class LoneNode implements AutoCloseable {
 
     private ProcessBuilder command(Map<String, String> settings) {
         List<String> java = new ArrayList<>(FLAGS);
-        java.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        java.addFirst(Shell.JAVA);
         if (cgroup == null) {
             java.add("-XX:MaxRAM=" + limitBytes);
         }

@@ -1,5 +1,7 @@
 package dev.kvorum.benchmarks.servers;
 
+import dev.kvorum.testkit.Directories;
+import dev.kvorum.testkit.Pause;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,11 +1,8 @@
 package dev.kvorum.benchmarks.servers;
 
+import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.net.SocketAddress;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
@@ -46,12 +43,9 @@ public record ValkeyCluster(Servers all) implements Servers {
 
     /** Whether a write reaches the logs of both replicas. */
     private static boolean haveReplicasSynced() {
-        try (Socket socket = new Socket(host(0), PORT)) {
-            socket.setSoTimeout((int) PATIENCE.toMillis());
-            String commands = "SET probe 1\r\nWAITAOF 1 " + REPLICAS + " 500\r\n";
-            socket.getOutputStream().write(commands.getBytes(StandardCharsets.US_ASCII));
-            var replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
-            return replies.lines().limit(4).toList().equals(List.of("+OK", "*2", ":1", ":" + REPLICAS));
+        try (RedisTalk talk = new RedisTalk(host(0), PATIENCE)) {
+            return talk.ask(List.of(List.of("SET", "probe", "1"), List.of("WAITAOF", "1", "" + REPLICAS, "500")))
+                    .equals(List.of("+OK", "*2 :1 :" + REPLICAS));
         } catch (IOException notYet) {
             return false;
         }

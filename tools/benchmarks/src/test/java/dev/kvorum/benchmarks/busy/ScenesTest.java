@@ -33,9 +33,9 @@ class ScenesTest {
 
     @Test
     void theKindOfAnErrorOmitsItsDetail() {
-        assertThat(Failures.kindOf("-TRYAGAIN no_quorum shard 17 has one replica"))
+        assertThat(Failures.kindOf("TRYAGAIN no_quorum shard 17 has one replica"))
                 .isEqualTo("TRYAGAIN no_quorum");
-        assertThat(Failures.kindOf("-BUSY")).isEqualTo("BUSY");
+        assertThat(Failures.kindOf("BUSY")).isEqualTo("BUSY");
     }
 
     @Test

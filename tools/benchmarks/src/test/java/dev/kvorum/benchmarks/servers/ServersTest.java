@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.testkit.Directories;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -49,8 +50,8 @@ class ServersTest {
     @Test
     void aMissingProgramIsNamedWithTheRemedy() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> Programs.find("etcd", "install it", "no-such-directory"))
-                .withMessage("etcd is not on the PATH: install it");
+                .isThrownBy(() -> Programs.find("no-such-program", "install it"))
+                .withMessage("no-such-program is not on the PATH: install it");
     }
 
     @Test

@@ -6,13 +6,9 @@ import dev.kvorum.local.launch.Groundwork;
 import dev.kvorum.local.objects.Objects;
 import dev.kvorum.local.resources.ResourceTypes;
 import dev.kvorum.local.store.ObjectStore;
+import dev.kvorum.testkit.Http;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -34,7 +30,7 @@ final class GuardIT {
     @TempDir
     Path directory = Path.of("");
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final Http http = Http.upgrading();
     private final List<String> calls = Collections.synchronizedList(new ArrayList<>());
     private String denied = "";
     private ApiServer server;
@@ -55,14 +51,9 @@ final class GuardIT {
         server.close();
     }
 
-    private HttpResponse<String> send(String method, String path, String body)
-            throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(server.url() + path))
-                .header("User-Agent", "tester/1.0 (test)")
-                .header("Content-Type", method.equals("PATCH") ? "application/apply-patch+yaml" : "application/json")
-                .method(method, BodyPublishers.ofString(body))
-                .build();
-        return http.send(request, BodyHandlers.ofString());
+    private HttpResponse<String> send(String method, String path, String body) {
+        String type = method.equals("PATCH") ? "application/apply-patch+yaml" : "application/json";
+        return http.send(method, server.url() + path, body, "User-Agent", "tester/1.0 (test)", "Content-Type", type);
     }
 
     @Test

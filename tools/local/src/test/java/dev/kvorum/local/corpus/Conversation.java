@@ -2,18 +2,12 @@ package dev.kvorum.local.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.local.json.Json;
+import dev.kvorum.testkit.Http;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -29,8 +23,7 @@ final class Conversation {
     private static final String ALL = "/apis/kvorum.dev/v1alpha1/namespaces/" + NAMESPACE + "/kvclusters";
     private static final String TRIED = "?dryRun=All&fieldValidation=Strict";
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Http http = Http.within(Duration.ofSeconds(20), Duration.ofSeconds(20));
     private final String url;
 
     /** The HTTP status and body of the API server's answer. */
@@ -128,21 +121,12 @@ final class Conversation {
     }
 
     private Answer ask(String method, String path, ObjectNode body, String accept) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(url + path))
-                .timeout(Duration.ofSeconds(20))
-                .header("Content-Type", "application/json")
-                .header("Accept", accept)
-                .method(method, BodyPublishers.ofByteArray(Json.bytes(body)))
-                .build();
+        String json = new String(Json.bytes(body), StandardCharsets.UTF_8);
+        var answer = http.send(method, url + path, json, "Content-Type", "application/json", "Accept", accept);
         try {
-            HttpResponse<byte[]> answer = http.send(request, BodyHandlers.ofByteArray());
-            return new Answer(answer.statusCode(), Json.parse(answer.body()));
-        } catch (JsonProcessingException e) {
-            throw new AssertionError(method + " " + path + " is answered by what is not JSON", e);
+            return new Answer(answer.statusCode(), Json.parse(answer.body().getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
+            throw new AssertionError(method + " " + path + " is answered by what is not JSON", e);
         }
     }
 }

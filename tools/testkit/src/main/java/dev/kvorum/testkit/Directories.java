@@ -1,37 +1,47 @@
-package dev.kvorum.benchmarks.servers;
+package dev.kvorum.testkit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Copies and deletes directories that no process is writing to. */
-final class Directories {
+public final class Directories {
 
     private Directories() {}
 
+    /** Copies a file, or a directory with all that it holds, to a place that does not exist yet. */
+    public static void copy(Path from, Path to) {
+        copy(from, to, _ -> false);
+    }
+
     /** Replaces {@code to} by a copy, and returns it. Table files never change, so they are linked instead. */
-    static Path copyStores(Path from, Path to) {
+    public static Path copyStores(Path from, Path to) {
         delete(to);
+        copy(from, to, path -> path.toString().endsWith(".sst"));
+        return to;
+    }
+
+    private static void copy(Path from, Path to, Predicate<Path> isLinked) {
         try {
             for (Path path : walk(from)) {
                 Path copy = to.resolve(from.relativize(path));
-                if (path.toString().endsWith(".sst")) {
+                if (isLinked.test(path)) {
                     Files.createLink(copy, path);
                 } else {
                     Files.copy(path, copy);
                 }
             }
-            return to;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
     }
 
     /** Deletes the directory with all that it holds. Returns whether it was there. */
-    static boolean delete(Path directory) {
+    public static boolean delete(Path directory) {
         if (!Files.exists(directory)) {
             return false;
         }
@@ -43,6 +53,11 @@ final class Directories {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /** The regular files in the directory and below it, sorted. */
+    public static List<Path> files(Path directory) throws IOException {
+        return walk(directory).stream().filter(Files::isRegularFile).sorted().toList();
     }
 
     private static List<Path> walk(Path directory) throws IOException {

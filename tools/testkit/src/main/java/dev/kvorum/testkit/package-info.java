@@ -1,0 +1,8 @@
+/**
+ * What tests and benchmarks share. It uses only the JDK, so it fits on every class path, and its clients share no bug
+ * with the code that they test.
+ */
+@NullMarked
+package dev.kvorum.testkit;
+
+import org.jspecify.annotations.NullMarked;
