@@ -7,21 +7,19 @@ import java.time.Duration;
 
 /** An installed command-line program that tests run. */
 enum Tool {
-    HELM("helm", "go install helm.sh/helm/v3/cmd/helm@v3.19.2"),
-    KUBECTL("kubectl", "apt-get install kubernetes-client"),
-    PROMTOOL("promtool", "apt-get install prometheus");
+    HELM("helm"),
+    KUBECTL("kubectl"),
+    PROMTOOL("promtool");
 
     private final String program;
-    private final String remedy;
 
-    Tool(String program, String remedy) {
+    Tool(String program) {
         this.program = program;
-        this.remedy = remedy;
     }
 
     /** Skips the calling test where the program is missing. */
     void assumeInstalled() {
-        assumeTrue(Shell.has(program), () -> program + " is not on the PATH (" + remedy + ")");
+        assumeTrue(Shell.has(program), () -> program + " is not on the PATH (./kvorum tools " + program + ")");
     }
 
     /** Runs the program and waits until it exits. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.e2e.ground.Ability;
 import dev.kvorum.e2e.ground.Needs;
-import dev.kvorum.e2e.ground.Shell;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

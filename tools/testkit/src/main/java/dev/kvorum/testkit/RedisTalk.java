@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -72,8 +73,11 @@ public final class RedisTalk implements AutoCloseable {
         this(SocketChannel.open(address));
     }
 
-    private RedisTalk(SocketChannel channel) {
+    private RedisTalk(SocketChannel channel) throws IOException {
         this(channel, Channels.newInputStream(channel), Channels.newOutputStream(channel));
+        if (channel.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY)) {
+            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+        }
     }
 
     private RedisTalk(Closeable connection, InputStream in, OutputStream out) {

@@ -69,7 +69,7 @@ final class AuthorityAnswers {
                 without.forEach(node -> json.value(node.toString()));
                 json.endArray();
             }
-            case Answer.Registered ignored -> throw new IllegalStateException("no door registers nodes");
+            case Answer.Registered ignored -> throw new IllegalStateException("the admin API registers no nodes");
             case Answer.Refused ignored -> throw new IllegalStateException("a refusal is a problem");
         }
         return json.field("index", index).endObject().toBytes();

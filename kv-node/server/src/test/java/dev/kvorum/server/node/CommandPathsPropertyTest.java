@@ -29,7 +29,8 @@ import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.http.HttpDoor;
-import dev.kvorum.server.node.RedisTalk.Said;
+import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.RedisTalk.Said;
 import dev.kvorum.server.resp.RespDoor;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,6 +49,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +62,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>The store runs all requests as a leader does. For a quorum bucket, the test therefore covers the translation, the
  * rules and the limits, but not which of several live siblings a write replaces.
  */
+@Tag("slow")
 class CommandPathsPropertyTest {
 
     private static final long SEED = Long.getLong("kvorum.seed", 1);

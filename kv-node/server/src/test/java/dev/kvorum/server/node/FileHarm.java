@@ -1,5 +1,6 @@
 package dev.kvorum.server.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.testkit.Directories;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -31,9 +32,9 @@ enum FileHarm {
         Path file = kind.in(volume).getLast();
         switch (this) {
             case FLIPPED_BIT, CUT, ZEROED_PAGE -> change(file);
-            case DELETED -> Directories.delete(file);
+            case DELETED -> assertThat(Directories.delete(file)).isTrue();
             case OLDER_COPY -> {
-                Directories.delete(file);
+                assertThat(Directories.delete(file)).isTrue();
                 // An SST file has no older version, so another, older SST file takes its place.
                 Directories.copy(kind.in(olderVolume).getFirst(), file);
             }

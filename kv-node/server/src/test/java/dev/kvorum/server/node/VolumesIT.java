@@ -35,7 +35,7 @@ class VolumesIT {
             write(nodes, 0, "before");
 
             nodes.stop(LOST);
-            Directories.delete(nodes.volume(LOST));
+            assertThat(Directories.delete(nodes.volume(LOST))).isTrue();
             nodes.startAgain(LOST);
             assertThat(nodes.server(LOST).process().standing().state()).isEqualTo(State.EMPTY);
             assertThat(id(nodes, LOST)).isNotEqualTo(former);
@@ -83,7 +83,7 @@ class VolumesIT {
             write(nodes, 0, "before");
             for (int node = 0; node < 3; node++) {
                 nodes.stop(node);
-                Directories.delete(nodes.volume(node));
+                assertThat(Directories.delete(nodes.volume(node))).isTrue();
                 nodes.startAgain(node);
                 nodes.found(node, document);
                 nodes.awaitEndAndRestart(node);
@@ -110,7 +110,7 @@ class VolumesIT {
             write(nodes, LOST, "after the copy");
 
             nodes.stop(LOST);
-            Directories.delete(nodes.volume(LOST));
+            assertThat(Directories.delete(nodes.volume(LOST))).isTrue();
             Directories.copy(copy, nodes.volume(LOST));
             nodes.startAgain(LOST);
             nodes.awaitEndAndRestart(LOST);

@@ -35,6 +35,7 @@ class DirectoryLockTest {
         return Shell.java(Other.class)
                 .arguments(file.toString())
                 .runWithin(Duration.ofSeconds(20))
+                .mustSucceed()
                 .out()
                 .strip();
     }
