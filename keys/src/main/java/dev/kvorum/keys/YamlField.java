@@ -99,8 +99,10 @@ public record YamlField(int line, @Nullable String scalar, List<String> items) {
     /** The scalars of the only document, and the starts and ends of its collections. */
     private static List<Event> events(String text) {
         List<Event> events = new ArrayList<>();
+        // The library fails if a surrogate pair crosses the end of its buffer.
+        LoadSettings whole = LoadSettings.builder().setBufferSize(text.length() + 1).build();
         try {
-            for (Event event : new Parse(LoadSettings.builder().build()).parseString(text)) {
+            for (Event event : new Parse(whole).parseString(text)) {
                 switch (event) {
                     case AliasEvent _ ->
                         throw new InvalidKeys("line " + line(event)

@@ -92,6 +92,7 @@ class YamlFilesTest {
             a-b: !SECRET!x y        => line 2 is not valid YAML: unexpected character
             a-b: "\\USECRET00"      => line 2 is not valid YAML: unexpected character
             a-b: SECRET\1x          => line 2 is not valid YAML: control characters
+            SECRET-for: 14d         => a name has only letters and digits, like fullEvery (line 2)
             a-b: *SECRET            => line 2 has an alias
             SECRET-: 1;SECRET-: 2   => line 3 repeats the field of line 2
             a-b: 1;---;SECRET: 1    => line 3 begins a second YAML document
@@ -117,11 +118,18 @@ class YamlFilesTest {
     }
 
     @Test
+    void anEmojiMayStandAnywhereInAComment() {
+        for (int at = 1_000; at < 1_050; at++) {
+            assertThat(policy("#".repeat(at) + "😀\n" + BLOCK)).isEqualTo(CLOSED);
+        }
+    }
+
+    @Test
     void sizeAndNestingAreBounded() {
         assertThatThrownBy(() -> policy(BLOCK + "#".repeat(4096))).hasMessageContaining("larger than 4096");
         assertThatThrownBy(() -> backup("{directory: /b} " + "#".repeat(65_536)))
                 .hasMessageContaining("longer than 65536");
-        assertThat(backup("directory: /b;a-b:;" + "- ".repeat(30_000))).isEqualTo(backup("directory: /b"));
+        assertThat(backup("directory: /b;later:;" + "- ".repeat(30_000))).isEqualTo(backup("directory: /b"));
     }
 
     @Test

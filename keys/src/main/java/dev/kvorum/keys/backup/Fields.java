@@ -41,11 +41,19 @@ final class Fields {
                 fields.values.put(line.group(1), YamlField.of(i + 1, line.group(quoting)));
             } else if (!lines.get(i).matches("|---|#.*")) {
                 fields.values.clear();
-                fields.values.putAll(YamlField.readAll(text));
+                YamlField.readAll(text).forEach(fields::putNamed);
                 break;
             }
         }
         return fields;
+    }
+
+    /** No writer has a name such as {@code keep-for}, so it is a mistake that must not be ignored. */
+    private void putNamed(String name, YamlField field) {
+        if (!name.matches("\\w+")) {
+            throw field.invalid("a name has only letters and digits, like fullEvery");
+        }
+        values.put(name, field);
     }
 
     static String stripped(String saved) {

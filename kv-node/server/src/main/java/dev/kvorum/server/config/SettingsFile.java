@@ -24,12 +24,6 @@ import org.snakeyaml.engine.v2.schema.FailsafeSchema;
  */
 final class SettingsFile {
 
-    private static final LoadSettings AS_WRITTEN = LoadSettings.builder()
-            .setSchema(new FailsafeSchema())
-            // The YAML library needs a constructor for null when a file is empty, and the failsafe schema has none.
-            .setTagConstructors(Map.of(Tag.NULL, nothing -> ""))
-            .build();
-
     private SettingsFile() {}
 
     /** The text of each setting in the file; empty for a setting without a value. */
@@ -41,7 +35,7 @@ final class SettingsFile {
 
     private static Map<?, ?> parsed(Path file) {
         try {
-            Object document = new Load(AS_WRITTEN).loadFromString(text(file));
+            Object document = load(text(file));
             if (document.equals("")) {
                 return Map.of();
             }
@@ -57,6 +51,17 @@ final class SettingsFile {
         } catch (YamlEngineException e) {
             throw new InvalidConfiguration(file + " is not valid YAML: " + firstLine(String.valueOf(e.getMessage())));
         }
+    }
+
+    private static Object load(String text) {
+        LoadSettings asWritten = LoadSettings.builder()
+                .setSchema(new FailsafeSchema())
+                // The YAML library needs a constructor for null when a file is empty, and the failsafe schema has none.
+                .setTagConstructors(Map.of(Tag.NULL, nothing -> ""))
+                // It fails if a surrogate pair crosses the end of its buffer.
+                .setBufferSize(text.length() + 1)
+                .build();
+        return new Load(asWritten).loadFromString(text);
     }
 
     /** Reads UTF-8, or UTF-16 and UTF-32 with the byte order mark that editors write. */
