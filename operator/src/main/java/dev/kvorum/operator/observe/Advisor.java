@@ -50,7 +50,7 @@ public class Advisor {
     Observed advise(KVCluster resource, Observed seen, Instant now) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of());
-        LoadPoller.Watched sampled = load.watch(seen.cluster());
+        LoadPoller.Watched sampled = load.peek(seen.cluster());
         return seen.advised(new Advice(
                 now,
                 annotations,

@@ -102,6 +102,11 @@ public class LoadPoller {
         });
     }
 
+    /** Like {@link #watch}, but does not keep the sampling alive. */
+    Watched peek(ClusterRef name) {
+        return watched.getOrDefault(name, new Watched());
+    }
+
     /** Asks all nodes at once. A silent one is left out. */
     private Map<Door, JsonNode> fetch(List<Turn> due) {
         var answers = new ConcurrentHashMap<Door, JsonNode>();
@@ -159,8 +164,10 @@ public class LoadPoller {
             if (consumer == null || nowMs < dueAtMs.get() || consumer.isPaused()) {
                 return Optional.empty();
             }
-            dueAtMs.set(Long.MAX_VALUE);
-            return Optional.of(new Turn(consumer, nowMs, dueAtMs));
+            long plannedMs = dueAtMs.getAndSet(Long.MAX_VALUE);
+            // With the jitter of the ticks, a whole number of intervals would often be just short of a window.
+            long atMs = plannedMs > 0 && nowMs - plannedMs < 2 * TICK_MS ? plannedMs : nowMs;
+            return Optional.of(new Turn(consumer, atMs, dueAtMs));
         }
     }
 
