@@ -100,7 +100,8 @@ public record YamlField(int line, @Nullable String scalar, List<String> items) {
     private static List<Event> events(String text) {
         List<Event> events = new ArrayList<>();
         // The library fails if a surrogate pair crosses the end of its buffer.
-        LoadSettings whole = LoadSettings.builder().setBufferSize(text.length() + 1).build();
+        LoadSettings whole =
+                LoadSettings.builder().setBufferSize(text.length() + 1).build();
         try {
             for (Event event : new Parse(whole).parseString(text)) {
                 switch (event) {

@@ -32,7 +32,6 @@ class LocaleIT {
                 .mustSucceed();
         Shell child = Shell.java(LocaleIT.class).environment(Map.of("LOCPATH", directory.toString(), "LC_ALL", LOCALE));
 
-        assertThat(child.runWithin(Duration.ofMinutes(1)).orFail())
-                .contains("tr \"[1.5] 1.5 x0.5 2.5 true 73\"");
+        assertThat(child.runWithin(Duration.ofMinutes(1)).orFail()).contains("tr \"[1.5] 1.5 x0.5 2.5 true 73\"");
     }
 }

@@ -32,13 +32,15 @@ public final class Shell {
                 throw new AssertionError("exit code " + code + "\n" + both());
             }
             return this;
-}
+        }
 
-/** Both outputs of a command that must have succeeded. */
-public String orFail() { return mustSucceed().both(); }
-}
+        /** Both outputs of a command that must have succeeded. */
+        public String orFail() {
+            return mustSucceed().both();
+        }
+    }
 
-private final ProcessBuilder builder;
+    private final ProcessBuilder builder;
 
     private Shell(ProcessBuilder builder) {
         this.builder = builder;

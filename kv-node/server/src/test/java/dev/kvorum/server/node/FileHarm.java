@@ -1,6 +1,7 @@
 package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kvorum.testkit.Directories;
 import java.io.IOException;
 import java.io.RandomAccessFile;

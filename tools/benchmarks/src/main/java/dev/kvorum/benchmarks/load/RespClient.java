@@ -50,13 +50,16 @@ public final class RespClient implements Client {
     public Future<Void> fill(Workload workload) {
         byte[] value = new Requests(workload, new SplittableRandom(1)).value();
         int depth = Math.clamp(MAX_FILL_PIPELINE_BYTES / value.length, 1, MAX_FILL_PIPELINE);
-        var sweep = new Sweep("writing",
-                        key -> Requests.setWords(key, value),
-                        (_, reply) -> Objects.requireNonNull(reply, "a write was answered by null"));
-var shape = new Sweep.Shape(FILL_CONNECTIONS, 1, depth, Sweep.Retry.SAME_CONNECTION, 30, Duration.ofMillis(200));
-sweep.run(shape,
-                        List.of(number -> entrance.connect(servers.get(number % servers.size()), database)),
-                        List.of(IntStream.range(0, workload.keys()).toArray()));
+        var sweep = new Sweep(
+                "writing",
+                key -> Requests.setWords(key, value),
+                (_, reply) -> Objects.requireNonNull(reply, "a write was answered by null"));
+        var shape =
+                new Sweep.Shape(FILL_CONNECTIONS, 1, depth, Sweep.Retry.SAME_CONNECTION, 30, Duration.ofMillis(200));
+        sweep.run(
+                shape,
+                List.of(number -> entrance.connect(servers.get(number % servers.size()), database)),
+                List.of(IntStream.range(0, workload.keys()).toArray()));
         return Future.succeededFuture();
     }
 
