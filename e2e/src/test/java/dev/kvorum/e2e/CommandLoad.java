@@ -26,7 +26,7 @@ final class CommandLoad implements AutoCloseable {
     private static final int PAUSE_MS = 25;
 
     /** The most buckets that the test clients create; a cluster allows only 1,024. */
-    private static final int MOST_BUCKETS = 900;
+    private static final int MAX_BUCKETS = 900;
 
     private static final int BUCKET_EVERY = 8;
 
@@ -60,7 +60,7 @@ final class CommandLoad implements AutoCloseable {
     private void run(int client) {
         for (int turn = client; !ended; turn++) {
             long id = lastId.incrementAndGet();
-            boolean declares = id % BUCKET_EVERY == 0 && id / BUCKET_EVERY <= MOST_BUCKETS;
+            boolean declares = id % BUCKET_EVERY == 0 && id / BUCKET_EVERY <= MAX_BUCKETS;
             List<Node> all = nodes;
             ask(id, all.get(turn % all.size()), declares ? "bucket-" + id : "");
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MS));

@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
  */
 record Filling(int keys, int valueBytes) {
     private static final int CONNECTIONS = 6;
-    private static final int MOST_IN_PIPELINE = 128;
+    private static final int MAX_IN_PIPELINE = 128;
     private static final int PIPELINE_BYTES = 256 << 10;
-    private static final int MOST_TRIES = 60;
+    private static final int MAX_TRIES = 60;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BACK_OFF = Duration.ofMillis(500);
 
@@ -59,9 +59,9 @@ record Filling(int keys, int valueBytes) {
                 wrong.incrementAndGet();
             }
         });
-        int depth = Math.clamp(PIPELINE_BYTES / valueBytes, 1, MOST_IN_PIPELINE);
+        int depth = Math.clamp(PIPELINE_BYTES / valueBytes, 1, MAX_IN_PIPELINE);
         sweep.run(
-                new Sweep.Shape(CONNECTIONS, depth, depth, Sweep.Retry.NEXT_CONNECTION, MOST_TRIES, BACK_OFF),
+                new Sweep.Shape(CONNECTIONS, depth, depth, Sweep.Retry.NEXT_CONNECTION, MAX_TRIES, BACK_OFF),
                 List.of(number -> new RedisTalk(doors.get(number % doors.size()), TIMEOUT)),
                 List.of(IntStream.range(0, keys).toArray()));
         return wrong.get();

@@ -31,7 +31,7 @@ class LeaderE2E {
 
     private static final String BUCKET = "locks";
     private static final Duration LONG_RUN = Duration.ofSeconds(Integer.getInteger("kvorum.e2e.seconds", 300));
-    private static final long FAILOVER_MOST_MS = 3_000;
+    private static final long MAX_FAILOVER_MS = 3_000;
 
     /** So many increments take about two seconds, and reach every node's shards. */
     private static final int A_WHILE = 150;
@@ -69,7 +69,7 @@ class LeaderE2E {
             System.out.println(faults.size() + " faults in " + (int) ScaledCluster.secondsSince(begunNs)
                     + " s; the longest wait in that time was " + load.longestWaitMs(begunNs, System.nanoTime())
                     + " ms");
-            assertAll(load::endUnharmed, () -> assertThat(reportFailovers(load)).isLessThanOrEqualTo(FAILOVER_MOST_MS));
+            assertAll(load::endUnharmed, () -> assertThat(reportFailovers(load)).isLessThanOrEqualTo(MAX_FAILOVER_MS));
         }
     }
 

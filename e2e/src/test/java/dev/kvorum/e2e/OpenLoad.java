@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenLoad implements AutoCloseable {
 
-    private static final int MOST_FAILURES_KEPT = 20;
+    private static final int MAX_FAILURES_KEPT = 20;
 
     /** The limit of concurrent operations. Further ones start late, but are not skipped. */
-    private static final int MOST_IN_FLIGHT = 512;
+    private static final int MAX_IN_FLIGHT = 512;
 
     /**
      * Tracks the writes to one key. The load generator writes rising numbers as values, and remembers here the last
@@ -51,7 +51,7 @@ final class OpenLoad implements AutoCloseable {
     private final String prefix;
     private final List<Entry> ledger = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Semaphore inFlight = new Semaphore(MOST_IN_FLIGHT);
+    private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
     private final AtomicBoolean running = new AtomicBoolean(true);
     private final LongAdder succeeded = new LongAdder();
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
@@ -133,7 +133,7 @@ final class OpenLoad implements AutoCloseable {
             return;
         }
         failedTwice.increment();
-        if (failures.size() < MOST_FAILURES_KEPT) {
+        if (failures.size() < MAX_FAILURES_KEPT) {
             failures.add(operation + ": " + why.getMessage());
         }
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 final class UnderLoad {
 
     private static final int KEYS = 2_000;
-    private static final int MOST_PER_SECOND = 2_000;
+    private static final int MAX_PER_SECOND = 2_000;
     private static final Duration READY_LIMIT = Duration.ofMinutes(5);
     private static final Duration CALM = Duration.ofSeconds(5);
 
@@ -33,7 +33,7 @@ final class UnderLoad {
     static Met carryOut(Ground ground, String name, long seed, Change change) throws Exception {
         ground.awaitReady("demo", READY_LIMIT);
         try (RetryingClient client = new RetryingClient(() -> ground.doors("demo"));
-                OpenLoad load = new OpenLoad(client, name + "-", KEYS, Capacity.share(client, MOST_PER_SECOND), seed)) {
+                OpenLoad load = new OpenLoad(client, name + "-", KEYS, Capacity.share(client, MAX_PER_SECOND), seed)) {
             LockSupport.parkNanos(CALM.toNanos());
             long begunNs = System.nanoTime();
             change.happen();

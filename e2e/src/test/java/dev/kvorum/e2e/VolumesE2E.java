@@ -23,7 +23,7 @@ class VolumesE2E {
 
     private static final int KEYS = Integer.getInteger("kvorum.e2e.keys", 20_000);
     private static final int VALUE_BYTES = Integer.getInteger("kvorum.e2e.valueBytes", 1_000);
-    private static final int MOST_PER_SECOND = Integer.getInteger("kvorum.e2e.rate", 2_000);
+    private static final int MAX_PER_SECOND = Integer.getInteger("kvorum.e2e.rate", 2_000);
     private static final int LOAD_KEYS = 2_000;
     private static final Duration REBUILD_LIMIT =
             Duration.ofMinutes(5).plusSeconds(KEYS / 1_000L * VALUE_BYTES / 1_000);
@@ -58,7 +58,7 @@ class VolumesE2E {
         try (AdminClient admin = new AdminClient(ground, "demo");
                 RetryingClient client = new RetryingClient(() -> ground.doors("demo"));
                 OpenLoad load =
-                        new OpenLoad(client, "volumes-", LOAD_KEYS, Capacity.share(client, MOST_PER_SECOND), 30)) {
+                        new OpenLoad(client, "volumes-", LOAD_KEYS, Capacity.share(client, MAX_PER_SECOND), 30)) {
             LockSupport.parkNanos(CALM.toNanos());
             for (Node node : nodes) {
                 long failedBefore = load.failedTwice();

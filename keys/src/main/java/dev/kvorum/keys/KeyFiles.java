@@ -24,7 +24,7 @@ public final class KeyFiles {
 
     private static final Pattern USED =
             Pattern.compile("policy\\.yaml|client-ca\\.crt|(tls|peer-[1-9][0-9]*)\\.(crt|key)");
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     private KeyFiles() {}
 
@@ -40,7 +40,7 @@ public final class KeyFiles {
             Path version = directory.resolve("..data");
             var files = new TreeMap<String, byte[]>();
             for (Path file : used(Files.isDirectory(version) ? version.toRealPath() : directory, names)) {
-                if (!Files.isRegularFile(file) || Files.size(file) > MOST_BYTES) {
+                if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
                     throw new InvalidKeys(name(file) + " is not a regular file of at most 1 MiB");
                 }
                 files.put(name(file), Files.readAllBytes(file));

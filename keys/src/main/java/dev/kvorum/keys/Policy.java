@@ -30,7 +30,7 @@ public record Policy(
     /** That of a node without a keys directory. */
     public static final Policy OPEN = new Policy(List.of(PLAIN), PLAIN, Tls.OPTIONAL, true);
 
-    private static final int MOST_BYTES = 4096;
+    private static final int MAX_BYTES = 4096;
 
     /** Frozen: releases up to 0.2.0 found the fields with this pattern, also in files that are not valid YAML. */
     private static final Pattern RELEASED_FIELD = Pattern.compile("(\\w++)\\s*+:\\s*+(?:\\[([^\\]]*+)]|([\\w.:-]++))");
@@ -52,8 +52,8 @@ public record Policy(
      * keeps the meaning that it has for them.
      */
     public static Policy parse(byte[] file) {
-        if (file.length > MOST_BYTES) {
-            throw new InvalidKeys("policy.yaml: it is larger than " + MOST_BYTES + " bytes");
+        if (file.length > MAX_BYTES) {
+            throw new InvalidKeys("policy.yaml: it is larger than " + MAX_BYTES + " bytes");
         }
         String text = new String(file, StandardCharsets.UTF_8);
         try {

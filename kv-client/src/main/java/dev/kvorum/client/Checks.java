@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** Validates the arguments that an application passes to the client. */
 final class Checks {
 
-    private static final int KEY_MOST_BYTES = 1_024;
+    private static final int MAX_KEY_BYTES = 1_024;
 
     /** The most that any bucket allows. Nodes check the bucket's own limit, which may rise at any time. */
-    private static final int ENTRY_MOST_BYTES = 131_072;
+    private static final int MAX_ENTRY_BYTES = 131_072;
 
     private static final Duration LONGEST = Duration.ofMillis(1L << 47);
 
@@ -68,12 +68,12 @@ final class Checks {
      */
     static @Nullable KvorumException refusal(Key key, int valueBytes) {
         int keyBytes = key.shared().length;
-        if (keyBytes == 0 || keyBytes > KEY_MOST_BYTES) {
+        if (keyBytes == 0 || keyBytes > MAX_KEY_BYTES) {
             return KvorumException.notApplied(
                     keyBytes == 0 ? ErrorCode.BAD_REQUEST : ErrorCode.KEY_TOO_LARGE,
-                    "the key has " + keyBytes + " bytes; a key has 1 to " + KEY_MOST_BYTES);
+                    "the key has " + keyBytes + " bytes; a key has 1 to " + MAX_KEY_BYTES);
         }
-        int mostBytes = ENTRY_MOST_BYTES - keyBytes;
+        int mostBytes = MAX_ENTRY_BYTES - keyBytes;
         if (valueBytes > mostBytes) {
             return KvorumException.notApplied(
                     ErrorCode.VALUE_TOO_LARGE,

@@ -20,7 +20,7 @@ record Parameters(Map<Option, String> options) {
     static final Parameters NONE = new Parameters(Map.of());
 
     /** A loose upper bound for counts of replicas or zones. The node checks them against the real cluster. */
-    private static final int REPLICAS_MOST = 99;
+    private static final int MAX_REPLICAS = 99;
 
     private static final Pattern ONE_TAG = Pattern.compile("\\*|\"[^\",]*\"");
 
@@ -45,7 +45,7 @@ record Parameters(Map<Option, String> options) {
     }
 
     Parameters withCount(Option option, int count) {
-        return with(option, Integer.toString(Checks.range(lowerCase(option), count, REPLICAS_MOST)));
+        return with(option, Integer.toString(Checks.range(lowerCase(option), count, MAX_REPLICAS)));
     }
 
     /** Nodes take no idempotency key beside a list of ETags. */

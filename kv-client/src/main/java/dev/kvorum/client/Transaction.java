@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Transaction {
 
-    private static final int STEPS_MOST = 1_000;
+    private static final int MAX_STEPS = 1_000;
 
     private final List<Step> steps;
     private final @Nullable Once ownId;
@@ -112,7 +112,7 @@ public final class Transaction {
     }
 
     private Transaction with(String op, Key key, @Nullable Value value, Parameters parameters) {
-        Checks.range("the number of steps", steps.size() + 1, STEPS_MOST);
+        Checks.range("the number of steps", steps.size() + 1, MAX_STEPS);
         Base64.Encoder base64 = Base64.getEncoder();
         JsonObject operation = JsonObject.of("op", op, "keyBase64", base64.encodeToString(key.shared()));
         if (value != null) {

@@ -1,6 +1,6 @@
 package dev.kvorum.cli.bucket;
 
-import dev.kvorum.cli.pairs.PairFormat;
+import dev.kvorum.cli.format.PairFormat;
 import dev.kvorum.cli.transfer.Export;
 import dev.kvorum.cli.transfer.Session;
 import dev.kvorum.cli.transfer.Tally;

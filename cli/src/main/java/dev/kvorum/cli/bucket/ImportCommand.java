@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.cli.connection.SecretFile;
 import dev.kvorum.cli.connection.Tls;
+import dev.kvorum.cli.format.FileHints;
+import dev.kvorum.cli.format.PairFormat;
+import dev.kvorum.cli.format.PairReader;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.MisuseException;
-import dev.kvorum.cli.pairs.FileHints;
-import dev.kvorum.cli.pairs.PairFormat;
-import dev.kvorum.cli.pairs.PairReader;
 import dev.kvorum.cli.transfer.Export;
 import dev.kvorum.cli.transfer.Import;
 import dev.kvorum.cli.transfer.RedisAddress;

@@ -3,9 +3,9 @@ package dev.kvorum.cli.bucket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.cli.connection.Request;
+import dev.kvorum.cli.format.Pair;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.MisuseException;
-import dev.kvorum.cli.pairs.Pair;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
@@ -56,7 +56,7 @@ public final class PutCommand extends KeyCommand implements Callable<Integer> {
             throw new MisuseException("usage: kvorum put KEY VALUE, or kvorum put KEY --file FILE");
         }
         try (InputStream in = open(file)) {
-            byte[] body = in.readNBytes(Pair.STRING_MOST_BYTES);
+            byte[] body = in.readNBytes(Pair.MAX_STRING_BYTES);
             if (in.read() >= 0) {
                 throw new FailedException("no bucket takes a value of more than " + body.length + " bytes");
             }

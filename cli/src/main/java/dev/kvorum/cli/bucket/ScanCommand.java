@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.cli.connection.Request;
+import dev.kvorum.cli.format.Texts;
 import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.output.MisuseException;
-import dev.kvorum.cli.pairs.Texts;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;

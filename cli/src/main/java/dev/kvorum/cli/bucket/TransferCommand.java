@@ -1,9 +1,9 @@
 package dev.kvorum.cli.bucket;
 
 import dev.kvorum.cli.connection.Login;
+import dev.kvorum.cli.format.FormatException;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
-import dev.kvorum.cli.pairs.FormatException;
 import dev.kvorum.cli.transfer.Session;
 import dev.kvorum.cli.transfer.Tally;
 import dev.kvorum.cli.transfer.TransferException;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.cli.connection.Request;
+import dev.kvorum.cli.format.Texts;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.output.MisuseException;
-import dev.kvorum.cli.pairs.Texts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,9 +29,9 @@ import picocli.CommandLine.Parameters;
 public final class WatchCommand extends BucketCommand implements Callable<Integer> {
 
     /** A node sends a line at least once a second. */
-    private static final int SILENCE_MOST_SECONDS = 10;
+    private static final int MAX_SILENCE_SECONDS = 10;
 
-    private static final int ATTEMPTS_MOST = 30;
+    private static final int MAX_ATTEMPTS = 30;
 
     @Parameters(arity = "0..1", paramLabel = "KEY", description = "Only this key.")
     String key = "";
@@ -70,7 +70,7 @@ public final class WatchCommand extends BucketCommand implements Callable<Intege
             try {
                 return stream();
             } catch (FailedException e) {
-                if (attempt == ATTEMPTS_MOST) {
+                if (attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
             }
@@ -96,7 +96,7 @@ public final class WatchCommand extends BucketCommand implements Callable<Intege
         FutureTask<Optional<String>> line = new FutureTask<>(() -> Optional.ofNullable(lines.readLine()));
         Thread.startVirtualThread(line);
         try {
-            return line.get(SILENCE_MOST_SECONDS, TimeUnit.SECONDS).orElse(null);
+            return line.get(MAX_SILENCE_SECONDS, TimeUnit.SECONDS).orElse(null);
         } catch (ExecutionException | TimeoutException _) {
             return null;
         }

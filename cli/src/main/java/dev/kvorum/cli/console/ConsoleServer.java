@@ -35,7 +35,7 @@ final class ConsoleServer implements AutoCloseable {
             Map.of("html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
     private static final Reply NOT_FOUND = Reply.refusal(404, "The console has no such page.");
     private static final String API = "/api/";
-    private static final int MOST_BODY_BYTES = 2 << 20;
+    private static final int MAX_BODY_BYTES = 2 << 20;
 
     private final String token = newToken();
     private final Access access;
@@ -110,8 +110,8 @@ final class ConsoleServer implements AutoCloseable {
         if (access == Access.READ) {
             return Reply.refusal(403, "The console is read-only. Start it with --write to edit keys.");
         }
-        byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES + 1);
-        return body.length > MOST_BODY_BYTES
+        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+        return body.length > MAX_BODY_BYTES
                 ? Reply.refusal(413, "The value is too large.")
                 : cluster.apply(Question.writing(query, new String(body, UTF_8)));
     }

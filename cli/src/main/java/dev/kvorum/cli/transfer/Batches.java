@@ -2,8 +2,8 @@ package dev.kvorum.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kvorum.cli.pairs.Pair;
-import dev.kvorum.cli.pairs.PairSink;
+import dev.kvorum.cli.format.Pair;
+import dev.kvorum.cli.format.PairSink;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,8 +13,8 @@ import java.util.Optional;
 /** Stores pairs in a bucket. A batch holds a key once and ends before the next begins, so a key's last pair wins. */
 final class Batches implements PairSink {
 
-    private static final int MOST_PAIRS = 1_000;
-    private static final int MOST_BYTES = 2 << 20;
+    private static final int MAX_PAIRS = 1_000;
+    private static final int MAX_BYTES = 2 << 20;
 
     private final Session session;
     private final Tally tally;
@@ -42,7 +42,7 @@ final class Batches implements PairSink {
             tally.add(1, 0, 0);
         }
         sizeBytes += pair.sizeBytes();
-        if (batch.size() >= MOST_PAIRS || sizeBytes >= MOST_BYTES) {
+        if (batch.size() >= MAX_PAIRS || sizeBytes >= MAX_BYTES) {
             flush();
         }
     }

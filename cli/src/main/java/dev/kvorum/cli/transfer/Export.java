@@ -2,10 +2,10 @@ package dev.kvorum.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.cli.pairs.FormatException;
-import dev.kvorum.cli.pairs.Pair;
-import dev.kvorum.cli.pairs.PairFormat;
-import dev.kvorum.cli.pairs.PairSink;
+import dev.kvorum.cli.format.FormatException;
+import dev.kvorum.cli.format.Pair;
+import dev.kvorum.cli.format.PairFormat;
+import dev.kvorum.cli.format.PairSink;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package dev.kvorum.cli.transfer;
 
-import dev.kvorum.cli.pairs.FileHints;
-import dev.kvorum.cli.pairs.FormatException;
-import dev.kvorum.cli.pairs.PairReader;
+import dev.kvorum.cli.format.FileHints;
+import dev.kvorum.cli.format.FormatException;
+import dev.kvorum.cli.format.PairReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** One run of an import into a bucket. It throws {@link TransferException} if it cannot reach its end. */
 public final class Import {
 
-    private static final long CLOCKS_APART_MOST_MS = 60_000;
+    private static final long MAX_CLOCKS_APART_MS = 60_000;
 
     private final Session session;
     private final String bucket;
@@ -45,7 +45,7 @@ public final class Import {
     public void from(RedisSource redis) throws IOException {
         Bookmark bookmark = bookmark(redis.identity());
         long apartMs = Math.abs(redis.nowMs() - session.ask("TIME").timeMs());
-        if (apartMs > CLOCKS_APART_MOST_MS) {
+        if (apartMs > MAX_CLOCKS_APART_MS) {
             throw new TransferException("the clocks of Redis and the cluster are " + apartMs / 1_000
                     + " s apart, so keys would expire at the wrong time; synchronize them");
         }

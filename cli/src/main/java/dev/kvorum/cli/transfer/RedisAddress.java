@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Where a Redis listens: {@code redis://[user@]host[:port][/database]}, or {@code rediss://} for TLS. */
 public record RedisAddress(String scheme, String user, String host, int port, int database) {
 
-    private static final int CONNECT_MOST_MS = 10_000;
+    private static final int MAX_CONNECT_MS = 10_000;
     private static final Pattern FORM =
             Pattern.compile("(rediss?)://(?:([^:@/]*)@)?([\\w.-]+|\\[[\\w:.]+])(?::(\\d{1,5}))?(?:/(\\d{1,9})?)?");
 
@@ -50,11 +50,11 @@ public record RedisAddress(String scheme, String user, String host, int port, in
     Socket dial(@Nullable SSLContext trust, String name) throws IOException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getByName(host), port);
         Socket plain = new Socket();
-        plain.connect(address, CONNECT_MOST_MS);
+        plain.connect(address, MAX_CONNECT_MS);
         if (trust == null) {
             return plain;
         }
-        plain.setSoTimeout(CONNECT_MOST_MS);
+        plain.setSoTimeout(MAX_CONNECT_MS);
         SSLSocket secure = (SSLSocket) trust.getSocketFactory().createSocket(plain, name, port, true);
         SSLParameters parameters = secure.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");

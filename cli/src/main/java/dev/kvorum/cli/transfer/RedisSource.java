@@ -1,7 +1,7 @@
 package dev.kvorum.cli.transfer;
 
-import dev.kvorum.cli.pairs.PairSink;
-import dev.kvorum.cli.pairs.Texts;
+import dev.kvorum.cli.format.PairSink;
+import dev.kvorum.cli.format.Texts;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.LinkedHashMap;

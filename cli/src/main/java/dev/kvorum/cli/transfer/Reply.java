@@ -2,7 +2,7 @@ package dev.kvorum.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kvorum.cli.pairs.Texts;
+import dev.kvorum.cli.format.Texts;
 import java.util.List;
 import java.util.Optional;
 

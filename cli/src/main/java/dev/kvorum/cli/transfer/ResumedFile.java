@@ -2,8 +2,8 @@ package dev.kvorum.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.cli.pairs.Pair;
-import dev.kvorum.cli.pairs.PairSink;
+import dev.kvorum.cli.format.Pair;
+import dev.kvorum.cli.format.PairSink;
 import java.io.IOException;
 import java.util.zip.CRC32C;
 

@@ -1,6 +1,6 @@
 package dev.kvorum.cli.transfer;
 
-import dev.kvorum.cli.pairs.Texts;
+import dev.kvorum.cli.format.Texts;
 import java.util.function.Consumer;
 
 /** Counts what an import or export has done, and passes its messages on at once. */

@@ -1,9 +1,9 @@
 package dev.kvorum.cli.transfer;
 
-import dev.kvorum.cli.pairs.Kind;
-import dev.kvorum.cli.pairs.Pair;
-import dev.kvorum.cli.pairs.PairSink;
-import dev.kvorum.cli.pairs.Texts;
+import dev.kvorum.cli.format.Kind;
+import dev.kvorum.cli.format.Pair;
+import dev.kvorum.cli.format.PairSink;
+import dev.kvorum.cli.format.Texts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -164,9 +164,9 @@ public final class Walk {
         };
         ask(key, List.of(Words.of(command, key)), reply -> {
             long size = reply.item(0).number();
-            if (kind == Kind.STRING && size > Pair.STRING_MOST_BYTES) {
-                problem(key, "it has " + size + " bytes, and no bucket takes more than " + Pair.STRING_MOST_BYTES);
-            } else if (size * kind.partsPerElement() * Pair.PART_BYTES > Pair.MOST_BYTES) {
+            if (kind == Kind.STRING && size > Pair.MAX_STRING_BYTES) {
+                problem(key, "it has " + size + " bytes, and no bucket takes more than " + Pair.MAX_STRING_BYTES);
+            } else if (size * kind.partsPerElement() * Pair.PART_BYTES > Pair.MAX_BYTES) {
                 problem(key, Wire.TOO_LARGE);
             } else {
                 ask(key, withExpiry(read(key, kind), key), value -> onValue(key, kind, value));

@@ -2,7 +2,7 @@ package dev.kvorum.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.cli.pairs.Pair;
+import dev.kvorum.cli.format.Pair;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -20,9 +20,9 @@ final class Wire implements AutoCloseable {
 
     static final String TOO_LARGE = "it is larger than 8 MB, counting 16 extra bytes for each element, name and score";
 
-    private static final int SILENCE_MOST_MS = 20_000;
-    private static final int LINE_MOST_BYTES = 16_384;
-    private static final int DEPTH_MOST = 8;
+    private static final int MAX_SILENCE_MS = 20_000;
+    private static final int MAX_LINE_BYTES = 16_384;
+    private static final int MAX_DEPTH = 8;
 
     private final Socket socket;
     private final InputStream in;
@@ -31,7 +31,7 @@ final class Wire implements AutoCloseable {
 
     Wire(Socket socket) throws IOException {
         this.socket = socket;
-        socket.setSoTimeout(SILENCE_MOST_MS);
+        socket.setSoTimeout(MAX_SILENCE_MS);
         socket.setTcpNoDelay(true);
         in = new BufferedInputStream(socket.getInputStream());
         out = new BufferedOutputStream(socket.getOutputStream(), 65_536);
@@ -55,7 +55,7 @@ final class Wire implements AutoCloseable {
     Reply read(int count) throws IOException {
         List<Reply> replies = new ArrayList<>();
         while (replies.size() < count) {
-            roomBytes = Pair.MOST_BYTES;
+            roomBytes = Pair.MAX_BYTES;
             Reply reply = next(0);
             replies.add(roomBytes < 0 ? new Reply(Reply.Type.ERROR, TOO_LARGE.getBytes(UTF_8), List.of()) : reply);
         }
@@ -63,7 +63,7 @@ final class Wire implements AutoCloseable {
     }
 
     private Reply next(int depth) throws IOException {
-        require(depth < DEPTH_MOST);
+        require(depth < MAX_DEPTH);
         roomBytes -= Pair.PART_BYTES;
         int mark = nextByte();
         require("+:-$*".indexOf(mark) >= 0);
@@ -96,7 +96,7 @@ final class Wire implements AutoCloseable {
     private byte[] line() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = nextByte(); next != '\r'; next = nextByte()) {
-            require(line.size() < LINE_MOST_BYTES);
+            require(line.size() < MAX_LINE_BYTES);
             line.write(next);
         }
         require(nextByte() == '\n');

@@ -2,8 +2,8 @@ package dev.kvorum.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kvorum.cli.pairs.Kind;
-import dev.kvorum.cli.pairs.Pair;
+import dev.kvorum.cli.format.Kind;
+import dev.kvorum.cli.format.Pair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

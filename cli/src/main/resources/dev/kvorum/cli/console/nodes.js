@@ -5,7 +5,7 @@ import {bar, card, empty, html, link, quiet, table, tile, tiles} from './dom.js'
 import {base64Of, count, duration, latency, plural, readable, size, sum} from './format.js';
 
 const BUSIEST_SHOWN = 6;
-const MOST_NODES_ON_TOP = 12;
+const MAX_NODES_ON_TOP = 12;
 
 const fullness = ({load: {disk}}) => disk.usedBytes / disk.volumeBytes || 0;
 const percent = share => `${count(share * 100)} %`;
@@ -77,5 +77,5 @@ export async function nodesPage() {
       cluster.nodes.map(node => nodeRow(node, mostPerSecond))));
   if (!loaded.length) return list;
   const causes = html('div.columns', keysCard(loaded), shardsCard(loaded, cluster));
-  return [summary(loaded, cluster.nodes), cluster.nodes.length > MOST_NODES_ON_TOP ? [causes, list] : [list, causes]];
+  return [summary(loaded, cluster.nodes), cluster.nodes.length > MAX_NODES_ON_TOP ? [causes, list] : [list, causes]];
 }

@@ -7,7 +7,7 @@ import {count, duration, plural, size, sum, when} from './format.js';
 import {wheel} from './wheel.js';
 
 /** Each node that is asked may cost a port forward, so a large cluster shows its load only under "Nodes". */
-const MOST_NODES_ASKED = 12;
+const MAX_NODES_ASKED = 12;
 const MOVES_SHOWN = 9;
 const CHANGES_SHOWN = 5;
 
@@ -93,7 +93,7 @@ function shardsCard(cluster, chosen) {
 
 export async function ringPage(parameters) {
   const [cluster, transitions, {changes}] = await Promise.all([readCluster(), ask('transitions'), ask('changes')]);
-  const loaded = cluster.nodes.length <= MOST_NODES_ASKED ? await addLoads(cluster.nodes) : [];
+  const loaded = cluster.nodes.length <= MAX_NODES_ASKED ? await addLoads(cluster.nodes) : [];
   const chosen = cluster.nodes.find(node => node.name === parameters.get('node'));
   return [
     summary(cluster, loaded),

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kvorum.cli.Main;
 import dev.kvorum.cli.Run;
-import dev.kvorum.cli.pairs.FileHints;
-import dev.kvorum.cli.pairs.Pair;
-import dev.kvorum.cli.pairs.PairFormat;
+import dev.kvorum.cli.format.FileHints;
+import dev.kvorum.cli.format.Pair;
+import dev.kvorum.cli.format.PairFormat;
 import dev.kvorum.testkit.Http;
 import dev.kvorum.testkit.Shell;
 import java.io.ByteArrayInputStream;

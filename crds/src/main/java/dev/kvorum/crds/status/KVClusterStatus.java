@@ -60,7 +60,7 @@ public record KVClusterStatus(
 
         @JsonPropertyDescription("Nodes that are copying their shards from other replicas.")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        @Size(max = RebuildStatus.MOST_LISTED)
+        @Size(max = RebuildStatus.MAX_LISTED)
         List<RebuildStatus> rebuilds,
 
         @JsonPropertyDescription("The autoscaler's last decision.") @Nullable

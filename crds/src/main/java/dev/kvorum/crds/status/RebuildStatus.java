@@ -32,5 +32,5 @@ public record RebuildStatus(
         Long secondsLeft) {
 
     /** The most nodes whose copy progress is listed in {@code status.rebuilds} of a KVCluster. */
-    public static final int MOST_LISTED = 32;
+    public static final int MAX_LISTED = 32;
 }

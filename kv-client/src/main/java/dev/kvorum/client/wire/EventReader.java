@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses a node's server-sent events, each with one line of data, from bytes that arrive in pieces of any size. */
 final class EventReader {
 
-    private static final int LINE_MOST_BYTES = 1 << 20;
+    private static final int MAX_LINE_BYTES = 1 << 20;
 
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private String name = "";
@@ -34,7 +34,7 @@ final class EventReader {
             }
         }
         line.write(piece, from, piece.length - from);
-        if (line.size() > LINE_MOST_BYTES) {
+        if (line.size() > MAX_LINE_BYTES) {
             throw new IllegalArgumentException("an event is longer than 1 MiB");
         }
         return events;

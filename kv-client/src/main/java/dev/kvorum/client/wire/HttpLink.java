@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class HttpLink extends Link {
 
     /** How many streams a node allows on one connection. */
-    private static final int IN_FLIGHT_MOST = 100;
+    private static final int MAX_IN_FLIGHT = 100;
 
     private static final String LEAVING = "the node is closing the connection";
 
@@ -60,7 +60,7 @@ final class HttpLink extends Link {
             // After a GOAWAY the node still answers accepted streams, so fail only the unsent requests.
             refuseWaiting(LEAVING);
         }
-        while (!leaving && connection != null && sent.size() < IN_FLIGHT_MOST && hasWaiting()) {
+        while (!leaving && connection != null && sent.size() < MAX_IN_FLIGHT && hasWaiting()) {
             Exchange next = take();
             ask(connection, (Request.Http) next.request())
                     .otherwise(this::lost)

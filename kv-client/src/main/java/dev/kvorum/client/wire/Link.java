@@ -14,7 +14,7 @@ import java.util.Queue;
  */
 abstract sealed class Link permits RespLink, HttpLink {
 
-    private static final int IDLE_MOST_MS = 60_000;
+    private static final int MAX_IDLE_MS = 60_000;
 
     /** The requests that were sent and are not answered, the oldest first. */
     final Queue<Exchange> sent = new ArrayDeque<>();
@@ -128,7 +128,7 @@ abstract sealed class Link permits RespLink, HttpLink {
     final void tick(int tickMs) {
         waiting.removeIf(Exchange::isOver);
         silentMs += tickMs;
-        if (silentMs > (expectsBytes() ? silenceMostMs : IDLE_MOST_MS)) {
+        if (silentMs > (expectsBytes() ? silenceMostMs : MAX_IDLE_MS)) {
             close("no answer for " + silenceMostMs + " ms");
         }
     }

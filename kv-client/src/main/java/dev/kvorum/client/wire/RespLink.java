@@ -16,7 +16,7 @@ final class RespLink extends Link {
      * The most unanswered commands on a connection. By default a node works on no more at once ({@code
      * respPipelineDepth}), so further ones would only wait in the socket.
      */
-    private static final int IN_FLIGHT_MOST = 1_024;
+    private static final int MAX_IN_FLIGHT = 1_024;
 
     private static final int WRITE_BYTES = 32 << 10;
 
@@ -54,7 +54,7 @@ final class RespLink extends Link {
 
     /** Encodes as many waiting commands as go into one write to the socket. Returns whether there are any. */
     private boolean collect() {
-        while (writer.sizeBytes() < WRITE_BYTES && sent.size() < IN_FLIGHT_MOST && hasWaiting()) {
+        while (writer.sizeBytes() < WRITE_BYTES && sent.size() < MAX_IN_FLIGHT && hasWaiting()) {
             Exchange next = take();
             writer.append(((Request.Resp) next.request()).words());
         }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Parses RESP2 replies from bytes that arrive in pieces of any size. */
 final class RespReader {
 
-    private static final int REPLY_MOST_BYTES = 16 << 20;
-    private static final int DEPTH_MOST = 4;
+    private static final int MAX_REPLY_BYTES = 16 << 20;
+    private static final int MAX_DEPTH = 4;
     private static final Reply NOTHING = new Reply.Nothing();
 
     private byte[] bytes = new byte[4_096];
@@ -22,7 +22,7 @@ final class RespReader {
     void append(Buffer piece) {
         int kept = end - at;
         int size = kept + piece.length();
-        require(size <= REPLY_MOST_BYTES, "a reply is longer than 16 MiB");
+        require(size <= MAX_REPLY_BYTES, "a reply is longer than 16 MiB");
         byte[] target = size <= bytes.length ? bytes : new byte[2 * size];
         System.arraycopy(bytes, at, target, 0, kept);
         piece.getBytes(0, piece.length(), target, kept);
@@ -87,7 +87,7 @@ final class RespReader {
     }
 
     private @Nullable Reply array(int length, int depth) {
-        require(depth < DEPTH_MOST, "arrays are nested too deeply");
+        require(depth < MAX_DEPTH, "arrays are nested too deeply");
         List<Reply> elements = new ArrayList<>();
         while (elements.size() < length) {
             Reply element = read(depth + 1);

@@ -7,7 +7,7 @@ import java.util.Arrays;
 final class RespWriter {
 
     /** The most bytes that RESP adds around one argument: the type byte, the length and two line ends. */
-    private static final int FRAME_MOST_BYTES = 16;
+    private static final int MAX_FRAME_BYTES = 16;
 
     private byte[] bytes = new byte[1_024];
     private int size;
@@ -34,7 +34,7 @@ final class RespWriter {
     }
 
     private void head(char type, int length) {
-        int needed = size + length + FRAME_MOST_BYTES;
+        int needed = size + length + MAX_FRAME_BYTES;
         if (needed > bytes.length) {
             bytes = Arrays.copyOf(bytes, 2 * needed);
         }

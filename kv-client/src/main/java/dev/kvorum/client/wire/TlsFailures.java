@@ -16,7 +16,7 @@ import javax.net.ssl.SSLException;
 /** Tells a handshake that one side has refused from a connection that broke, and says what is wrong. */
 final class TlsFailures {
 
-    private static final int CAUSES_MOST = 16;
+    private static final int MAX_CAUSES = 16;
 
     /** The alerts about a certificate, as the JDK and BoringSSL word them. */
     private static final Pattern CERTIFICATE_ALERT = Pattern.compile("alert.*(certificate|unknown_ca)");
@@ -26,7 +26,7 @@ final class TlsFailures {
     /** Nothing if the failure may pass by itself, like a timeout or a reset during the handshake. */
     static Optional<String> explain(Throwable failure) {
         List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MOST)
+                .limit(MAX_CAUSES)
                 .toList();
         Throwable root = causes.get(causes.size() - 1);
         String words = String.valueOf(root.getMessage());

@@ -16,7 +16,7 @@ import java.util.Objects;
  */
 final class Downloads {
 
-    private static final long KEPT_MOST_BYTES = 128 << 20;
+    private static final long MAX_KEPT_BYTES = 128 << 20;
 
     private final Carrier carrier;
     private final Scratch scratch;
@@ -47,7 +47,7 @@ final class Downloads {
 
     /** The file was read for these slots. */
     void release(ListedFile file, SlotRange slots) throws IOException {
-        if (file.stored().slots().end() <= slots.end() || (!file.isHashList() && pieceBytes > KEPT_MOST_BYTES)) {
+        if (file.stored().slots().end() <= slots.end() || (!file.isHashList() && pieceBytes > MAX_KEPT_BYTES)) {
             delete(file);
         }
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RangeReading {
 
-    private static final int MOST_OPEN = 8;
+    private static final int MAX_OPEN = 8;
 
     private final SlotRange slots;
     private final Merge merge;
@@ -56,8 +56,8 @@ final class RangeReading {
                 .map(this::runOf)
                 .filter(run -> !run.pieces.isEmpty())
                 .toList());
-        while (runs.size() > MOST_OPEN) {
-            List<Run> group = runs.subList(0, Math.min(MOST_OPEN, runs.size() - MOST_OPEN + 1));
+        while (runs.size() > MAX_OPEN) {
+            List<Run> group = runs.subList(0, Math.min(MAX_OPEN, runs.size() - MAX_OPEN + 1));
             Run merged = merged(group);
             group.clear();
             // The full backup stays last, and is never copied.

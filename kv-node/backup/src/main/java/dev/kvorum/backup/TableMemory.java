@@ -15,7 +15,7 @@ import java.util.function.LongFunction;
 /** Memory for {@code LiveHashes} off the heap. Large tables are mapped files, which the kernel can page out. */
 final class TableMemory implements LongFunction<MemorySegment>, AutoCloseable {
 
-    private static final long UNMAPPED_MOST_BYTES = 2 << 20;
+    private static final long MAX_UNMAPPED_BYTES = 2 << 20;
 
     private final Scratch scratch;
     private final Deque<Arena> arenas = new ArrayDeque<>();
@@ -32,7 +32,7 @@ final class TableMemory implements LongFunction<MemorySegment>, AutoCloseable {
         arenas.addLast(Arena.ofConfined());
         long bytes = longs * Long.BYTES;
         try {
-            return bytes <= UNMAPPED_MOST_BYTES ? arenas.getLast().allocate(bytes, Long.BYTES) : mapped(bytes);
+            return bytes <= MAX_UNMAPPED_BYTES ? arenas.getLast().allocate(bytes, Long.BYTES) : mapped(bytes);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts between answers and Lua's values by Redis's rules, for the protocol that the script has chosen. */
 record Answers(LuaStack stack, int protocol) {
 
-    private static final int MOST_DEPTH = Answer.MOST_DEPTH - 8;
+    private static final int MAX_DEPTH = Answer.MAX_DEPTH - 8;
 
     /** A string as one line of RESP. */
     static String line(LuaStack stack, int at) {
@@ -73,7 +73,7 @@ record Answers(LuaStack stack, int protocol) {
             case LuaStack.BOOLEAN ->
                 protocol == 3 ? new Answer.Bool(stack.isTrue(at)) : stack.isTrue(at) ? Answer.ONE : Answer.NIL;
             case LuaStack.TABLE ->
-                depth < MOST_DEPTH ? table(at, depth + 1) : Answer.error("ERR reached lua stack limit");
+                depth < MAX_DEPTH ? table(at, depth + 1) : Answer.error("ERR reached lua stack limit");
             default -> Answer.NIL;
         };
         stack.cutTo(at - 1);

@@ -12,8 +12,8 @@ import java.util.Map;
 /** The library {@code cjson}: its settings, which last for one script, and its encoder. */
 final class Json {
 
-    private static final int MOST_DEPTH = 1_000;
-    private static final int MOST_DIGITS = 14;
+    private static final int MAX_DEPTH = 1_000;
+    private static final int MAX_DIGITS = 14;
 
     /** The characters that JSON writes as a backslash and the letter at the same place of {@link #LETTERS}. */
     static final String ESCAPED = "\"\\/\b\f\n\r\t";
@@ -22,9 +22,9 @@ final class Json {
 
     /** Switches have the values 0 and 1, and 2 for {@code "null"}. */
     private enum Setting {
-        ENCODE_MAX_DEPTH(MOST_DEPTH),
-        DECODE_MAX_DEPTH(MOST_DEPTH),
-        ENCODE_NUMBER_PRECISION(MOST_DIGITS),
+        ENCODE_MAX_DEPTH(MAX_DEPTH),
+        DECODE_MAX_DEPTH(MAX_DEPTH),
+        ENCODE_NUMBER_PRECISION(MAX_DIGITS),
         ENCODE_INVALID_NUMBERS(0),
         DECODE_INVALID_NUMBERS(1),
         ENCODE_KEEP_BUFFER(1),
@@ -161,7 +161,7 @@ final class Json {
         }
         int digits = get(Setting.ENCODE_NUMBER_PRECISION);
         stack.push(
-                digits == MOST_DIGITS
+                digits == MAX_DIGITS
                         ? value
                         : new BigDecimal(value).round(new MathContext(digits)).doubleValue());
         String text = stack.text(-1);

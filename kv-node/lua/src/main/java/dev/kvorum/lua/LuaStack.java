@@ -26,7 +26,7 @@ final class LuaStack {
     static final int FUNCTION = 6;
     static final int REGISTRY = -10_000;
     static final int GLOBALS = -10_002;
-    static final int MOST_STRING_BYTES = 2 << 20;
+    static final int MAX_STRING_BYTES = 2 << 20;
 
     private static final List<String> TYPES =
             List.of("no value", "nil", "boolean", "userdata", "number", "string", "table", "function");
@@ -135,7 +135,7 @@ final class LuaStack {
 
     /** Ends the script if a library function is about to make a string that is too long. */
     void checkLength(long bytes) {
-        if (bytes > MOST_STRING_BYTES) {
+        if (bytes > MAX_STRING_BYTES) {
             throw meter.stop(new LimitPassed("the script needs more than 2 MiB of memory for one string"));
         }
     }

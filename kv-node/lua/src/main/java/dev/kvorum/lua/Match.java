@@ -12,15 +12,15 @@ final class Match {
     private static final int NONE = -1;
     private static final int OPEN = -1;
     private static final int POSITION = -2;
-    private static final int MOST_CAPTURES = 32;
-    private static final int MOST_DEPTH = 200;
+    private static final int MAX_CAPTURES = 32;
+    private static final int MAX_DEPTH = 200;
     private static final int STEPS_PER_INSTRUCTION = 2;
 
     private final String text;
     private final String pattern;
     private final Meter meter;
-    private final int[] starts = new int[MOST_CAPTURES];
-    private final int[] ends = new int[MOST_CAPTURES];
+    private final int[] starts = new int[MAX_CAPTURES];
+    private final int[] ends = new int[MAX_CAPTURES];
     private int captures;
     private int depth;
     private int steps;
@@ -108,7 +108,7 @@ final class Match {
 
     private int rest(int t, int p) {
         step();
-        if (++depth > MOST_DEPTH) {
+        if (++depth > MAX_DEPTH) {
             throw new LuaError("pattern too complex");
         }
         int found = items(t, p);
@@ -180,7 +180,7 @@ final class Match {
     }
 
     private int open(int t, int p, int mark) {
-        if (captures == MOST_CAPTURES) {
+        if (captures == MAX_CAPTURES) {
             throw new LuaError("too many captures");
         }
         starts[captures] = t;

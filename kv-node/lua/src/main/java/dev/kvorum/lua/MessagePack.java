@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 /** The library {@code cmsgpack}. As in Redis, a table that is nested more than 16 deep is packed as nil. */
 record MessagePack(LuaStack stack) {
 
-    private static final int MOST_PACKED_DEPTH = 16;
-    private static final int MOST_UNPACKED_DEPTH = 1_000;
+    private static final int MAX_PACKED_DEPTH = 16;
+    private static final int MAX_UNPACKED_DEPTH = 1_000;
 
     void addTo(Functions functions) {
         functions.add("cmsgpack", "pack", this::pack);
@@ -32,7 +32,7 @@ record MessagePack(LuaStack stack) {
     private void write(StringBuilder out, int depth) {
         stack.reserve();
         int type = stack.type(-1);
-        switch (type == LuaStack.TABLE && depth == MOST_PACKED_DEPTH ? LuaStack.NIL : type) {
+        switch (type == LuaStack.TABLE && depth == MAX_PACKED_DEPTH ? LuaStack.NIL : type) {
             case LuaStack.BOOLEAN -> put(out, stack.isTrue(-1) ? 0xc3 : 0xc2, 0, 0);
             case LuaStack.NUMBER -> writeNumber(stack.number(-1), out);
             case LuaStack.STRING -> writeString(stack.text(-1), out);
@@ -125,7 +125,7 @@ record MessagePack(LuaStack stack) {
     }
 
     private void read(ByteBuffer in, int depth) {
-        if (depth > MOST_UNPACKED_DEPTH) {
+        if (depth > MAX_UNPACKED_DEPTH) {
             throw new LuaError("Too many nested data structures in input.");
         }
         stack.reserve();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Meter {
 
-    private static final long MOST_BYTES = 8 << 20;
+    private static final long MAX_BYTES = 8 << 20;
     private static final int COUNT_EVERY = 250;
     private static final int ON_CALL = 1;
     private static final int ON_RETURN = 2;
@@ -155,10 +155,10 @@ final class Meter {
 
     private long allocate(long block, long fromBytes, long toBytes) {
         if (toBytes > fromBytes) {
-            if (toBytes - fromBytes > MOST_BYTES - grownBytes) {
+            if (toBytes - fromBytes > MAX_BYTES - grownBytes) {
                 stop(new LimitPassed("the script needs more than 8 MiB of memory"));
             }
-            if (!inJava && (stopped instanceof LimitPassed || toBytes > MOST_BYTES)) {
+            if (!inJava && (stopped instanceof LimitPassed || toBytes > MAX_BYTES)) {
                 hasRefused = true;
                 return 0;
             }

@@ -24,7 +24,7 @@ final class RedisLibrary {
 
     private static final Logger LOG = LoggerFactory.getLogger(RedisLibrary.class);
     private static final int COMMAND_INSTRUCTIONS = 30;
-    private static final int MOST_LOGGED_BYTES = 1_000;
+    private static final int MAX_LOGGED_BYTES = 1_000;
 
     /** Set while the text of a library runs. */
     @Nullable
@@ -166,10 +166,10 @@ final class RedisLibrary {
         }
         if (LOG.isDebugEnabled()) {
             var line = new StringBuilder();
-            for (int at = 2; at <= stack.top() && line.length() < MOST_LOGGED_BYTES; at++) {
+            for (int at = 2; at <= stack.top() && line.length() < MAX_LOGGED_BYTES; at++) {
                 line.append(' ').append(stack.isText(at) ? stack.text(at) : "");
             }
-            line.setLength(Math.min(line.length(), MOST_LOGGED_BYTES));
+            line.setLength(Math.min(line.length(), MAX_LOGGED_BYTES));
             LOG.debug("a script logs:{}", line.toString().replaceAll("[^ -~]", "?"));
         }
         return 0;

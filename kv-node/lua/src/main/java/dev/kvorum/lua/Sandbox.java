@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** One Lua state with its libraries and its compiled scripts. Place 1 of its stack holds the error handler. */
 final class Sandbox {
 
-    private static final int MOST_SCRIPTS = 2_000;
-    private static final int MOST_TEXT_BYTES = 2 << 20;
-    private static final int MOST_KEPT_KILOBYTES = 6 << 10;
+    private static final int MAX_SCRIPTS = 2_000;
+    private static final int MAX_TEXT_BYTES = 2 << 20;
+    private static final int MAX_KEPT_KILOBYTES = 6 << 10;
     private static final int PIECE_BYTES = 256;
     private static final int GC_COUNT = 3;
     private static final int GC_SET_PAUSE = 6;
@@ -118,7 +118,7 @@ final class Sandbox {
     /** Does work within what is left of the caller's instructions. The methods below are only called inside it. */
     <T> T metered(Caller caller, Function<Sandbox, T> work) {
         RUNNING.set(this);
-        meter.begin(ScriptEngine.MOST_INSTRUCTIONS - caller.instructions(0));
+        meter.begin(ScriptEngine.MAX_INSTRUCTIONS - caller.instructions(0));
         try {
             json.reset();
             redis.serve(caller);
@@ -247,9 +247,9 @@ final class Sandbox {
     /** Whether to replace this state: it holds too much, or a refused allocation has interrupted it at any point. */
     boolean isSpent() {
         return meter.hasRefusedMemory()
-                || compiled.size() > MOST_SCRIPTS
-                || textBytes > MOST_TEXT_BYTES
-                || (int) Api.GC.call(state, GC_COUNT) > MOST_KEPT_KILOBYTES;
+                || compiled.size() > MAX_SCRIPTS
+                || textBytes > MAX_TEXT_BYTES
+                || (int) Api.GC.call(state, GC_COUNT) > MAX_KEPT_KILOBYTES;
     }
 
     void close() {

@@ -3,7 +3,7 @@ package dev.kvorum.lua;
 /** One call of the library {@code struct}, which walks a format. Sizes and order are those of Redis on amd64. */
 final class Struct {
 
-    private static final int MOST_INTEGER_BYTES = 32;
+    private static final int MAX_INTEGER_BYTES = 32;
 
     private final LuaStack stack;
     private final String format;
@@ -59,7 +59,7 @@ final class Struct {
             case 'h', 'H' -> 2;
             case 'f' -> 4;
             case 'l', 'L', 'T', 'd' -> 8;
-            case 'i', 'I' -> count(4, MOST_INTEGER_BYTES);
+            case 'i', 'I' -> count(4, MAX_INTEGER_BYTES);
             case 'c' -> count(1, Integer.MAX_VALUE);
             case 's' -> 0;
             default -> throw stack.badArgument(1, "invalid format option '" + option + "'");

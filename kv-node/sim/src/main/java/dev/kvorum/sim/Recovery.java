@@ -1,7 +1,7 @@
 package dev.kvorum.sim;
 
 import dev.kvorum.core.lane.Standing;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -350,7 +350,7 @@ final class Recovery {
 
     private boolean isQuiet() {
         for (Node node : world.nodes()) {
-            for (Replication machine : node.machines()) {
+            for (LaneMachine machine : node.machines()) {
                 if (machine.operationsInFlight() > 0 || machine.pendingStores() > 0) {
                     return false;
                 }

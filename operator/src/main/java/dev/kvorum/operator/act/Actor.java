@@ -1,6 +1,6 @@
 package dev.kvorum.operator.act;
 
-import static dev.kvorum.operator.act.Deeds.name;
+import static dev.kvorum.operator.act.ActionEvents.name;
 
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.AdminSecret;
@@ -75,7 +75,7 @@ public class Actor {
     }
 
     public Outcome perform(List<Action> actions, Observed seen) {
-        Deeds done = new Deeds();
+        ActionEvents done = new ActionEvents();
         Optional<Finding> failure = Optional.empty();
         for (Action action : actions) {
             try {

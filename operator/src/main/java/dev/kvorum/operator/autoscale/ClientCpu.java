@@ -22,7 +22,7 @@ final class ClientCpu {
      * Cap on the CPU time per request. Without it, the few requests to a nearly idle cluster would be charged with all
      * background work.
      */
-    private static final double MOST_SECONDS_PER_REQUEST = 0.01;
+    private static final double MAX_SECONDS_PER_REQUEST = 0.01;
 
     /** Clients that retry at once multiply the refusals, so the estimate is at most this multiple of the CPU use. */
     private static final double MAX_OVERLOAD = 2;
@@ -44,7 +44,7 @@ final class ClientCpu {
         capCores = measured * Math.min(ops / served, MAX_OVERLOAD);
         if (sample.activity() == Activity.STEADY) {
             // Per served request, or a flood of cheap refusals would lower the usual cost for minutes.
-            double cost = Math.min(measured / Math.max(served, Double.MIN_NORMAL), MOST_SECONDS_PER_REQUEST);
+            double cost = Math.min(measured / Math.max(served, Double.MIN_NORMAL), MAX_SECONDS_PER_REQUEST);
             costs.add(sample.atMs(), cost, COST_SPAN_MS);
             secondsPerRequest = Math.min(cost, costs.quantile(0.25));
         }

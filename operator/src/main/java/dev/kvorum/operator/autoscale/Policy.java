@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record Policy(Autoscaling spec, int round, int fewest, int shards, double cpuCores, boolean volumesGrow) {
 
     /** The most nodes that a spec may ask for. */
-    public static final int MOST_NODES = 512;
+    public static final int MAX_NODES = 512;
 
     public Policy {
         if (round < 1 || fewest < 1 || shards < 1) {
@@ -130,6 +130,6 @@ public record Policy(Autoscaling spec, int round, int fewest, int shards, double
     }
 
     private static int upperLimit(Autoscaling spec) {
-        return Objects.requireNonNullElse(spec.maxReplicas(), MOST_NODES);
+        return Objects.requireNonNullElse(spec.maxReplicas(), MAX_NODES);
     }
 }

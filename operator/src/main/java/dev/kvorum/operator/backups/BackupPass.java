@@ -5,10 +5,10 @@ import dev.kvorum.crds.backup.JobStatus;
 import dev.kvorum.crds.status.BackupStatus;
 import dev.kvorum.operator.act.ServerWords;
 import dev.kvorum.operator.backups.plan.BackedUp;
+import dev.kvorum.operator.backups.plan.JobRequest;
 import dev.kvorum.operator.backups.plan.JobsSeen;
 import dev.kvorum.operator.backups.plan.Remark;
 import dev.kvorum.operator.backups.plan.Timetable;
-import dev.kvorum.operator.backups.plan.Wish;
 import dev.kvorum.operator.backups.plan.Wishes;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdminException;
@@ -119,7 +119,7 @@ public final class BackupPass {
             jobs.cancellations().forEach(order -> attempt(() -> submit(order)));
         }
         boolean mayAsk = true;
-        for (Wish wish : jobs.wishes().open()) {
+        for (JobRequest wish : jobs.wishes().open()) {
             Optional<JobStatus> status = jobs.statusOf(wish);
             if (status.isPresent()) {
                 attempt(() -> actor.report(wish, status.get()));
@@ -132,11 +132,11 @@ public final class BackupPass {
     }
 
     /** No job is asked for before a status has been written. One whose end cannot be noted would run again. */
-    private void acknowledge(Wish wish, Instant now) {
+    private void acknowledge(JobRequest wish, Instant now) {
         attempt(() -> actor.report(wish, wish.heldUp(new Remark(Reason.JOB_WAITS, "is about to start"), now)));
     }
 
-    private void ask(Wish wish, Instant now) {
+    private void ask(JobRequest wish, Instant now) {
         try {
             actor.report(wish, wish.showing(submit(wish.order()), now));
         } catch (NodeAdminException e) {

@@ -3,8 +3,8 @@ package dev.kvorum.operator.backups;
 import dev.kvorum.crds.KVBackup;
 import dev.kvorum.crds.KVRestore;
 import dev.kvorum.operator.act.NotLeadingException;
+import dev.kvorum.operator.backups.plan.JobRequest;
 import dev.kvorum.operator.backups.plan.Remark;
-import dev.kvorum.operator.backups.plan.Wish;
 import dev.kvorum.operator.backups.plan.Wishes;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.ClusterRef;
@@ -48,8 +48,8 @@ public class BackupWatches {
     private final OperatorSettings settings;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("backups-", 0).factory());
-    private final Watched<KVBackup> backups = new Watched<>(KVBackup.class, Wish::of);
-    private final Watched<KVRestore> restores = new Watched<>(KVRestore.class, Wish::of);
+    private final Watched<KVBackup> backups = new Watched<>(KVBackup.class, JobRequest::of);
+    private final Watched<KVRestore> restores = new Watched<>(KVRestore.class, JobRequest::of);
     private volatile Predicate<ResourceID> exists = _ -> true;
     private volatile Consumer<ResourceID> wake = _ -> {};
 
@@ -86,7 +86,7 @@ public class BackupWatches {
         }
     }
 
-    private void attend(Wish wish) {
+    private void attend(JobRequest wish) {
         if (wish.hasEnded()) {
             return;
         }
@@ -97,7 +97,7 @@ public class BackupWatches {
         }
     }
 
-    private void reportMissing(Wish wish) {
+    private void reportMissing(JobRequest wish) {
         var why = new Remark(Reason.CLUSTER_MISSING, "this namespace has no KVCluster " + wish.cluster());
         try {
             actor.report(wish, wish.heldUp(why, Instant.now().truncatedTo(ChronoUnit.SECONDS)));
@@ -106,16 +106,16 @@ public class BackupWatches {
         }
     }
 
-    private static ResourceID clusterOf(Wish wish) {
+    private static ResourceID clusterOf(JobRequest wish) {
         return new ResourceID(wish.cluster(), wish.resource().getMetadata().getNamespace());
     }
 
     private final class Watched<T extends HasMetadata> {
         private final Class<T> type;
-        private final Function<T, Wish> reading;
+        private final Function<T, JobRequest> reading;
         private final List<KindWatch<T>> watches = new CopyOnWriteArrayList<>();
 
-        Watched(Class<T> type, Function<T, Wish> reading) {
+        Watched(Class<T> type, Function<T, JobRequest> reading) {
             this.type = type;
             this.reading = reading;
         }
@@ -132,7 +132,7 @@ public class BackupWatches {
 
         /** The progress of a job triggers no pass, because that pass would write further progress. */
         private void onChanged(Watcher.Action action, T object) {
-            Wish wish = reading.apply(object);
+            JobRequest wish = reading.apply(object);
             if (action == Watcher.Action.DELETED || wish.hasEnded()) {
                 Optional.of(clusterOf(wish)).filter(exists).ifPresent(wake);
             } else if (!wish.isAccepted()) {
@@ -140,13 +140,13 @@ public class BackupWatches {
             }
         }
 
-        Optional<List<Wish>> of(ClusterRef cluster) {
+        Optional<List<JobRequest>> of(ClusterRef cluster) {
             var id = new ResourceID(cluster.name(), cluster.namespace());
             return known(cluster.namespace())
                     .map(all -> all.filter(wish -> clusterOf(wish).equals(id)).toList());
         }
 
-        private Optional<Stream<Wish>> known(String namespace) {
+        private Optional<Stream<JobRequest>> known(String namespace) {
             return watches.stream()
                     .filter(watch -> watch.covers(namespace))
                     .findFirst()

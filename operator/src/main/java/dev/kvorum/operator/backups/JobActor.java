@@ -8,7 +8,7 @@ import dev.kvorum.operator.act.Announcer;
 import dev.kvorum.operator.act.Api;
 import dev.kvorum.operator.act.Fence;
 import dev.kvorum.operator.act.News;
-import dev.kvorum.operator.backups.plan.Wish;
+import dev.kvorum.operator.backups.plan.JobRequest;
 import dev.kvorum.operator.node.JobAdmin;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdminException;
@@ -79,14 +79,14 @@ public class JobActor {
         }
     }
 
-    void remove(Wish wish) {
+    void remove(JobRequest wish) {
         api.remove(
                 wish.resource(),
                 new Preconditions(null, wish.resource().getMetadata().getUid()));
     }
 
     /** Writes the status if it differs. It names the version that was read, so an old copy reopens no ended job. */
-    void report(Wish wish, JobStatus status) {
+    void report(JobRequest wish, JobStatus status) {
         if (wish.status().equals(Optional.of(status))) {
             return;
         }

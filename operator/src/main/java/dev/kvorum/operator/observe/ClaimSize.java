@@ -27,7 +27,7 @@ public record ClaimSize(
         Optional<String> error,
         Optional<GrowthNote> note) {
 
-    private static final BigDecimal MOST_BYTES = BigDecimal.valueOf(1L << 60);
+    private static final BigDecimal MAX_BYTES = BigDecimal.valueOf(1L << 60);
 
     public static ClaimSize of(PersistentVolumeClaim claim) {
         var status = Objects.requireNonNullElseGet(claim.getStatus(), PersistentVolumeClaimStatus::new);
@@ -56,7 +56,7 @@ public record ClaimSize(
 
     /** The bytes of a quantity such as {@code 10Gi}. */
     public static long parse(String size) {
-        return new Quantity(size).getNumericalAmount().min(MOST_BYTES).longValue();
+        return new Quantity(size).getNumericalAmount().min(MAX_BYTES).longValue();
     }
 
     /** The bytes as a quantity with the largest unit that divides them. */

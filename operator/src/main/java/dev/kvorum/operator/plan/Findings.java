@@ -243,7 +243,7 @@ final class Findings {
                 .filter(pod -> pod.unscheduledSince() != null
                         && pod.unscheduledSince().plus(SCHEDULING_PATIENCE).isBefore(now))
                 .findFirst()
-                .map(pod -> Homeless.why(seen, desired.roster(), zone(pod), pod))
+                .map(pod -> Unschedulable.why(seen, desired.roster(), zone(pod), pod))
                 .ifPresent(why -> {
                     findings.add(why);
                     List<PodSeen> added =

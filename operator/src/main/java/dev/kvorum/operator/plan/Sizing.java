@@ -67,7 +67,7 @@ final class Sizing {
     static int asked(KVClusterSpec spec) {
         int zones = spec.domains().size();
         return spec.autoscaling().wholeRounds() && zones == spec.replication().factor()
-                ? Math.min(Math.ceilDiv(spec.replicas(), zones), Policy.MOST_NODES / zones) * zones
+                ? Math.min(Math.ceilDiv(spec.replicas(), zones), Policy.MAX_NODES / zones) * zones
                 : spec.replicas();
     }
 

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the status of a KVCluster after one pass. */
 public final class StatusReport {
 
-    private static final int MOST_ZONES = 18;
+    private static final int MAX_ZONES = 18;
 
     private final Observed seen;
     private final Plan plan;
@@ -328,7 +328,7 @@ public final class StatusReport {
         Map<String, Long> zones = held.nodes().stream()
                 .collect(Collectors.groupingBy(node -> node.zone(), TreeMap::new, Collectors.counting()));
         return zones.entrySet().stream()
-                .limit(MOST_ZONES)
+                .limit(MAX_ZONES)
                 .map(zone -> new ZoneNodes(zone.getKey(), zone.getValue().intValue()))
                 .toList();
     }
@@ -378,7 +378,7 @@ public final class StatusReport {
     private List<RebuildStatus> rebuilds() {
         return seen.pods().stream()
                 .flatMap(pod -> pod.answer().progress().map(copy -> rebuild(pod.name(), copy)).stream())
-                .limit(RebuildStatus.MOST_LISTED)
+                .limit(RebuildStatus.MAX_LISTED)
                 .toList();
     }
 

@@ -13,7 +13,7 @@ import dev.kvorum.operator.act.ClusterMeter;
 import dev.kvorum.operator.act.NotLeadingException;
 import dev.kvorum.operator.backups.BackupPass;
 import dev.kvorum.operator.backups.JobActor;
-import dev.kvorum.operator.backups.plan.Wish;
+import dev.kvorum.operator.backups.plan.JobRequest;
 import dev.kvorum.operator.backups.plan.Wishes;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.Blueprint;
@@ -388,11 +388,11 @@ public final class Ground {
     }
 
     private Wishes wishes() {
-        return new Wishes(watched(KVBackup.class, Wish::of), watched(KVRestore.class, Wish::of));
+        return new Wishes(watched(KVBackup.class, JobRequest::of), watched(KVRestore.class, JobRequest::of));
     }
 
     /** The fake API server has no clock, so objects get the time of their creation here. */
-    private <T extends HasMetadata> Optional<List<Wish>> watched(Class<T> kind, Function<T, Wish> reading) {
+    private <T extends HasMetadata> Optional<List<JobRequest>> watched(Class<T> kind, Function<T, JobRequest> reading) {
         api.shared(kind)
                 .map(HasMetadata::getMetadata)
                 .filter(metadata -> metadata.getCreationTimestamp() == null)

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  */
 final class Table {
 
-    private static final double MOST_SHORT_PERCENT = 2;
-    private static final double MOST_COST = 1.3;
+    private static final double MAX_SHORT_PERCENT = 2;
+    private static final double MAX_COST = 1.3;
     private static final String COLUMNS = " | changes reversals flaps too few node-hours";
     private static final String HEAD = "%-16s | %-42s | HPA%n%16s".formatted("", "autoscaler", "") + COLUMNS + COLUMNS;
 
@@ -52,12 +52,12 @@ final class Table {
         Score all = sum(rows, Row::autoscaler);
         List<Row> slow = rows.stream().filter(row -> row.kind().growsSlowly()).toList();
         double shortPercent = sum(slow, Row::autoscaler).shortPercent();
-        String tooFew = spread(slow, Score::shortPercent, MOST_SHORT_PERCENT);
-        String cost = spread(rows, Score::cost, MOST_COST);
+        String tooFew = spread(slow, Score::shortPercent, MAX_SHORT_PERCENT);
+        String cost = spread(rows, Score::cost, MAX_COST);
         return List.of(
                 new Goal(all.flaps() == 0, "no flaps: " + all.flaps()),
-                new Goal(shortPercent < MOST_SHORT_PERCENT, "too few nodes < 2 % of slow growth: " + tooFew),
-                new Goal(all.cost() <= MOST_COST, "node-hours <= 1.3 x the oracle's: " + cost),
+                new Goal(shortPercent < MAX_SHORT_PERCENT, "too few nodes < 2 % of slow growth: " + tooFew),
+                new Goal(all.cost() <= MAX_COST, "node-hours <= 1.3 x the oracle's: " + cost),
                 new Goal(all.outsideTicks() == 0, "never outside min and max: " + all.outsideTicks()),
                 new Goal(all.blindShrinks() == 0, "never shrinks while a node is silent: " + all.blindShrinks()));
     }

@@ -74,7 +74,7 @@ final class Busy implements Callable<Integer> {
     Scenes.Plan plan() {
         nodes.check();
         Subject.require(keys >= 1 && keys <= 50_000_000, "--keys is 1 to 50000000");
-        Subject.require(value >= 1 && value <= Main.MOST_VALUE_BYTES, "--value is 1 to " + Main.MOST_VALUE_BYTES);
+        Subject.require(value >= 1 && value <= Main.MAX_VALUE_BYTES, "--value is 1 to " + Main.MAX_VALUE_BYTES);
         Subject.require(clients >= 9 && clients <= 1_000, "--clients is 9 to 1000: each node and bucket needs one");
         Subject.require(
                 warmUp >= 0 && settle >= 0 && seconds >= 1 && giveUp >= 1,

@@ -24,14 +24,14 @@ record ColdClient(String name, KvorumCluster cluster, Client client) implements 
     private static final long LEAST_CACHE_BYTES = 8 << 20;
 
     /** The sizes that the caches have in a container of 1 GiB. */
-    private static final long MOST_OBJECT_CACHE_BYTES = 192 << 20;
+    private static final long MAX_OBJECT_CACHE_BYTES = 192 << 20;
 
     private static final long BLOCK_CACHE_BYTES = 64 << 20;
 
     /** A size of the object cache at which nine in ten look-ups miss, as far as the node allows it. */
     static long objectCacheBytes(Dataset dataset) {
         long allBytes = dataset.bytes() + (long) dataset.keys() * OVERHEAD_BYTES;
-        return Math.clamp(allBytes / 10, LEAST_CACHE_BYTES, MOST_OBJECT_CACHE_BYTES);
+        return Math.clamp(allBytes / 10, LEAST_CACHE_BYTES, MAX_OBJECT_CACHE_BYTES);
     }
 
     @Override

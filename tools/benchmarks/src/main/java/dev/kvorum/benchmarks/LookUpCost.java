@@ -38,7 +38,7 @@ final class LookUpCost implements Callable<Integer> {
     private static final long MIB = 1 << 20;
     private static final long LEAST_CACHE_BYTES = 8 * MIB;
     private static final int OUTSTANDING = 256;
-    private static final int MOST_QUIET_WAIT_S = 120;
+    private static final int MAX_QUIET_WAIT_S = 120;
 
     /** A node that uses less processor time in a second has no compaction running. */
     private static final int QUIET_CPU_MS = 150;
@@ -81,12 +81,12 @@ final class LookUpCost implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         if (keys < 1
                 || valueBytes < 1
-                || valueBytes > Main.MOST_VALUE_BYTES
+                || valueBytes > Main.MAX_VALUE_BYTES
                 || limitMib < 512
                 || warmUp < 0
                 || seconds < 1) {
             throw new IllegalArgumentException("--keys and --seconds start at 1, --warm-up at 0, --limit at 512;"
-                    + " --value is 1 to " + Main.MOST_VALUE_BYTES);
+                    + " --value is 1 to " + Main.MAX_VALUE_BYTES);
         }
         Path jar = new Subject()
                 .shape(Path.of(System.getProperty("kvorum.home", ".")))
@@ -141,14 +141,14 @@ final class LookUpCost implements Callable<Integer> {
 
     /** Waits for the compactions that the filling has left, which would count as the cost of the first row. */
     private static void awaitQuiet(Servers node) {
-        for (int second = 0; second < MOST_QUIET_WAIT_S; second++) {
+        for (int second = 0; second < MAX_QUIET_WAIT_S; second++) {
             long beforeMs = ProcessUsage.cpuMs(node.pids());
             Pause.of(Duration.ofSeconds(1));
             if (ProcessUsage.cpuMs(node.pids()) - beforeMs < QUIET_CPU_MS) {
                 return;
             }
         }
-        throw new IllegalStateException("the node is still busy without clients after " + MOST_QUIET_WAIT_S + " s");
+        throw new IllegalStateException("the node is still busy without clients after " + MAX_QUIET_WAIT_S + " s");
     }
 
     private Workload workload(Operation operation) {

@@ -46,11 +46,11 @@ public final class Main implements Callable<Integer> {
     private static final int PAIRS = 5;
 
     /** A key and its value may have 10,240 bytes together. */
-    static final int MOST_VALUE_BYTES = 10_240 - Requests.KEY_BYTES;
+    static final int MAX_VALUE_BYTES = 10_240 - Requests.KEY_BYTES;
 
     private static final int DEFAULT_KEYS = 1_000_000;
     private static final int DEFAULT_COLD_KEYS = 2_000_000;
-    private static final int DEFAULT_KEYS_MOST_BYTES = 1 << 30;
+    private static final int MAX_DEFAULT_KEYS_BYTES = 1 << 30;
 
     @Mixin
     private Subject subject = new Subject();
@@ -264,14 +264,14 @@ public final class Main implements Callable<Integer> {
 
     private int keysOf(int valueBytes) {
         int most = subject.isCold() ? DEFAULT_COLD_KEYS : DEFAULT_KEYS;
-        return keys != null ? keys : Math.min(most, DEFAULT_KEYS_MOST_BYTES / valueBytes);
+        return keys != null ? keys : Math.min(most, MAX_DEFAULT_KEYS_BYTES / valueBytes);
     }
 
     private void requireSensible(int width, int value) {
         boolean counts = width >= 1 && (keys == null || keys >= 1) && seconds >= 1 && rate >= 0 && warmUp >= 0;
-        if (!counts || value < 1 || value > MOST_VALUE_BYTES) {
+        if (!counts || value < 1 || value > MAX_VALUE_BYTES) {
             throw new IllegalArgumentException("--outstanding, --keys and --seconds start at 1, --rate and --warm-up"
-                    + " at 0, --value is 1 to " + MOST_VALUE_BYTES);
+                    + " at 0, --value is 1 to " + MAX_VALUE_BYTES);
         }
     }
 

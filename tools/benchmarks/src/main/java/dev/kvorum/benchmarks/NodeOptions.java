@@ -22,7 +22,7 @@ final class NodeOptions {
     private @Nullable Integer loops;
 
     void check() {
-        Subject.require(loops == null || (loops >= 1 && loops <= Subject.MOST_LOOPS), "--loops is 1 to 64");
+        Subject.require(loops == null || (loops >= 1 && loops <= Subject.MAX_LOOPS), "--loops is 1 to 64");
         // The bench itself has options of the same names, which would be ignored.
         CommandSpec own = Objects.requireNonNull(command);
         CommandLine bench = own.commandLine().getParent();

@@ -102,7 +102,7 @@ final class ScaleOut implements Callable<Integer> {
     void check(int cores) {
         nodes.check();
         Subject.require(
-                sizes.stream().allMatch(size -> size >= Subject.LEAST_NODES && size <= Subject.MOST_NODES),
+                sizes.stream().allMatch(size -> size >= Subject.LEAST_NODES && size <= Subject.MAX_NODES),
                 "a cluster has 3 to 30 nodes");
         Subject.require(
                 keys >= 1 && seconds >= 1 && warmUp >= 0 && settle >= 0,

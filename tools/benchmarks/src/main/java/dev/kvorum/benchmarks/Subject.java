@@ -30,8 +30,8 @@ final class Subject {
     private static final List<String> TARGETS = List.of("kvorum", "redis", "redis-fsync", "etcd", "cassandra", VALKEY);
     private static final List<String> LIBRARIES = List.of("vertx-redis", "jedis", "jedis-pipeline");
     static final int LEAST_NODES = 3;
-    static final int MOST_NODES = 30;
-    static final int MOST_LOOPS = 64;
+    static final int MAX_NODES = 30;
+    static final int MAX_LOOPS = 64;
 
     @Option(
             names = "--target",
@@ -134,8 +134,8 @@ final class Subject {
         require(startsKvorum() || !hasDefaultJit, "--default-jit is only for Kvorum nodes that the bench starts");
         require(startsKvorum() || against == null, "--against is only for Kvorum nodes that the bench starts");
         require(!isCold || (startsKvorum() && !isAgainstOtherStore()), "--cold compares only builds of Kvorum");
-        require(nodes == null || (nodes >= LEAST_NODES && nodes <= MOST_NODES), "--nodes is 3 to 30");
-        require(loops == null || (loops >= 1 && loops <= MOST_LOOPS), "--loops is 1 to 64");
+        require(nodes == null || (nodes >= LEAST_NODES && nodes <= MAX_NODES), "--nodes is 3 to 30");
+        require(loops == null || (loops >= 1 && loops <= MAX_LOOPS), "--loops is 1 to 64");
     }
 
     private void checkClient() {

@@ -47,7 +47,7 @@ final class Layers {
      */
     private static final Set<String> FOUNDATION = Set.of(
             "access", "backup", "step", "wire", "ring", "version", "resp", "request", "redis", "command", "lane",
-            "explain", "turn", "shard");
+            "explain", "turn");
 
     /** The methods and constructors that open a socket, or make something that will, as {@code type#name}. */
     private static final Pattern OPENS_SOCKETS = Pattern.compile(String.join(

@@ -13,7 +13,7 @@ import java.util.List;
 public record Account(User user, long revision, List<FormerPassword> former) {
 
     /** A further rotation ends the oldest former password at once. */
-    public static final int MOST_FORMER = 4;
+    public static final int MAX_FORMER = 4;
 
     /** A replaced password, which counts until the cluster's clock shows {@code endsMs}. */
     public record FormerPassword(PasswordHash hash, long endsMs) {}

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class PasswordHash {
 
     public static final int LEAST_CHARACTERS = 20;
-    public static final int MOST_BYTES = 1_024;
+    public static final int MAX_BYTES = 1_024;
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final int BYTES = 32;
@@ -36,9 +36,9 @@ public final class PasswordHash {
      */
     public static PasswordHash ofNew(String salt, String password) {
         byte[] clear = password.getBytes(UTF_8);
-        if (password.codePointCount(0, password.length()) < LEAST_CHARACTERS || clear.length > MOST_BYTES) {
+        if (password.codePointCount(0, password.length()) < LEAST_CHARACTERS || clear.length > MAX_BYTES) {
             throw new IllegalArgumentException("password is too short or too long; use at least " + LEAST_CHARACTERS
-                    + " characters and at most " + MOST_BYTES + " bytes");
+                    + " characters and at most " + MAX_BYTES + " bytes");
         }
         if (password.chars().anyMatch(Character::isISOControl) || !new String(clear, UTF_8).equals(password)) {
             throw new IllegalArgumentException("password has a line break or another unprintable character; remove it");

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Right {
 
-    public static final int MOST_PREFIX_BYTES = 256;
+    public static final int MAX_PREFIX_BYTES = 256;
 
     private final String bucket;
     private final byte[] prefix;
@@ -30,7 +30,7 @@ public final class Right {
         this.bucket = bucket;
         this.prefix = prefix.getBytes(UTF_8);
         this.allowed = EnumSet.copyOf(allowed);
-        Checks.requireRange("the number of bytes in prefix", this.prefix.length, 0, MOST_PREFIX_BYTES);
+        Checks.requireRange("the number of bytes in prefix", this.prefix.length, 0, MAX_PREFIX_BYTES);
         // Half a surrogate pair is encoded as a question mark, which would give a right on other keys.
         Checks.require(prefix().equals(prefix), "prefix", prefix(), "use whole Unicode characters");
     }

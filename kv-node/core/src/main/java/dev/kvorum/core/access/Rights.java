@@ -18,13 +18,13 @@ import java.util.TreeSet;
 public record Rights(String defaultBucket, List<Right> onKeys, AdminRole admin, int requestsPerSecondPerNode) {
 
     /** The most rights on keys that one user has. A request is compared with each. */
-    public static final int MOST = 64;
+    public static final int MAX = 64;
 
     private static final byte[] NO_PREFIX = new byte[0];
 
     public Rights {
         requireBucket("defaultBucket", defaultBucket);
-        Checks.requireRange("the number of rights", onKeys.size(), 0, MOST);
+        Checks.requireRange("the number of rights", onKeys.size(), 0, MAX);
         Checks.requireRange("requestsPerSecondPerNode", requestsPerSecondPerNode, 0, Integer.MAX_VALUE);
         onKeys = List.copyOf(onKeys);
     }

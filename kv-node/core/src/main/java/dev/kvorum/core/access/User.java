@@ -27,7 +27,7 @@ public record User(
 
     private static final Pattern CERTIFICATE_NAME = Pattern.compile("[!-~]{1,1024}");
 
-    private static final int MOST_OWNER_CHARACTERS = 128;
+    private static final int MAX_OWNER_CHARACTERS = 128;
 
     /** A user without an owner. */
     public User(String name, Rights rights, @Nullable PasswordHash password, @Nullable String certificateName) {
@@ -35,7 +35,7 @@ public record User(
     }
 
     public User {
-        Checks.requireRange("the length of owner", owner.length(), 0, MOST_OWNER_CHARACTERS);
+        Checks.requireRange("the length of owner", owner.length(), 0, MAX_OWNER_CHARACTERS);
         Checks.require(
                 isName(name),
                 "name of user",

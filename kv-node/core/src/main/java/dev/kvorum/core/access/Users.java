@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** All users of a cluster. Immutable, and safe for any thread. Times are those of the cluster's clock. */
 public final class Users {
 
-    public static final int MOST = 1_024;
+    public static final int MAX = 1_024;
 
     /** The most that all {@link User}s take in binary form. Every node rewrites them at each change. */
-    public static final int MOST_BYTES = 1 << 20;
+    public static final int MAX_BYTES = 1 << 20;
 
     /** The users of a cluster that never had one. */
     public static final Users NONE = new Users("", 0, List.of());

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Adoption {
 
-    private static final int MOST_REPORTED = 4_096;
+    private static final int MAX_REPORTED = 4_096;
 
     /** A node's share swings by design, and each report costs all nodes. So a faster pace must hold this long first. */
     private static final int FASTER_PACE_MS = 5_000;
@@ -109,7 +109,7 @@ final class Adoption {
             return shard.epoch() > each.getValue() || !isAwaited;
         });
         List<ShardEpoch> reported = rebuilt.entrySet().stream()
-                .limit(MOST_REPORTED)
+                .limit(MAX_REPORTED)
                 .map(each -> new ShardEpoch(each.getKey(), each.getValue()))
                 .toList();
         boolean isKnown = durable.featureLevel() >= Feature.REBUILDS_LEVEL;
@@ -130,7 +130,7 @@ final class Adoption {
         List<ShardEpoch> reported = new ArrayList<>();
         for (ShardState shard : durable.shards()) {
             boolean settled = shard.epoch() <= settledEpoch;
-            if (settled && shard.awaited().contains(self) && reported.size() < MOST_REPORTED) {
+            if (settled && shard.awaited().contains(self) && reported.size() < MAX_REPORTED) {
                 reported.add(new ShardEpoch(shard.shard(), shard.epoch()));
             }
         }

@@ -27,9 +27,9 @@ import dev.kvorum.core.authority.AuthorityMessage.Reply;
 import dev.kvorum.core.authority.AuthorityMessage.WhoAreYou;
 import dev.kvorum.core.authority.Waiting.Asker;
 import dev.kvorum.core.authority.Waiting.Purpose;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeId;
@@ -274,7 +274,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         if (!isLeader() || proposals.containsValue(submission.id())) {
             return;
         }
-        Answer veto = LeaderDuties.veto(submission, keeper.newest(), configuration);
+        CommandResult veto = LeaderDuties.veto(submission, keeper.newest(), configuration);
         if (veto != null) {
             answered(submission.id(), 0, veto);
             return;
@@ -294,7 +294,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private void onMessage(NodeId from, AuthorityMessage message) {
         switch (message) {
             case Forward(Submission submission) -> onForward(from, submission);
-            case Reply(CommandId id, long index, Answer answer) -> answered(id, index, answer);
+            case Reply(CommandId id, long index, CommandResult answer) -> answered(id, index, answer);
             case NotLeader refused -> onNotLeader(from, refused);
             case WhoAreYou(long question) ->
                 out.accept(new Send(
@@ -369,7 +369,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         return new Snapshot(entry.index(), entry.term(), state);
     }
 
-    private void answered(CommandId id, long index, Answer answer) {
+    private void answered(CommandId id, long index, CommandResult answer) {
         Purpose own = submissions.answer(id, index, answer);
         if (own == Purpose.REGISTRATION) {
             registration.onAnswer(nowMs, answer, out);

@@ -5,8 +5,8 @@ import dev.kvorum.core.authority.AuthorityMessage.IAm;
 import dev.kvorum.core.authority.AuthorityMessage.NotLeader;
 import dev.kvorum.core.authority.AuthorityMessage.Reply;
 import dev.kvorum.core.authority.AuthorityMessage.WhoAreYou;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.ring.NodeId;
@@ -34,7 +34,7 @@ public final class AuthorityCodec {
         out.putByte(VERSION);
         switch (message) {
             case Forward(Submission submission) -> out.putByte(FORWARD).putBytes(submission.encode());
-            case Reply(CommandId id, long index, Answer answer) -> {
+            case Reply(CommandId id, long index, CommandResult answer) -> {
                 id.write(out.putByte(REPLY));
                 answer.write(out.putVar(index));
             }
@@ -75,7 +75,7 @@ public final class AuthorityCodec {
         int kind = in.getByte();
         return switch (kind) {
             case FORWARD -> new Forward(Submission.decode(in.getBytes()));
-            case REPLY -> new Reply(CommandId.read(in), in.getVar(), Answer.read(in));
+            case REPLY -> new Reply(CommandId.read(in), in.getVar(), CommandResult.read(in));
             case NOT_LEADER -> new NotLeader(CommandId.read(in), readOptional(in));
             case WHO_ARE_YOU -> new WhoAreYou(in.getLong());
             case I_AM -> new IAm(in.getLong(), NodeId.read(in), VolumeStart.read(in));

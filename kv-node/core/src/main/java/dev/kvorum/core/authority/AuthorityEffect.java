@@ -1,6 +1,6 @@
 package dev.kvorum.core.authority;
 
-import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -54,7 +54,7 @@ public sealed interface AuthorityEffect {
     record RingChanged(Ring ring, AuthorityState state) implements AuthorityEffect {}
 
     /** The cluster has accepted this process's registration, so it may act as the node that the answer names. */
-    record Registered(Answer.Registered answer) implements AuthorityEffect {}
+    record Registered(CommandResult.Registered answer) implements AuthorityEffect {}
 
     /**
      * The cluster has refused for good to accept this process as a node. After {@link RefusalCode#OLD_COPY} or
@@ -76,7 +76,7 @@ public sealed interface AuthorityEffect {
      *
      * @param index of the command's log entry; commands took effect in the order of these indexes
      */
-    record Answered(long ticket, long index, Answer answer) implements AuthorityEffect {}
+    record Answered(long ticket, long index, CommandResult answer) implements AuthorityEffect {}
 
     /** No answer came to a client's command. The outcome says whether the command may still take effect. */
     record Unanswered(long ticket, Trouble trouble, Outcome outcome) implements AuthorityEffect {}

@@ -1,7 +1,7 @@
 package dev.kvorum.core.authority;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.ring.NodeId;
@@ -20,7 +20,7 @@ public sealed interface AuthorityMessage {
      * The Raft leader's answer to the node that sent it a command with {@link Forward}: the command's result, and the
      * index of its log entry.
      */
-    record Reply(CommandId id, long index, Answer answer) implements AuthorityMessage {}
+    record Reply(CommandId id, long index, CommandResult answer) implements AuthorityMessage {}
 
     /**
      * Answers {@link Forward}: the sender does not lead, or has no room for the command now.

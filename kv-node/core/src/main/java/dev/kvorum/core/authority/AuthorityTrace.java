@@ -1,7 +1,7 @@
 package dev.kvorum.core.authority;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.Proof;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeStart;
@@ -12,7 +12,8 @@ import dev.kvorum.core.ring.NodeId;
 public sealed interface AuthorityTrace {
 
     /** A log entry was applied; {@code state} is the state after it. */
-    record Applied(long index, Submission entry, Answer answer, AuthorityState state) implements AuthorityTrace {}
+    record Applied(long index, Submission entry, CommandResult answer, AuthorityState state)
+            implements AuthorityTrace {}
 
     /** This node has received a Raft snapshot instead of log entries. */
     record InstalledState(long index, AuthorityState state) implements AuthorityTrace {}

@@ -48,7 +48,7 @@ public record Greeting(
     /** Reads a greeting that {@link #write} wrote. */
     public static Greeting read(WireReader in) {
         return new Greeting(
-                Texts.read(in, Texts.MOST_NAME_BYTES),
+                Texts.read(in, Texts.MAX_NAME_BYTES),
                 in.getVar(),
                 in.getVar(),
                 in.getLong(),

@@ -2,11 +2,11 @@ package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.AuthorityInput.ConfigurationChanged;
 import dev.kvorum.core.authority.Waiting.Purpose;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.ChooseVoters;
 import dev.kvorum.core.authority.command.Command.Found;
 import dev.kvorum.core.authority.command.Command.RaiseFeatureLevel;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.command.Submission;
@@ -116,23 +116,23 @@ public final class LeaderDuties {
     }
 
     /** The refusal for a command that the leader must not even append to the Raft log; null if it may be appended. */
-    public static @Nullable Answer veto(
+    public static @Nullable CommandResult veto(
             Submission submission, StateForm.Snapshot applied, @Nullable ConfigurationChanged log) {
         AuthorityState state = applied.state();
         int sizeBytes = submission.encode().length;
-        if (sizeBytes > Submission.MOST_BYTES) {
+        if (sizeBytes > Submission.MAX_BYTES) {
             return Submissions.tooLong(sizeBytes);
         }
         Command command = submission.command();
         String tooNew = tooNew(command, state.featureLevel());
         if (tooNew != null) {
-            return new Answer.Refused(RefusalCode.BUILD_TOO_OLD, tooNew + "; update all nodes");
+            return new CommandResult.Refused(RefusalCode.BUILD_TOO_OLD, tooNew + "; update all nodes");
         }
         if (command instanceof Command.Retire retire && isLosingVote(retire.node(), state, log)) {
             return refusalOfVoter(submission, applied);
         }
         return isForgotten(submission, applied)
-                ? new Answer.Refused(
+                ? new CommandResult.Refused(
                         RefusalCode.NODE_RETIRED, "this node was retired long ago; give it an empty volume")
                 : null;
     }
@@ -158,7 +158,7 @@ public final class LeaderDuties {
         AuthorityState state = applied.state();
         Start start = Registration.startOf(submission.command());
         return start != null
-                && state.nodes().size() >= AuthorityState.MOST_NODES
+                && state.nodes().size() >= AuthorityState.MAX_NODES
                 && start.clusterId().equals(state.charter().clusterId())
                 && start.generation() == state.charter().generation()
                 && submission.basis() <= applied.index()
@@ -179,13 +179,13 @@ public final class LeaderDuties {
     }
 
     /** Prefers the reason that the rules would give, such as shards that have yet to move. */
-    private static Answer refusalOfVoter(Submission retire, StateForm.Snapshot applied) {
-        Answer byRules = Rules.standard()
+    private static CommandResult refusalOfVoter(Submission retire, StateForm.Snapshot applied) {
+        CommandResult byRules = Rules.standard()
                 .apply(applied.state(), applied.index() + 1, retire)
                 .answer();
-        return byRules instanceof Answer.Refused
+        return byRules instanceof CommandResult.Refused
                 ? byRules
-                : new Answer.Refused(
+                : new CommandResult.Refused(
                         RefusalCode.NODE_VOTES, "the node is handing over its vote; ask again in a moment");
     }
 }

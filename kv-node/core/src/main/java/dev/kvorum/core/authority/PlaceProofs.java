@@ -10,8 +10,8 @@ import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.AuthorityState;
-import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.StateDraft;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,7 +71,7 @@ final class PlaceProofs {
         }
         NodeEntry byId = state.node(start.node().id());
         NodeEntry node =
-                byId != null ? byId : new Draft(state).named(start.node().name());
+                byId != null ? byId : new StateDraft(state).named(start.node().name());
         VolumeStart last = node == null || !node.isCurrent() ? null : node.registered();
         return last == null || last.isSameProcess(start.volume()) ? null : node;
     }

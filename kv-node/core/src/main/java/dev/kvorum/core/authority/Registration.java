@@ -1,10 +1,10 @@
 package dev.kvorum.core.authority;
 
-import dev.kvorum.core.authority.command.Answer;
-import dev.kvorum.core.authority.command.Answer.Refused;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.NewVolume;
 import dev.kvorum.core.authority.command.Command.Register;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.command.CommandResult.Refused;
 import dev.kvorum.core.authority.command.Proof;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Start;
@@ -76,9 +76,9 @@ final class Registration {
         };
     }
 
-    void onAnswer(long nowMs, Answer answer, Consumer<? super AuthorityEffect> out) {
+    void onAnswer(long nowMs, CommandResult answer, Consumer<? super AuthorityEffect> out) {
         switch (answer) {
-            case Answer.Registered registered -> {
+            case CommandResult.Registered registered -> {
                 phase = Phase.IN;
                 out.accept(new AuthorityEffect.Registered(registered));
             }
@@ -93,9 +93,9 @@ final class Registration {
                 phase = Phase.REFUSED;
                 out.accept(new AuthorityEffect.RegistrationRefused(code, detail));
             }
-            case Answer.Done ignored -> pause(nowMs);
-            case Answer.SessionOpened ignored -> pause(nowMs);
-            case Answer.LossAccepted _, Answer.UserKept _ -> pause(nowMs);
+            case CommandResult.Done ignored -> pause(nowMs);
+            case CommandResult.SessionOpened ignored -> pause(nowMs);
+            case CommandResult.LossAccepted _, CommandResult.UserKept _ -> pause(nowMs);
         }
     }
 

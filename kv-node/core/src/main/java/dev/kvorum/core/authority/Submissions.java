@@ -9,8 +9,8 @@ import dev.kvorum.core.authority.AuthorityMessage.NotLeader;
 import dev.kvorum.core.authority.AuthorityMessage.Reply;
 import dev.kvorum.core.authority.Waiting.Asker;
 import dev.kvorum.core.authority.Waiting.Purpose;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.request.Outcome;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Submissions {
 
-    private static final int MOST_HOPS = 4;
+    private static final int MAX_HOPS = 4;
     private static final int PEER_PATIENCE_MS = 10_000;
 
     private final AuthorityConfig config;
@@ -82,7 +82,7 @@ final class Submissions {
      * command was answered, so that the caller can act on the result.
      */
     @Nullable
-    Purpose answer(CommandId id, long index, Answer answer) {
+    Purpose answer(CommandId id, long index, CommandResult answer) {
         Waiting answered = waiting.remove(id);
         if (answered == null) {
             return null;
@@ -121,7 +121,7 @@ final class Submissions {
     Waiting onNotLeader(NodeId from, NotLeader answer) {
         Waiting each = waiting.get(answer.id());
         NodeId leader = answer.leader();
-        if (each == null || leader == null || leader.equals(from) || each.hops >= MOST_HOPS) {
+        if (each == null || leader == null || leader.equals(from) || each.hops >= MAX_HOPS) {
             return null;
         }
         each.hops++;
@@ -169,10 +169,10 @@ final class Submissions {
         return due;
     }
 
-    static Answer tooLong(int bytes) {
-        return new Answer.Refused(
+    static CommandResult tooLong(int bytes) {
+        return new CommandResult.Refused(
                 RefusalCode.BAD_REQUEST,
-                "the command takes " + bytes + " bytes, at most " + Submission.MOST_BYTES
+                "the command takes " + bytes + " bytes, at most " + Submission.MAX_BYTES
                         + " fit; ask for less at once");
     }
 }

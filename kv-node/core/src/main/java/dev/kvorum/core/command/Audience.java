@@ -45,7 +45,7 @@ public interface Audience {
 
     /** Hears what an acknowledged request has done. */
     default void onAcknowledged(ClientRequest request, ClientReply reply) {
-        List<Notice> all = wantsEvents() ? Events.of(request.key(), request.operation(), reply) : reply.notices();
+        List<Notice> all = wantsEvents() ? WriteEvents.of(request.key(), request.operation(), reply) : reply.notices();
         if (!all.isEmpty()) {
             hear(request.key().baseBucket(), all);
         }

@@ -62,7 +62,7 @@ final class Cell {
         return exists() && !kind.isString();
     }
 
-    /** The key as {@link Meaning} needs it. An open collection is not saved for this: no plain operation reads it. */
+    /** The key as {@link WriteRules} needs it. An open collection is not saved for this: no plain operation reads it. */
     KvObject object() {
         return exists()
                 ? KvObject.ABSENT.overwriteAll(new Sibling(ANY_DOT, kind, contentType, expiresAtMs, 0, NOTHING, value))
@@ -87,7 +87,7 @@ final class Cell {
     }
 
     /**
-     * Takes on what {@link Meaning} has made of {@link #object}. As in Redis, deleting a missing key or removing a
+     * Takes on what {@link WriteRules} has made of {@link #object}. As in Redis, deleting a missing key or removing a
      * missing expiry changes nothing, and so breaks no {@code WATCH}.
      */
     void apply(Edit edit) {
@@ -128,8 +128,8 @@ final class Cell {
     }
 
     void copyTo(Cell target) {
-        if (sizeBytes() > Draft.MOST_BYTES) {
-            throw new LimitPassed("COPY may change at most " + Draft.MOST_BYTES + " bytes, but the value has "
+        if (sizeBytes() > Draft.MAX_BYTES) {
+            throw new LimitPassed("COPY may change at most " + Draft.MAX_BYTES + " bytes, but the value has "
                     + sizeBytes() + ": use RENAME, or scan it and write it in parts");
         }
         giveTo(target, isCollection() ? opened().copy() : null);

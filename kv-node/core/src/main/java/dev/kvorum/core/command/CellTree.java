@@ -16,7 +16,7 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
     private static final int SEARCH_STEPS = 64;
     private static final int ENTRY_STEPS = 48;
     private static final int ENTRY_BYTES = 56;
-    private static final int READ_AHEAD_MOST_BYTES = 2 << 20;
+    private static final int MAX_READ_AHEAD_BYTES = 2 << 20;
 
     /** An entry also holds what orders it, such as a hash and a score, which does not count against the element. */
     private static final int ORDER_BYTES = 24;
@@ -33,7 +33,7 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
             search(name.length + (value == null ? 0 : value.length));
             return value;
         } catch (NotLoaded lacking) {
-            if (tree.sizeBytes() <= READ_AHEAD_MOST_BYTES && cells.takeReadAhead()) {
+            if (tree.sizeBytes() <= MAX_READ_AHEAD_BYTES && cells.takeReadAhead()) {
                 // Asks for all pages, and so ends the run too.
                 tree.range(0, size());
             }

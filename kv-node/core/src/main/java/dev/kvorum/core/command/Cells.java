@@ -19,11 +19,11 @@ final class Cells {
     static final String READ_ONLY = "ERR Write commands are not allowed from read-only scripts.";
 
     /** Loads from the cache end within the event loop's turn, so all runs of a request can add up to one pause. */
-    private static final long ALL_RUNS_MOST_STEPS = 3 * Keyspace.MOST_STEPS;
+    private static final long MAX_ALL_RUNS_STEPS = 3 * Keyspace.MAX_STEPS;
 
     private static final int MISSES_BEFORE_GUESSING = 3;
     private static final int MISSES_BEFORE_READ_AHEAD = 16;
-    private static final int MOST_GUESSED_KEYS = 128;
+    private static final int MAX_GUESSED_KEYS = 128;
 
     final Draft draft;
 
@@ -90,22 +90,22 @@ final class Cells {
         }
         Key key = first.beside(name);
         if (key.isHidden() || (bucket.isLed() ? key.slot() != first.slot() : !key.equals(first))) {
-            throw new Discard(Programs.CROSS_SLOT);
+            throw new ProgramAborted(Programs.CROSS_SLOT);
         }
         return key;
     }
 
     /** Returns false if the run is to go on as if the keys that are not loaded were absent. */
     private boolean load(List<Key> keys) {
-        if (open.size() + keys.stream().filter(key -> !open.containsKey(key)).count() > Programs.KEYS_MOST) {
-            throw new LimitPassed("a command or transaction may touch at most " + Programs.KEYS_MOST + " keys");
+        if (open.size() + keys.stream().filter(key -> !open.containsKey(key)).count() > Programs.MAX_KEYS) {
+            throw new LimitPassed("a command or transaction may touch at most " + Programs.MAX_KEYS + " keys");
         }
         boolean isLoaded = true;
         for (Key key : keys) {
             if (!open.containsKey(key) && !draft.keys.load(List.of(key))) {
                 isLoaded = false;
                 guessedKeys++;
-                if (guessedKeys > MOST_GUESSED_KEYS) {
+                if (guessedKeys > MAX_GUESSED_KEYS) {
                     break;
                 }
             }
@@ -121,7 +121,7 @@ final class Cells {
      * it lacks. Otherwise a loop over n keys would run n times.
      */
     void guess() {
-        if (draft.effort.misses < MISSES_BEFORE_GUESSING || guessedKeys > MOST_GUESSED_KEYS) {
+        if (draft.effort.misses < MISSES_BEFORE_GUESSING || guessedKeys > MAX_GUESSED_KEYS) {
             throw new NotLoaded();
         }
         hasGuessed = true;
@@ -139,7 +139,7 @@ final class Cells {
     }
 
     void spend(long more) {
-        if (more > Keyspace.MOST_STEPS - steps || more > ALL_RUNS_MOST_STEPS - draft.effort.steps) {
+        if (more > Keyspace.MAX_STEPS - steps || more > MAX_ALL_RUNS_STEPS - draft.effort.steps) {
             throw new LimitPassed(
                     "this is too much work for one command or transaction: use smaller ranges, or a scan");
         }

@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 public final class Draft {
 
     /** The most bytes that a program may change, and the most that its steps other than Redis commands may show. */
-    public static final int MOST_BYTES = 1 << 20;
+    public static final int MAX_BYTES = 1 << 20;
 
     /** The most bytes of the answers and messages of a program's Redis commands. The reply must fit one frame. */
-    public static final int ANSWERS_MOST_BYTES = 8 << 20;
+    public static final int MAX_ANSWERS_BYTES = 8 << 20;
 
     private static final Failed TOO_MANY_PAGES = Failed.notApplied(
             ErrorCode.VALUE_TOO_LARGE,
-            "a command or transaction may change at most " + MOST_BYTES
+            "a command or transaction may change at most " + MAX_BYTES
                     + " bytes, counted in whole pages: in a large collection, change 50 to 100 elements at a time,"
                     + " as with ZRANGEBYSCORE ... LIMIT 0 50 and ZREM");
 
@@ -112,7 +112,7 @@ public final class Draft {
             return runAndSave(request, horizonMs);
         } catch (NotLoaded lacking) {
             throw lacking;
-        } catch (Discard discard) {
+        } catch (ProgramAborted discard) {
             if (!Effort.CROWDED.equals(discard.failed)) {
                 endIfGuessed();
             }
@@ -133,11 +133,11 @@ public final class Draft {
         if (keyspace != null) {
             keyspace.cells.saveAll();
         }
-        if (changedBytes() <= MOST_BYTES) {
+        if (changedBytes() <= MAX_BYTES) {
             return reply;
         }
         return discarded(
-                changed.keySet().stream().anyMatch(Key::isHidden) ? TOO_MANY_PAGES : tooLarge("change", MOST_BYTES));
+                changed.keySet().stream().anyMatch(Key::isHidden) ? TOO_MANY_PAGES : tooLarge("change", MAX_BYTES));
     }
 
     /** A draft has touched no state of the lane, so the node can go on. The exception's message might show a value. */
@@ -167,8 +167,8 @@ public final class Draft {
             }
             replies.add(reply);
             shownBytes += reply instanceof ClientReply.Answered ? 0 : shownBytes(reply);
-            if (shownBytes > MOST_BYTES) {
-                return discarded(tooLarge("read", MOST_BYTES));
+            if (shownBytes > MAX_BYTES) {
+                return discarded(tooLarge("read", MAX_BYTES));
             }
         }
         return new Ran(Ran.End.DONE, replies, Achieved.NOTHING);
@@ -202,7 +202,7 @@ public final class Draft {
         if (!(operation instanceof Operation.Write write)) {
             return new ClientReply.Value(before.withoutReceipts(), nowMs, Achieved.NOTHING);
         }
-        Edit edit = Meaning.of(write, key, before, nowMs, host);
+        Edit edit = WriteRules.of(write, key, before, nowMs, host);
         if (edit == null) {
             return new ClientReply.ConditionFailed(before.withoutReceipts(), nowMs, Achieved.NOTHING);
         }
@@ -210,7 +210,7 @@ public final class Draft {
         KvObject after = keys.holding(fresh);
         changed.put(key, after);
         Version context = after.contextAfterWrite(Version.EMPTY, fresh.dot());
-        Result result = Meaning.result(write, edit, before, nowMs);
+        Result result = WriteRules.result(write, edit, before, nowMs);
         return new ClientReply.Written(context, fresh.hlc(), after.digest(), result, nowMs, Achieved.NOTHING, null);
     }
 

@@ -121,7 +121,7 @@ final class DraftKeyspace implements Keyspace {
     private Answer undo(int number, Answer error) {
         if (cells.hasOpenChanges()) {
             undone.put(number, error);
-            throw new Discard(null);
+            throw new ProgramAborted(null);
         }
         return error;
     }
@@ -177,8 +177,8 @@ final class DraftKeyspace implements Keyspace {
 
     private void show(long bytes, long heapBytes) {
         shownBytes += bytes;
-        if (shownBytes > Draft.ANSWERS_MOST_BYTES) {
-            throw new Discard(Draft.tooLarge("read", Draft.ANSWERS_MOST_BYTES));
+        if (shownBytes > Draft.MAX_ANSWERS_BYTES) {
+            throw new ProgramAborted(Draft.tooLarge("read", Draft.MAX_ANSWERS_BYTES));
         }
         draft.effort.hold(bytes + heapBytes);
     }
@@ -226,12 +226,12 @@ final class DraftKeyspace implements Keyspace {
         Sibling shown = before.newest(draft.nowMs);
         Result result = null;
         if (operation instanceof Operation.Write write) {
-            Edit edit = Meaning.of(write, cell.key, before, draft.nowMs, draft.host);
+            Edit edit = WriteRules.of(write, cell.key, before, draft.nowMs, draft.host);
             if (edit != null) {
                 cell.apply(edit);
-                result = Meaning.result(write, edit, before, draft.nowMs);
+                result = WriteRules.result(write, edit, before, draft.nowMs);
                 shown = result.previous();
-                Events.ofWrite(cell.key, write, result, draft.nowMs).forEach(this::note);
+                WriteEvents.ofWrite(cell.key, write, result, draft.nowMs).forEach(this::note);
             }
         }
         Answer answer = shape.of(shown, draft.nowMs, result);

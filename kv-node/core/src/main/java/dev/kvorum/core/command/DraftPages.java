@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** The pages of one run, as hidden keys of its slot. */
 final class DraftPages implements Pages {
 
-    private static final int MOST_READ = 8_192;
-    private static final int MOST_READ_BYTES = 12 << 20;
+    private static final int MAX_READ = 8_192;
+    private static final int MAX_READ_BYTES = 12 << 20;
     private static final byte[] ABSENT = {};
 
     private final Cells cells;
@@ -51,9 +51,9 @@ final class DraftPages implements Pages {
     @Override
     public void expect(long bytes) {
         readBytes += bytes;
-        if (read.size() > MOST_READ || readBytes > MOST_READ_BYTES) {
-            throw new LimitPassed("a command or transaction may read at most " + MOST_READ + " pages and "
-                    + MOST_READ_BYTES + " bytes of collections: use smaller ranges, or a scan");
+        if (read.size() > MAX_READ || readBytes > MAX_READ_BYTES) {
+            throw new LimitPassed("a command or transaction may read at most " + MAX_READ + " pages and "
+                    + MAX_READ_BYTES + " bytes of collections: use smaller ranges, or a scan");
         }
         draft.effort.holdPage(bytes);
     }

@@ -52,7 +52,7 @@ public final class Effort {
 
     private void require(long bytes, long expectedBytes) {
         if (!memory.hold(bytes, expectedBytes)) {
-            throw new Discard(CROWDED);
+            throw new ProgramAborted(CROWDED);
         }
     }
 }

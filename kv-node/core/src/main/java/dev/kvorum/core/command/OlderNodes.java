@@ -58,8 +58,8 @@ public final class OlderNodes {
         if (before == null || !understand(request)) {
             return reply;
         }
-        Edit edit = Meaning.of(write, request.key(), before, it.nowHlcMs(), Host.PLAIN);
-        Result result = edit == null ? it.result() : Meaning.result(write, edit, before, it.nowHlcMs());
+        Edit edit = WriteRules.of(write, request.key(), before, it.nowHlcMs(), Host.PLAIN);
+        Result result = edit == null ? it.result() : WriteRules.result(write, edit, before, it.nowHlcMs());
         return new ClientReply.Written(
                 it.context(), it.contextHlc(), it.digest(), result, it.nowHlcMs(), it.achieved(), before);
     }

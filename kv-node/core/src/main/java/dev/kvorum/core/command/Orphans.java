@@ -27,7 +27,7 @@ public final class Orphans {
     private static final int PAGES_PER_LIST = 32;
 
     /** Their lists take about 300 KiB of the round, beside the request's own changes. */
-    private static final int MOST_PAGES = 16_384;
+    private static final int MAX_PAGES = 16_384;
 
     private static final long LONG_AGO_MS = 1;
 
@@ -87,8 +87,8 @@ public final class Orphans {
     /** Ends a run, and adds the lists to its changes. */
     static Programs.Done listed(Map<Key, KvObject> changed, ClientReply reply, LeaderKeys keys) {
         List<PageId> orphans = keys.hasSeenCollection ? find(changed, keys) : List.of();
-        if (orphans.size() > MOST_PAGES) {
-            return new Programs.Done(Collections.emptyMap(), Draft.tooLarge("change", Draft.MOST_BYTES));
+        if (orphans.size() > MAX_PAGES) {
+            return new Programs.Done(Collections.emptyMap(), Draft.tooLarge("change", Draft.MAX_BYTES));
         }
         for (int from = 0; from < orphans.size(); from += PAGES_PER_LIST) {
             byte[] links = PagedTree.linking(orphans.subList(from, Math.min(orphans.size(), from + PAGES_PER_LIST)));

@@ -41,15 +41,15 @@ public final class Programs {
             "a transaction on several keys needs one leader bucket, and the same {hash tag} in all keys"
                     + " or oneSlot: true");
 
-    public static final int KEYS_MOST = 1_000;
+    public static final int MAX_KEYS = 1_000;
 
     /** The event loop does nothing else while a program runs. */
-    public static final int STEPS_MOST = 10_000;
+    public static final int MAX_STEPS = 10_000;
 
-    private static final int LOADED_MOST_BYTES = 24 << 20;
+    private static final int MAX_LOADED_BYTES = 24 << 20;
 
-    /** A receipt is one object, which replicas accept only up to {@link Limits#OBJECT_MOST_BYTES}. */
-    private static final int RECEIPT_MOST_BYTES = Limits.OBJECT_MOST_BYTES / 2;
+    /** A receipt is one object, which replicas accept only up to {@link Limits#MAX_OBJECT_BYTES}. */
+    private static final int MAX_RECEIPT_BYTES = Limits.MAX_OBJECT_BYTES / 2;
 
     /** A fingerprint that no request has, without a reply. Older releases take it for another request's receipt. */
     private static final byte[] RELEASED = new byte[Long.BYTES];
@@ -123,11 +123,10 @@ public final class Programs {
 
     /** A thousand of the largest values would fill the heap, so they are loaded in portions, and counted. */
     private static Run portion(LeaderKeys keys, Host host) {
-        if (keys.loadedBytes > LOADED_MOST_BYTES) {
-            return unchanged(Draft.tooLarge("load", LOADED_MOST_BYTES));
+        if (keys.loadedBytes > MAX_LOADED_BYTES) {
+            return unchanged(Draft.tooLarge("load", MAX_LOADED_BYTES));
         }
-        int most =
-                LOADED_MOST_BYTES / 2 / host.settings(keys.missing.getFirst()).maxPairBytes();
+        int most = MAX_LOADED_BYTES / 2 / host.settings(keys.missing.getFirst()).maxPairBytes();
         return new Missing(keys.missing.subList(0, Math.min(most, keys.missing.size())));
     }
 
@@ -181,12 +180,12 @@ public final class Programs {
                 return CROSS_SLOT;
             }
         }
-        if (named.size() > KEYS_MOST || program.weight() > STEPS_MOST) {
+        if (named.size() > MAX_KEYS || program.weight() > MAX_STEPS) {
             return Failed.notApplied(
                     ErrorCode.BAD_REQUEST,
-                    "a transaction may have at most " + KEYS_MOST + " keys and " + STEPS_MOST + " steps: split it");
+                    "a transaction may have at most " + MAX_KEYS + " keys and " + MAX_STEPS + " steps: split it");
         }
-        return program.sizeBytes() > Draft.MOST_BYTES ? Draft.tooLarge("change", Draft.MOST_BYTES) : null;
+        return program.sizeBytes() > Draft.MAX_BYTES ? Draft.tooLarge("change", Draft.MAX_BYTES) : null;
     }
 
     private static Done apply(ClientRequest request, Draft draft, LeaderKeys keys, Times times) {
@@ -223,8 +222,8 @@ public final class Programs {
         }
         WireWriter content = new WireWriter().putLong(fingerprint);
         RequestCodec.write(done.reply(), content);
-        if (content.size() > RECEIPT_MOST_BYTES) {
-            return unchanged(Receipts.tooLarge(RECEIPT_MOST_BYTES));
+        if (content.size() > MAX_RECEIPT_BYTES) {
+            return unchanged(Receipts.tooLarge(MAX_RECEIPT_BYTES));
         }
         if (done.reply().failure() == null) {
             var edit = new Edit(Kind.BYTES, "", content.toBytes(), keys.nowMs + RECEIPT_MS, Edit.Basis.NONE, 0);

@@ -32,10 +32,10 @@ public final class Receipts {
     private static final int FULL_BYTES = 8 * 1_024;
 
     /** Enough for a reply that shows the largest value of a bucket with the default {@code maxPairBytes}. */
-    private static final int REPLY_MOST_BYTES = 16 * 1_024;
+    private static final int MAX_REPLY_BYTES = 16 * 1_024;
 
     /** A receipt from further in the future was made under a wrong clock, and would take its room for too long. */
-    private static final long AHEAD_MOST_MS = 600_000;
+    private static final long MAX_AHEAD_MS = 600_000;
 
     private static final byte[] NONE = {};
 
@@ -59,7 +59,7 @@ public final class Receipts {
         WireReader in = new WireReader(stored(object));
         while (in.remaining() > 0) {
             var receipt = new Receipt(RequestId.read(in), in.getLong(), in.getVar(), in.getBytes());
-            if (nowMs - receipt.madeMs < Limits.RECEIPT_MS && receipt.madeMs - nowMs < AHEAD_MOST_MS) {
+            if (nowMs - receipt.madeMs < Limits.RECEIPT_MS && receipt.madeMs - nowMs < MAX_AHEAD_MS) {
                 kept.add(receipt);
             }
         }
@@ -91,8 +91,8 @@ public final class Receipts {
     /** Adds a receipt, and drops those that its client no longer needs. Returns the refusal if there is no room. */
     public @Nullable Failed add(RequestId id, ClientRequest request, ClientReply reply) {
         byte[] encoded = encode(request, reply);
-        if (encoded.length > REPLY_MOST_BYTES) {
-            return tooLarge(REPLY_MOST_BYTES);
+        if (encoded.length > MAX_REPLY_BYTES) {
+            return tooLarge(MAX_REPLY_BYTES);
         }
         kept.removeIf(receipt -> receipt.id.isOfSeries(id) && receipt.id.number() < id.lowestOpen());
         if (encode().length >= FULL_BYTES) {
@@ -121,7 +121,7 @@ public final class Receipts {
 
     private static byte[] encode(ClientRequest request, ClientReply reply) {
         WireWriter out = new WireWriter();
-        if (Meaning.showsVersion(request.operation())) {
+        if (WriteRules.showsVersion(request.operation())) {
             RequestCodec.write(reply, out);
         } else {
             ((ClientReply.Written) reply).result().write(out);
@@ -131,7 +131,7 @@ public final class Receipts {
 
     private static ClientReply reply(Receipt receipt, ClientRequest request) {
         WireReader in = new WireReader(receipt.reply);
-        return Meaning.showsVersion(request.operation())
+        return WriteRules.showsVersion(request.operation())
                 ? RequestCodec.readReply(in)
                 : new ClientReply.Written(Version.EMPTY, 0, 0, Result.read(in), receipt.madeMs, Achieved.NOTHING, null);
     }

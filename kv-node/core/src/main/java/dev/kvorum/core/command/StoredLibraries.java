@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoredLibraries {
 
     /** In a quorum bucket, a take-over can leave two siblings, and both must fit into one object. */
-    private static final int MOST_BYTES = 192 << 10;
+    private static final int MAX_BYTES = 192 << 10;
 
     /** Shorter than the name of any page or receipt. */
     private static final byte[] NAME = "functions".getBytes(UTF_8);
@@ -59,16 +59,16 @@ public final class StoredLibraries {
 
     void set(List<Library> all) {
         if (!isInReach()) {
-            throw new Discard(Programs.CROSS_SLOT);
+            throw new ProgramAborted(Programs.CROSS_SLOT);
         } else if (cells.isReadOnly) {
             throw new CommandError(Cells.READ_ONLY);
         }
         var out = new WireWriter();
         Library.writeAll(all, out);
         cells.spend(out.size());
-        if (out.size() > MOST_BYTES) {
+        if (out.size() > MAX_BYTES) {
             throw new CommandError(
-                    "ERR value_too_large the libraries of a bucket have at most " + MOST_BYTES + " bytes together");
+                    "ERR value_too_large the libraries of a bucket have at most " + MAX_BYTES + " bytes together");
         }
         var edit = new Edit(Kind.BYTES, "", out.toBytes(), 0, Edit.Basis.VALUE, 0);
         cells.draft.change(loadedKey(), all.isEmpty() ? Edit.deletion(Edit.Basis.VALUE, 0) : edit);

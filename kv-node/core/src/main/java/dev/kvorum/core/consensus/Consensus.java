@@ -52,7 +52,7 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
     public static final int TICK_MS = 50;
 
     private final ReplicaState own;
-    private final Election election;
+    private final RaftElection election;
     private final Following following;
     private final Applying applying;
 
@@ -68,7 +68,7 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
      */
     public Consensus(int group, ReplicaId id, ConsensusConfig config, RandomGenerator random) {
         own = new ReplicaState(group, id, config);
-        election = new Election(own, random);
+        election = new RaftElection(own, random);
         following = new Following(own);
         applying = new Applying(own);
     }

@@ -38,8 +38,8 @@ public record ConsensusConfig(Timing timing, Flow flow, Compaction compaction) {
     public record Flow(
             int commandBytes, int appendBytes, int inFlight, int uncommittedEntries, int uncommittedBytes, int reads) {
         public Flow {
-            require(commandBytes, 1, ConsensusCodec.MOST_PAYLOAD_BYTES, "longest command (bytes)");
-            require(appendBytes, 1, ConsensusCodec.MOST_PAYLOAD_BYTES, "append (bytes)");
+            require(commandBytes, 1, ConsensusCodec.MAX_PAYLOAD_BYTES, "longest command (bytes)");
+            require(appendBytes, 1, ConsensusCodec.MAX_PAYLOAD_BYTES, "append (bytes)");
             require(inFlight, 1, 4_096, "messages in flight");
             require(uncommittedEntries, 1, 1 << 20, "uncommitted entries");
             require(uncommittedBytes, 1, 1 << 30, "uncommitted bytes");
@@ -61,7 +61,7 @@ public record ConsensusConfig(Timing timing, Flow flow, Compaction compaction) {
             require(applyEntries, 1, 1 << 20, "entries applied at a time");
             require(compactEntries, 1, 1 << 30, "entries before a compaction");
             require(keepEntries, 0, compactEntries, "entries kept");
-            require(chunkBytes, 1, ConsensusCodec.MOST_PAYLOAD_BYTES, "snapshot chunk (bytes)");
+            require(chunkBytes, 1, ConsensusCodec.MAX_PAYLOAD_BYTES, "snapshot chunk (bytes)");
         }
     }
 

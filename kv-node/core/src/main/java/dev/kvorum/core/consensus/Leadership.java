@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Leadership {
 
-    final Reads reads;
+    final ReadIndex reads;
     final Transfers transfers;
     final Requests requests;
 
@@ -34,7 +34,7 @@ final class Leadership {
 
     Leadership(long nowMs, ReplicaState own, long lastTransferId) {
         this.own = own;
-        reads = new Reads(own);
+        reads = new ReadIndex(own);
         transfers = new Transfers(own, lastTransferId);
         requests = new Requests(own, this);
         beatMs = nowMs;

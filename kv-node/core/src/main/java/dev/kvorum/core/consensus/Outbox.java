@@ -19,7 +19,7 @@ final class Outbox {
      * How many outgoing packets may wait for a disk write to become durable. Only a hanging disk reaches this limit;
      * then the oldest packets are dropped, as if the network had lost them.
      */
-    private static final int MOST_HELD = 4_096;
+    private static final int MAX_HELD = 4_096;
 
     private record Held(long opId, ConsensusPacket packet) {}
 
@@ -45,7 +45,7 @@ final class Outbox {
             out.accept(new Send(packet));
             return;
         }
-        if (held.size() == MOST_HELD) {
+        if (held.size() == MAX_HELD) {
             held.removeFirst();
         }
         held.add(new Held(opId, packet));

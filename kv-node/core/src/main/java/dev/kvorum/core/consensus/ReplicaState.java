@@ -30,7 +30,7 @@ final class ReplicaState {
     final Log log = new Log();
     final Configurations configurations = new Configurations();
     final Outbox outbox = new Outbox();
-    final Writes writes = new Writes();
+    final LogWrites writes = new LogWrites();
 
     private long term;
     private @Nullable ReplicaId vote;

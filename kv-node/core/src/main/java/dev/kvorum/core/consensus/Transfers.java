@@ -18,7 +18,7 @@ final class Transfers {
      * How many snapshots are sent at a time. Each one stays open on the disk and takes bandwidth, so further replicas
      * wait for their turn.
      */
-    private static final int MOST = 2;
+    private static final int MAX = 2;
 
     private final ReplicaState own;
     private long lastId;
@@ -40,7 +40,7 @@ final class Transfers {
     }
 
     void begin(long nowMs, Progress to, Consumer<? super ConsensusEffect> out) {
-        if (to.transfer == null && open < MOST && isHeard(nowMs, to)) {
+        if (to.transfer == null && open < MAX && isHeard(nowMs, to)) {
             open++;
             to.transfer = new Transfer(++lastId, nowMs);
             out.accept(new Trace(new ConsensusTrace.TransferBegan(to.id, lastId)));

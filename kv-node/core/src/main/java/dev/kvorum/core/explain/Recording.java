@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Recording implements Recorder {
 
     /** Keeps the explanation of a request small that starts over many times. */
-    private static final int MOST_ASKED = 32;
+    private static final int MAX_ASKED = 32;
 
     private static final class Question {
         final NodeId node;
@@ -150,7 +150,7 @@ final class Recording implements Recorder {
     void ask(NodeId node, Purpose purpose, long id, @Nullable KvObject sent) {
         count();
         boolean isRepeated = questions.stream().anyMatch(one -> one.isAwaited && one.id == id && one.node.equals(node));
-        if (!isRepeated && questions.size() < MOST_ASKED) {
+        if (!isRepeated && questions.size() < MAX_ASKED) {
             questions.add(new Question(node, purpose, id, countedUs));
             questions.getLast().version = sent == null ? "" : note(sent);
         }

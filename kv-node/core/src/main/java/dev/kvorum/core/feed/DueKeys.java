@@ -3,7 +3,7 @@ package dev.kvorum.core.feed;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.WatchMessage.KeyState;
-import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.lane.state.LaneState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,11 +12,11 @@ import java.util.List;
  * the event. It knows only keys that this lane has written as the leader, and of these the earliest to expire.
  */
 final class DueKeys implements Leading.Listener {
-    private static final int MOST_BYTES = 2 << 20;
+    private static final int MAX_BYTES = 2 << 20;
     private static final int READS_AT_ONCE = 128;
 
     private final LaneState here;
-    private final Expiries expiries = new Expiries();
+    private final UpcomingExpiries expiries = new UpcomingExpiries();
     private final List<OwnRead> reads = new ArrayList<>();
 
     DueKeys(LaneState here) {
@@ -34,7 +34,7 @@ final class DueKeys implements Leading.Listener {
                 expiries.note(KeyState.of(stored, 0));
             }
         }
-        expiries.trim(MOST_BYTES);
+        expiries.trim(MAX_BYTES);
     }
 
     @Override

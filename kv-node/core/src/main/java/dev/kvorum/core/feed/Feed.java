@@ -9,10 +9,10 @@ import dev.kvorum.core.lane.WatchMessage.Lag;
 import dev.kvorum.core.lane.WatchMessage.Poll;
 import dev.kvorum.core.lane.WatchMessage.States;
 import dev.kvorum.core.lane.WatchMessage.Unanswered;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.watch.Bookmark;
 import dev.kvorum.core.lane.watch.Selection;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
@@ -36,7 +36,7 @@ final class Feed {
 
     private static final int KEPT_PAGES = 8;
     private static final int ENTRY_BYTES = 256;
-    private static final int MOST_HELD = 1_024;
+    private static final int MAX_HELD = 1_024;
     private static final int READS_AT_ONCE = 64;
 
     private record Held(Poll poll, Consumer<Answer> door, long endMs) {}
@@ -52,7 +52,7 @@ final class Feed {
     /** In the order of their revisions. */
     private final SequencedMap<Key, KeyState> changes = new LinkedHashMap<>();
 
-    private final Expiries expiries = new Expiries();
+    private final UpcomingExpiries expiries = new UpcomingExpiries();
     private final ArrayDeque<Held> held = new ArrayDeque<>(1);
     private final List<OwnRead> reads = new ArrayList<>();
 
@@ -175,7 +175,7 @@ final class Feed {
         Changes found = changes(poll);
         if (poll.lag() == Lag.SOME || !found.objects().isEmpty()) {
             door.accept(found);
-        } else if (held.size() >= MOST_HELD) {
+        } else if (held.size() >= MAX_HELD) {
             door.accept(Unanswered.OVERLOADED);
         } else {
             held.add(new Held(poll, door, here.nowMs() + HOLD_MS));
@@ -202,7 +202,7 @@ final class Feed {
     }
 
     private Bookmark bookmark(long reached) {
-        return new Bookmark(reached, Expiries.before(expiries.firstMs(), reached), id, null);
+        return new Bookmark(reached, UpcomingExpiries.before(expiries.firstMs(), reached), id, null);
     }
 
     private void release(long untilMs) {

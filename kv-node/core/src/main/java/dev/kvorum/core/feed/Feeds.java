@@ -4,8 +4,8 @@ import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.WatchMessage.KeyState;
 import dev.kvorum.core.lane.WatchMessage.Poll;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.watch.Selection;
-import dev.kvorum.core.shard.LaneState;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The feeds of the shards that a lane leads, within a bounded amount of memory. */
 final class Feeds implements Leading.Listener {
     /** The bound for the feeds themselves, and again for their contents. */
-    private static final int MOST_BYTES = 2 << 20;
+    private static final int MAX_BYTES = 2 << 20;
 
     private static final int FEED_BYTES = 768;
 
@@ -43,7 +43,7 @@ final class Feeds implements Leading.Listener {
     @Nullable
     Feed open(int shard, Poll poll) {
         Feed feed = find(shard, poll.selection());
-        if (feed == null && feedBytes < MOST_BYTES) {
+        if (feed == null && feedBytes < MAX_BYTES) {
             feed = new Feed(here, shard, poll);
             feedBytes += weight(feed);
             byShard.computeIfAbsent(shard, _ -> new LinkedHashMap<>()).put(feed.selection, feed);
@@ -80,7 +80,7 @@ final class Feeds implements Leading.Listener {
             feed.onDecided(time, states);
             contentBytes += feed.bytes();
         }
-        if (contentBytes > 2L * MOST_BYTES) {
+        if (contentBytes > 2L * MAX_BYTES) {
             trim(all());
         }
     }
@@ -118,7 +118,7 @@ final class Feeds implements Leading.Listener {
     /** Takes from the largest feeds first. */
     private void trim(List<Feed> all) {
         contentBytes = all.stream().mapToLong(Feed::bytes).sum();
-        for (int each = MOST_BYTES / 8; contentBytes > MOST_BYTES && each > 0; each /= 2) {
+        for (int each = MAX_BYTES / 8; contentBytes > MAX_BYTES && each > 0; each /= 2) {
             contentBytes = 0;
             for (Feed feed : all) {
                 feed.trim(each);

@@ -1,13 +1,13 @@
 package dev.kvorum.core.feed;
 
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.KvObject;
 import java.util.Optional;
 import java.util.function.Consumer;

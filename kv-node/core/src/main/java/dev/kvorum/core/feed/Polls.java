@@ -12,9 +12,9 @@ import dev.kvorum.core.lane.WatchMessage.Poll;
 import dev.kvorum.core.lane.WatchMessage.Question;
 import dev.kvorum.core.lane.WatchMessage.States;
 import dev.kvorum.core.lane.WatchMessage.Unanswered;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.watch.Bookmark;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
@@ -122,7 +122,7 @@ final class Polls {
     private static Bookmark advanced(Bookmark bookmark, Bookmark.Scanning scan, States page, long feedId) {
         long cursor = scan.cursor();
         for (KeyState state : page.keys()) {
-            cursor = state.expiresAtMs() == 0 ? cursor : Expiries.before(state.expiresAtMs(), cursor);
+            cursor = state.expiresAtMs() == 0 ? cursor : UpcomingExpiries.before(state.expiresAtMs(), cursor);
         }
         if (page.reached() == null) {
             return new Bookmark(scan.flushed(), cursor, feedId, null);

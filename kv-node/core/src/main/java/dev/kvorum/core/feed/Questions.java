@@ -8,9 +8,9 @@ import dev.kvorum.core.lane.WatchMessage.Poll;
 import dev.kvorum.core.lane.WatchMessage.Question;
 import dev.kvorum.core.lane.WatchMessage.ToLeader;
 import dev.kvorum.core.lane.WatchMessage.Unanswered;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Questions {
     private static final int ANSWER_MS = 6_000;
-    private static final int MOST_WAITING = 16_384;
+    private static final int MAX_WAITING = 16_384;
 
     private record Open(long id, Question question, NodeId home, long endMs, List<Long> requestIds) {}
 
@@ -45,7 +45,7 @@ final class Questions {
         Open same = shared.get(question);
         if (home == null) {
             here.emit(new ReplicationEffect.LeaderAnswered(requestId, Unanswered.UNAVAILABLE));
-        } else if (waiting >= MOST_WAITING && question instanceof Poll) {
+        } else if (waiting >= MAX_WAITING && question instanceof Poll) {
             here.emit(new ReplicationEffect.LeaderAnswered(requestId, Unanswered.OVERLOADED));
         } else if (same != null) {
             waiting++;

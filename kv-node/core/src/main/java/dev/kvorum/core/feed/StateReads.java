@@ -9,10 +9,10 @@ import dev.kvorum.core.lane.WatchMessage.NoStates;
 import dev.kvorum.core.lane.WatchMessage.Poll;
 import dev.kvorum.core.lane.WatchMessage.ReadStates;
 import dev.kvorum.core.lane.WatchMessage.States;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.watch.Bookmark;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads pages of this replica's store for a leader's scan. One runs at a time, because a page may take 1 MiB. */
 final class StateReads {
-    private static final int MOST_WAITING = 256;
+    private static final int MAX_WAITING = 256;
 
     private record Waiting(
             long scanId,
@@ -40,7 +40,7 @@ final class StateReads {
 
     void onRead(NodeId from, ReadStates read) {
         Bookmark.Scanning scan = read.poll().bookmark().scan();
-        if (scan == null || line.size() >= MOST_WAITING || !votes(read)) {
+        if (scan == null || line.size() >= MAX_WAITING || !votes(read)) {
             send.accept(from, new NoStates(read.id()));
             return;
         }

@@ -10,9 +10,9 @@ import dev.kvorum.core.lane.WatchMessage.Question;
 import dev.kvorum.core.lane.WatchMessage.ReadStates;
 import dev.kvorum.core.lane.WatchMessage.States;
 import dev.kvorum.core.lane.WatchMessage.ToLeader;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.LaneState;
 
 /** Serves watches and scans in one lane: as the door's node, as a leader, and as a replica. */
 public final class Watching {

@@ -1,8 +1,8 @@
 package dev.kvorum.core.handoff;
 
+import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LongMap;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.BiConsumer;

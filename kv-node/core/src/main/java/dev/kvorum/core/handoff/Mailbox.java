@@ -12,14 +12,14 @@ import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.lane.ReplicationMessage.HintsDropped;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LocalObjects;
+import dev.kvorum.core.lane.state.LocalObjects.Look;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.LocalObjects.Look;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -36,7 +36,7 @@ import java.util.TreeMap;
 final class Mailbox {
     private static final int ANSWER_MS = 3_000;
     private static final int RETRY_MS = 500;
-    private static final int MOST_NOTED = 4_096;
+    private static final int MAX_NOTED = 4_096;
 
     private enum Phase {
         RESTING,
@@ -93,7 +93,7 @@ final class Mailbox {
 
     /** Returns false if this key is known to have an undelivered hint. Otherwise remembers that it gets one now. */
     boolean needsHint(Key key) {
-        if (noted.size() >= MOST_NOTED) {
+        if (noted.size() >= MAX_NOTED) {
             noted.clear();
         }
         return noted.add(key);

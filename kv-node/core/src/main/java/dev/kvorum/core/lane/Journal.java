@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record Journal(
         Term term, long round, long time, List<StoredObject> objects, List<Ancestor> ancestors, List<Sender> senders) {
 
-    private static final int MOST_ANCESTORS = 8;
+    private static final int MAX_ANCESTORS = 8;
 
     /** The journal of a replica that has accepted none. */
     public static final Journal NONE = new Journal(Term.NONE, 0, 0, List.of());
@@ -101,7 +101,7 @@ public record Journal(
     /** The ancestors of a term that adopts this journal. */
     public List<Ancestor> lineage() {
         return Stream.concat(Stream.of(new Ancestor(term, round)), ancestors.stream())
-                .limit(MOST_ANCESTORS)
+                .limit(MAX_ANCESTORS)
                 .toList();
     }
 

@@ -2,8 +2,8 @@ package dev.kvorum.core.leader;
 
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ final class Confirms {
     private final Leader leader;
     private final LaneState here;
     private final ShardTerm term;
-    private final ArrayDeque<Job> waiting = new ArrayDeque<>();
+    private final ArrayDeque<LeaderRequest> waiting = new ArrayDeque<>();
     private final long[] confirmed;
     private int chosen = Majority.ALL;
     private long hedgedMs = Long.MIN_VALUE;
@@ -31,7 +31,7 @@ final class Confirms {
         this.confirmed = new long[leader.row.replicas().size()];
     }
 
-    void await(Job job) {
+    void await(LeaderRequest job) {
         if (job.call instanceof Leading.Forwardable call && leavesToForwarder(call, job)) {
             return;
         }
@@ -43,7 +43,7 @@ final class Confirms {
     }
 
     /** Saves a round trip where this node and the one that forwarded the request are a majority. */
-    private boolean leavesToForwarder(Leading.Forwardable call, Job job) {
+    private boolean leavesToForwarder(Leading.Forwardable call, LeaderRequest job) {
         NodeId forwarder = call.forwarder();
         if (forwarder == null
                 || job.hasNotices()
@@ -93,7 +93,7 @@ final class Confirms {
             chosen = Majority.ALL;
             want();
         }
-        waiting.removeIf(Job::isAnswered);
+        waiting.removeIf(LeaderRequest::isAnswered);
     }
 
     void end() {

@@ -13,11 +13,11 @@ import java.util.List;
  * they have taken effect. Without it they end as {@code unknown} at their deadlines.
  */
 final class Handovers {
-    private record Open(Term term, Job job) {}
+    private record Open(Term term, LeaderRequest job) {}
 
     private final List<Open> open = new ArrayList<>();
 
-    void add(Term term, Job job) {
+    void add(Term term, LeaderRequest job) {
         open.add(new Open(term, job));
     }
 

@@ -1,7 +1,7 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.lane.state.SlotHashes;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.shard.SlotHashes;
 import dev.kvorum.core.version.KvObject;
 import org.jspecify.annotations.Nullable;
 

@@ -37,7 +37,7 @@ final class HeldKeys {
 
     /** The key's object, which the request has then seen; null if it is not loaded. */
     @Nullable
-    KvObject show(Job job, Key key) {
+    KvObject show(LeaderRequest job, Key key) {
         leader.precedence.onShown(job, key);
         Held one = held.get(key);
         if (one == null) {
@@ -48,7 +48,7 @@ final class HeldKeys {
     }
 
     /** Keeps the key in memory for the request, and loads it if need be. */
-    void hold(Job job, Key key) {
+    void hold(LeaderRequest job, Key key) {
         Held one = held.computeIfAbsent(key, Held::new);
         one.users++;
         job.keys.add(one);
@@ -68,14 +68,14 @@ final class HeldKeys {
      * Loads further keys that the request lacks: a few at first, and twice as many with each round. So little is loaded
      * in vain if the values prove too large for the memory that is free.
      */
-    void holdMore(Job job) {
+    void holdMore(LeaderRequest job) {
         while (job.asked < job.lacking.size() && 2 * job.missing < FIRST_LOADS + job.keys.size() && !job.isAnswered()) {
             hold(job, job.lacking.get(job.asked++));
         }
     }
 
     /** Charges the request's keys. Without memory it lets them go, sends the request to wait, and returns false. */
-    boolean charge(Job job, long lastBytes) {
+    boolean charge(LeaderRequest job, long lastBytes) {
         boolean fits = job.holdKeys(lastBytes);
         if (!fits) {
             crowdOut(job);
@@ -83,12 +83,12 @@ final class HeldKeys {
         return fits;
     }
 
-    void crowdOut(Job job) {
+    void crowdOut(LeaderRequest job) {
         release(job);
         job.call.answer(Effort.CROWDED);
     }
 
-    void release(Job job) {
+    void release(LeaderRequest job) {
         for (Held one : job.keys) {
             one.users--;
             dropIfUnused(one);
@@ -97,7 +97,7 @@ final class HeldKeys {
         leader.precedence.onReleased(job);
     }
 
-    void releaseExcept(Job job, Set<Key> needed) {
+    void releaseExcept(LeaderRequest job, Set<Key> needed) {
         for (Held one : job.keys) {
             if (!needed.contains(one.key)) {
                 job.loadedBytes -= one.object == null ? 0 : one.object.heapBytes();

@@ -8,15 +8,15 @@ import dev.kvorum.core.lane.ReplicationMessage.RangeHash;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.lane.state.AfterStore;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.AfterStore;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ final class KeyLoad implements LocalObjects.Task {
     private static final int COMPACT_FROM_BYTES = 2 << 20;
 
     final Leader leader;
-    final List<Job> waiting = new ArrayList<>(1);
+    final List<LeaderRequest> waiting = new ArrayList<>(1);
     private final LaneState here;
     private final Held held;
     private final long id;
@@ -88,7 +88,7 @@ final class KeyLoad implements LocalObjects.Task {
         }
     }
 
-    void join(Job job) {
+    void join(LeaderRequest job) {
         waiting.add(job);
         job.missing++;
         job.loadedBytes += chargedBytes;
@@ -98,7 +98,7 @@ final class KeyLoad implements LocalObjects.Task {
     private void charge() {
         int moreBytes = Math.max(0, newest.heapBytes() - chargedBytes);
         chargedBytes += moreBytes;
-        for (Job job : waiting) {
+        for (LeaderRequest job : waiting) {
             job.loadedBytes += moreBytes;
             if (leader.keys.charge(job, chargedBytes) && job.loadedBytes > COMPACT_FROM_BYTES) {
                 newest.forgetEncoded();
@@ -119,7 +119,7 @@ final class KeyLoad implements LocalObjects.Task {
         if (here.explanations.isIdle()) {
             return;
         }
-        for (Job job : waiting) {
+        for (LeaderRequest job : waiting) {
             if (job.call.request().key().equals(key())) {
                 job.recorder.onOwn(object);
                 job.recorder.follow(id);
@@ -149,7 +149,7 @@ final class KeyLoad implements LocalObjects.Task {
     public void onTurnFailed() {
         if (!hasEnded) {
             end();
-            for (Job job : waiting) {
+            for (LeaderRequest job : waiting) {
                 job.call.answer(Failed.notApplied(
                         ErrorCode.QUORUM_UNAVAILABLE, "the shard's leader could not read the key from its disk"));
                 leader.keys.release(job);
@@ -191,7 +191,7 @@ final class KeyLoad implements LocalObjects.Task {
         held.object = newest;
         // After a loss, the adopted time may be too early, and a merge would drop the key's next object.
         leader.rounds.reach(newest.highestHlc());
-        for (Job job : waiting) {
+        for (LeaderRequest job : waiting) {
             job.recorder.onOwn(own);
             job.missing--;
             leader.keys.holdMore(job);
@@ -202,8 +202,8 @@ final class KeyLoad implements LocalObjects.Task {
     }
 
     void onTick() {
-        waiting.stream().filter(Job::isAnswered).forEach(leader.keys::release);
-        waiting.removeIf(Job::isAnswered);
+        waiting.stream().filter(LeaderRequest::isAnswered).forEach(leader.keys::release);
+        waiting.removeIf(LeaderRequest::isAnswered);
         if (!hasEnded && needed > 0 && retry.fires(here.nowMs())) {
             ask(read());
         }

@@ -12,6 +12,8 @@ import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.lane.state.Claim;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
@@ -21,8 +23,6 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.Claim;
-import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
@@ -52,16 +52,16 @@ final class Leader {
     final Completions completions;
 
     /** The requests that wait for the term to start, or for room in the journal. */
-    private final ArrayDeque<Job> queued = new ArrayDeque<>();
+    private final ArrayDeque<LeaderRequest> queued = new ArrayDeque<>();
 
     /** The requests that have run, and wait for a round. */
-    private final ArrayDeque<Job> undecided = new ArrayDeque<>();
+    private final ArrayDeque<LeaderRequest> undecided = new ArrayDeque<>();
 
     /** The requests that have their keys, and wait for time to run. */
-    private final Set<Job> deferred = new LinkedHashSet<>();
+    private final Set<LeaderRequest> deferred = new LinkedHashSet<>();
 
     /** The one of them that has waited for room in the journal before. */
-    private @Nullable Job dequeued;
+    private @Nullable LeaderRequest dequeued;
 
     private boolean isDue;
 
@@ -99,7 +99,7 @@ final class Leader {
         rounds.propose();
     }
 
-    void take(Job job) {
+    void take(LeaderRequest job) {
         if (job.ticket != null) {
             completions.release(job.ticket.release());
         }
@@ -111,14 +111,14 @@ final class Leader {
         }
     }
 
-    private void checkTicket(Job job) {
+    private void checkTicket(LeaderRequest job) {
         if (job.ticket != null && !completions.admits(job.ticket)) {
             ((Leading.Forwardable) job.call).turnAway(term);
         }
     }
 
     /** Runs the request, or begins to load the keys that it lacks. */
-    void run(Job job) {
+    void run(LeaderRequest job) {
         checkTicket(job);
         if (job.isAnswered()) {
             keys.release(job);
@@ -139,7 +139,7 @@ final class Leader {
         }
     }
 
-    private boolean waitsForTurn(Job job) {
+    private boolean waitsForTurn(LeaderRequest job) {
         if (here.deferrals.admits(job.call.request())) {
             return false;
         }
@@ -160,7 +160,7 @@ final class Leader {
         return true;
     }
 
-    private void onRun(Job job, Programs.Done done, long revision) {
+    private void onRun(LeaderRequest job, Programs.Done done, long revision) {
         if (precedence.defers(job, done.changed())) {
             return;
         }
@@ -190,14 +190,14 @@ final class Leader {
         keys.release(job);
     }
 
-    private boolean mayUseReserve(Job job, Programs.Done done) {
+    private boolean mayUseReserve(LeaderRequest job, Programs.Done done) {
         ClientRequest request = job.call.request();
         return request.operation().isRead()
                 || done.changed().isEmpty()
                 || (!here.disks.isExhausted() && Shrinking.holds(request, done.changed(), key -> keys.show(job, key)));
     }
 
-    private List<Notice> expired(Job job, Programs.Done done, long nowMs) {
+    private List<Notice> expired(LeaderRequest job, Programs.Done done, long nowMs) {
         List<Notice> events = new ArrayList<>();
         for (Key key : done.changed().keySet()) {
             KvObject before = key.isHidden() ? null : keys.show(job, key);
@@ -209,7 +209,7 @@ final class Leader {
     }
 
     /** No answer leaves before all that its request has written or seen is decided (rule 8). */
-    void answerWhenDecided(Job job, Achieved achieved) {
+    void answerWhenDecided(LeaderRequest job, Achieved achieved) {
         if (job.round <= rounds.decided()) {
             job.answer(achieved, here.audience);
         } else {
@@ -281,7 +281,7 @@ final class Leader {
     /** Stops at a request that has to wait for time. Otherwise all would run later, only to find the journal full. */
     private void runQueued() {
         while (dequeued == null && !queued.isEmpty() && rounds.hasRoom()) {
-            Job job = queued.remove();
+            LeaderRequest job = queued.remove();
             job.refuseIfLate(here.nowMs());
             run(job);
             dequeued = deferred.contains(job) ? job : null;
@@ -296,17 +296,17 @@ final class Leader {
         publishing.onTick();
         confirms.onTick();
         precedence.onTick();
-        undecided.removeIf(Job::isAnswered);
+        undecided.removeIf(LeaderRequest::isAnswered);
         if (hasQueued()) {
-            queued.stream().filter(Job::isAnswered).forEach(keys::release);
-            queued.removeIf(Job::isAnswered);
+            queued.stream().filter(LeaderRequest::isAnswered).forEach(keys::release);
+            queued.removeIf(LeaderRequest::isAnswered);
             becomeDue();
         }
     }
 
     void end(Handovers handovers) {
         shared.due.remove(this);
-        for (Job job : undecided) {
+        for (LeaderRequest job : undecided) {
             if (job.writes && job.round <= rounds.sent()) {
                 handovers.add(term, job);
             } else {

@@ -23,15 +23,15 @@ import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.lane.state.Claim;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LocalObjects;
+import dev.kvorum.core.lane.state.Replica;
+import dev.kvorum.core.lane.state.Settling;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.Claim;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.Replica;
-import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +103,7 @@ public final class Leaders implements Leading {
             call.answer(Failed.deleted(here.table().settings(key)));
             return;
         }
-        Objects.requireNonNull(byShard.get(shard)).take(new Job(call, here.explanations.of(call.origin())));
+        Objects.requireNonNull(byShard.get(shard)).take(new LeaderRequest(call, here.explanations.of(call.origin())));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.LaneState;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -15,38 +15,38 @@ import org.jspecify.annotations.Nullable;
  * change what it has read; otherwise a read by rank in a busy queue could need yet another page in each run.
  */
 final class Precedence {
-    private static final int MOST_RERUNS = 16;
+    private static final int MAX_RERUNS = 16;
 
     private final Leader leader;
-    private final ArrayDeque<Job> waiting = new ArrayDeque<>(0);
+    private final ArrayDeque<LeaderRequest> waiting = new ArrayDeque<>(0);
 
     /** The keys that the last run of the current request has asked for. */
     private final Set<Key> seen = new HashSet<>();
 
-    private @Nullable Job current;
+    private @Nullable LeaderRequest current;
 
     Precedence(Leader leader) {
         this.leader = leader;
     }
 
-    void onRunning(Job job) {
+    void onRunning(LeaderRequest job) {
         if (job == current) {
             seen.clear();
         }
     }
 
-    void onShown(Job job, Key key) {
+    void onShown(LeaderRequest job, Key key) {
         if (job == current) {
             seen.add(key);
         }
     }
 
     /** Loads the keys that a run has missed, unless the request must wait for its turn. */
-    void load(Job job, List<Key> missing) {
+    void load(LeaderRequest job, List<Key> missing) {
         job.reruns++;
         if (job == current) {
             leader.keys.releaseExcept(job, seen);
-        } else if (job.reruns > MOST_RERUNS) {
+        } else if (job.reruns > MAX_RERUNS) {
             waiting.add(job);
             leader.becomeDue();
             return;
@@ -57,10 +57,10 @@ final class Precedence {
     }
 
     /** Returns true if the changes must be discarded; the request is then run again in its turn. */
-    boolean defers(Job job, Map<Key, KvObject> changed) {
+    boolean defers(LeaderRequest job, Map<Key, KvObject> changed) {
         boolean disturbs = current != null
                 && job != current
-                && current.reruns > MOST_RERUNS
+                && current.reruns > MAX_RERUNS
                 && !Collections.disjoint(seen, changed.keySet());
         if (disturbs) {
             waiting.add(job);
@@ -68,7 +68,7 @@ final class Precedence {
         return disturbs;
     }
 
-    void onReleased(Job job) {
+    void onReleased(LeaderRequest job) {
         if (job == current) {
             current = null;
             seen.clear();
@@ -86,8 +86,8 @@ final class Precedence {
 
     void onTick() {
         if (!waiting.isEmpty()) {
-            waiting.stream().filter(Job::isAnswered).forEach(leader.keys::release);
-            waiting.removeIf(Job::isAnswered);
+            waiting.stream().filter(LeaderRequest::isAnswered).forEach(leader.keys::release);
+            waiting.removeIf(LeaderRequest::isAnswered);
         }
     }
 

@@ -15,13 +15,13 @@ import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LongMap;
+import dev.kvorum.core.lane.state.Replica;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Promises {
     /** A slow disk skips rounds, because the latest journal replaces the earlier ones. */
-    private static final int MOST_WRITES_OF_SHARD = 2;
+    private static final int MAX_WRITES_OF_SHARD = 2;
 
     /** How long a message may wait here for its sender's newer ring. */
     private static final int PARKED_MS = 1_000;
@@ -191,7 +191,7 @@ public final class Promises {
 
     private void answerWhenSynced(Kept kept, Answer answer) {
         kept.shards = here.ring().shards();
-        if (kept.writes >= MOST_WRITES_OF_SHARD) {
+        if (kept.writes >= MAX_WRITES_OF_SHARD) {
             kept.unwritten = answer;
             return;
         }

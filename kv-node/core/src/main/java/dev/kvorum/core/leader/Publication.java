@@ -5,12 +5,12 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.state.AfterStore;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.AfterStore;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.version.KvObject;
 import org.jspecify.annotations.Nullable;
 

@@ -3,9 +3,9 @@ package dev.kvorum.core.leader;
 import dev.kvorum.core.lane.Journal;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.Hlc;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,12 +15,12 @@ import java.util.Map;
 
 /** The journal and the time of one leader, and the rounds in which it gets them decided (rules 5 and 9). */
 final class Rounds {
-    private static final int MOST_IN_FLIGHT = 2;
+    private static final int MAX_IN_FLIGHT = 2;
 
     /** Writes wait beyond these sizes. A program adds up to 1 MiB, so a journal fits a frame. */
-    private static final int MOST_SHARD_BYTES = 1 << 20;
+    private static final int MAX_SHARD_BYTES = 1 << 20;
 
-    private static final int MOST_LANE_BYTES = 4 << 20;
+    private static final int MAX_LANE_BYTES = 4 << 20;
 
     /** Replicas drop published objects with the next round. If no write causes one for so long, it is empty. */
     private static final int TRIM_AFTER_MS = 500;
@@ -31,7 +31,7 @@ final class Rounds {
     private final Leader leader;
     private final LaneState here;
     private final Map<Key, StoredObject> unpublished = new LinkedHashMap<>();
-    private final ArrayDeque<Journal> inFlight = new ArrayDeque<>(MOST_IN_FLIGHT);
+    private final ArrayDeque<Journal> inFlight = new ArrayDeque<>(MAX_IN_FLIGHT);
     private final long[] accepted;
     private final Retry retry = new Retry();
     private Journal sent = Journal.NONE;
@@ -72,7 +72,7 @@ final class Rounds {
     }
 
     boolean hasRoom() {
-        return bytes <= MOST_SHARD_BYTES && leader.shared.journalBytes <= MOST_LANE_BYTES;
+        return bytes <= MAX_SHARD_BYTES && leader.shared.journalBytes <= MAX_LANE_BYTES;
     }
 
     void reach(long timestamp) {
@@ -124,7 +124,7 @@ final class Rounds {
     }
 
     void proposeIfWanted() {
-        if (isWanted && inFlight.size() < MOST_IN_FLIGHT) {
+        if (isWanted && inFlight.size() < MAX_IN_FLIGHT) {
             propose();
         }
     }

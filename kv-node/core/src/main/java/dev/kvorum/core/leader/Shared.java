@@ -2,11 +2,11 @@ package dev.kvorum.core.leader;
 
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LocalObjects;
+import dev.kvorum.core.lane.state.LongMap;
+import dev.kvorum.core.lane.state.Replica;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Replica;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,8 +15,8 @@ import dev.kvorum.core.ring.NodeId;
 public record LocalNode(String clusterId, NodeId id, Profile profile, long incarnation) {
 
     public LocalNode {
-        Names.require("cluster id", clusterId, Names.MOST_CLUSTER_ID_CHARACTERS);
-        if (incarnation < 1 || incarnation >= Vitals.MOST_INCARNATION) {
+        Names.require("cluster id", clusterId, Names.MAX_CLUSTER_ID_CHARACTERS);
+        if (incarnation < 1 || incarnation >= Vitals.MAX_INCARNATION) {
             throw new IllegalArgumentException("a start incarnation lies between 1 and 2^62, not " + incarnation);
         }
     }

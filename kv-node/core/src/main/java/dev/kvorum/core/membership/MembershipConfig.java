@@ -76,7 +76,7 @@ public record MembershipConfig(Probing probing, Suspecting suspecting, Gossiping
             require(deadProbeIntervalMs, 100, 3_600_000, "dead probe interval (ms)");
             require(seedIntervalMs, 100, 3_600_000, "seed interval (ms)");
             require(leftRetentionMs, 1_000, 604_800_000, "retention of those that left (ms)");
-            require(maxMembers, 1, MembershipCodec.MOST_RUMOURS, "members at most");
+            require(maxMembers, 1, MembershipCodec.MAX_RUMOURS, "members at most");
         }
     }
 

@@ -59,7 +59,7 @@ final class Own {
     }
 
     void raiseAbove(long incarnation) {
-        long above = Math.min(incarnation, Vitals.MOST_INCARNATION - 1) + 1;
+        long above = Math.min(incarnation, Vitals.MAX_INCARNATION - 1) + 1;
         vitals = vitals.withIncarnation(Math.max(vitals.incarnation(), above));
     }
 

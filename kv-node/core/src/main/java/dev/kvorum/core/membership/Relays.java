@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  */
 final class Relays {
 
-    private static final int MOST = 256;
+    private static final int MAX = 256;
 
     private final MembershipConfig config;
     private final Roster roster;
@@ -38,7 +38,7 @@ final class Relays {
         Peer target = roster.find(request.target());
         if (target == null) {
             courier.send(origin, Transport.UDP, new Nack(request.sequence()), out);
-        } else if (bySequence.size() >= MOST) {
+        } else if (bySequence.size() >= MAX) {
             out.accept(new Trace(new MembershipTrace.RelaysFull(origin.id())));
         } else {
             long sequence = sequences.next();

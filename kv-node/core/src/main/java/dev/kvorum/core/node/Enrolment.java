@@ -1,7 +1,7 @@
 package dev.kvorum.core.node;
 
 import dev.kvorum.core.authority.GreetingVerdict;
-import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -85,7 +85,7 @@ public final class Enrolment implements Machine<EnrolmentInput, EnrolmentEffect>
             case Decided(Ring ring, AuthorityState state) -> onDecided(ring, state, out);
             case EnrolmentInput.Found(Leftovers.Past found) -> past = found;
             case Leads(AuthorityState durable) -> onLeads(durable, out);
-            case Registered(Answer.Registered answer) -> onRegistered(answer.node(), out);
+            case Registered(CommandResult.Registered answer) -> onRegistered(answer.node(), out);
             case Waits(RefusalCode code, String reason) -> onWaits(code, reason, out);
             case Refused(RefusalCode code, String detail) -> onRefused(code, detail, out);
             case EnrolmentInput.Retired(NodeId node) -> onRetired(node, out);

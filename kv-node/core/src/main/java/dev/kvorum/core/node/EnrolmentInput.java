@@ -1,7 +1,7 @@
 package dev.kvorum.core.node;
 
 import dev.kvorum.core.authority.GreetingVerdict;
-import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.NodeId;
@@ -24,7 +24,7 @@ public sealed interface EnrolmentInput {
     record Leads(AuthorityState durable) implements EnrolmentInput {}
 
     /** The authority has registered this process, as the node named in the answer. */
-    record Registered(Answer.Registered answer) implements EnrolmentInput {}
+    record Registered(CommandResult.Registered answer) implements EnrolmentInput {}
 
     /** The authority does not register this process yet, but may do so later. */
     record Waits(RefusalCode code, String reason) implements EnrolmentInput {}

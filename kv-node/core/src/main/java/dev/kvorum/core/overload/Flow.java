@@ -12,7 +12,7 @@ final class Flow {
      */
     private static final long LEAST_TARGET_US = 20_000;
 
-    private static final long MOST_TARGET_US = 250_000;
+    private static final long MAX_TARGET_US = 250_000;
 
     private long queuedBytes;
     private long answeredBytes;
@@ -41,8 +41,8 @@ final class Flow {
      * slowly, because a slow window may be the start of an overload.
      */
     void learnLatency() {
-        if (answeredBytes > 0 && !takesLongerThan(MOST_TARGET_US / 1_000)) {
-            long meanUs = Math.min(MOST_TARGET_US, queuedByteMs * 1_000 / answeredBytes);
+        if (answeredBytes > 0 && !takesLongerThan(MAX_TARGET_US / 1_000)) {
+            long meanUs = Math.min(MAX_TARGET_US, queuedByteMs * 1_000 / answeredBytes);
             usualUs = usualUs == 0 ? meanUs : usualUs + (meanUs - usualUs) / (meanUs > usualUs ? 256 : 4);
         }
     }
@@ -67,6 +67,6 @@ final class Flow {
      * slower.
      */
     long targetBytes() {
-        return bytesPerSecond * Math.clamp(2 * usualUs, LEAST_TARGET_US, MOST_TARGET_US) / 1_000_000;
+        return bytesPerSecond * Math.clamp(2 * usualUs, LEAST_TARGET_US, MAX_TARGET_US) / 1_000_000;
     }
 }

@@ -31,7 +31,7 @@ public final class BlockedCommand {
 
     static final int GIVE_WAY_MS = 5;
     static final int PAUSE_MS = 100;
-    static final int DOUBT_MOST_MS = 60_000;
+    static final int MAX_DOUBT_MS = 60_000;
 
     private static final List<ErrorCode> PASSING =
             List.of(ErrorCode.QUORUM_UNAVAILABLE, ErrorCode.TIMEOUT, ErrorCode.OVERLOADED, ErrorCode.STARTING);
@@ -87,7 +87,7 @@ public final class BlockedCommand {
         this.words = words;
         this.series = spec.onlyReads() ? null : series;
         long timeoutMs = blocking.timeoutMs(words);
-        this.deadlineMs = timeoutMs == 0 ? NEVER : nowMs + Math.min(timeoutMs, Expiry.MOST_MS);
+        this.deadlineMs = timeoutMs == 0 ? NEVER : nowMs + Math.min(timeoutMs, Expiry.MAX_MS);
         Topic.Kind ofPop = spec.group() == Spec.Group.LIST ? Topic.Kind.LIST : Topic.Kind.ZSET;
         Topic.Kind kind = spec.onlyReads() ? Topic.Kind.STREAM : ofPop;
         this.topics = blocking.keys(words).stream()
@@ -160,7 +160,7 @@ public final class BlockedCommand {
                 return new Try(pinning, null);
             }
         }
-        if (read != null && Answer.sizeBytes(read) > Draft.MOST_BYTES) {
+        if (read != null && Answer.sizeBytes(read) > Draft.MAX_BYTES) {
             due.clear();
         }
         int index = due.nextSetBit(read == null ? 0 : present + 1);
@@ -210,7 +210,7 @@ public final class BlockedCommand {
             pausedUntilMs = nowMs + PAUSE_MS;
         } else if (isUnknown && series != null) {
             doubt = failed;
-            doubtEndsMs = nowMs + DOUBT_MOST_MS;
+            doubtEndsMs = nowMs + MAX_DOUBT_MS;
         } else if (failed.code() == ErrorCode.VALUE_TOO_LARGE && series != null) {
             // The reply may be too large only for a receipt.
             series = null;

@@ -90,7 +90,7 @@ public final class Directory {
         if (exact != null) {
             found.add(exact);
         }
-        if (topic.kind() == Topic.Kind.CHANNEL && topic.name().length() <= Topic.MOST_BYTES) {
+        if (topic.kind() == Topic.Kind.CHANNEL && topic.name().length() <= Topic.MAX_BYTES) {
             byte[] name = topic.bytes();
             for (Listeners each : range(topic.bucket(), Topic.Kind.PATTERN).values()) {
                 if (Objects.requireNonNull(each.pattern).matches(name)) {

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record Topic(int bucket, Kind kind, String name) implements Comparable<Topic> {
     /** The longest name. It leaves room for the prefix of a key's notifications. */
-    public static final int MOST_BYTES = Key.MAX_BYTES + 32;
+    public static final int MAX_BYTES = Key.MAX_BYTES + 32;
 
     private static final Comparator<Topic> ORDER =
             Comparator.comparingInt(Topic::bucket).thenComparing(Topic::kind).thenComparing(Topic::name);

@@ -4,10 +4,10 @@ import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.Settling;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.Settling;
 import java.util.BitSet;
 import java.util.TreeMap;
 

@@ -19,8 +19,8 @@ public final class ElementScan {
     /** As in Redis, a collection with up to so many elements is shown at once, whatever the count. */
     private static final int SMALL = 128;
 
-    private static final int MOST_COUNT = 1000;
-    private static final int MOST_BYTES = 256 << 10;
+    private static final int MAX_COUNT = 1000;
+    private static final int MAX_BYTES = 256 << 10;
     private static final int STEPS_OF_PATTERN_BYTE = 256;
     private static final long END = 1L << Integer.SIZE;
 
@@ -57,8 +57,8 @@ public final class ElementScan {
         }
         readOptions();
         long size = toRank - fromRank;
-        long fitting = MOST_BYTES / (1 + keyspace.sizeBytes(words.get(1)) / size);
-        long wanted = Math.clamp(Math.min(size <= SMALL ? size : count, fitting), 1, MOST_COUNT);
+        long fitting = MAX_BYTES / (1 + keyspace.sizeBytes(words.get(1)) / size);
+        long wanted = Math.clamp(Math.min(size <= SMALL ? size : count, fitting), 1, MAX_COUNT);
         long first = rank(tree, prefix, cursor);
         long next = cursorAfter(tree.range(first, Math.min(toRank, first + wanted)), prefix.length);
         long end = next == END ? toRank : rank(tree, prefix, next);
@@ -99,7 +99,7 @@ public final class ElementScan {
     private static long cursorAfter(List<Tree.Entry> entries, int prefixBytes) {
         long next = END;
         long bytes = 0;
-        for (int i = 0; i < entries.size() && bytes < MOST_BYTES; i++) {
+        for (int i = 0; i < entries.size() && bytes < MAX_BYTES; i++) {
             Tree.Entry entry = entries.get(i);
             next = Integer.toUnsignedLong(ByteBuffer.wrap(entry.name()).getInt(prefixBytes)) + 1;
             bytes += (long) entry.name().length + entry.value().length;

@@ -19,7 +19,7 @@ public interface Keyspace {
     /**
      * The steps that a program may {@link #spend}. A step takes a few nanoseconds, like comparing or copying a byte.
      */
-    long MOST_STEPS = 16L << 20;
+    long MAX_STEPS = 16L << 20;
 
     /** The time, which stands still during a program. */
     long nowMs();
@@ -87,7 +87,7 @@ public interface Keyspace {
     /** Replaces all libraries. Fails if they are too large, or unless the user may read and write every key. */
     void setLibraries(List<Library> all);
 
-    /** Counts work before it is done, and throws {@link LimitPassed} beyond {@link #MOST_STEPS}. */
+    /** Counts work before it is done, and throws {@link LimitPassed} beyond {@link #MAX_STEPS}. */
     void spend(long steps);
 
     /** Counts instructions of scripts, and returns their sum over all runs of this request. */

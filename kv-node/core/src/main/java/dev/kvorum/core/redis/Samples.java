@@ -33,7 +33,7 @@ public final class Samples {
         if (size == 0 || count >= size) {
             return tree.range(fromRank, toRank);
         }
-        long draws = Math.min(Math.abs(count), Keyspace.MOST_STEPS);
+        long draws = Math.min(Math.abs(count), Keyspace.MAX_STEPS);
         keyspace.spend(draws * STEPS_OF_DRAW);
         List<Tree.Entry> drawn = new ArrayList<>();
         Map<Long, Long> swapped = new HashMap<>();

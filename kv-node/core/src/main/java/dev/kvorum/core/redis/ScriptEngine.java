@@ -13,7 +13,7 @@ import java.util.List;
 public interface ScriptEngine {
 
     /** What the scripts of one request may run, over all its reruns. */
-    long MOST_INSTRUCTIONS = 1_000_000;
+    long MAX_INSTRUCTIONS = 1_000_000;
 
     /** The flags of a shebang or a function, in the order in which Redis lists them. */
     List<String> FLAGS = List.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");

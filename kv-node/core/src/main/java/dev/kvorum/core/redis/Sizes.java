@@ -10,11 +10,11 @@ public final class Sizes {
 
     public static @Nullable String keyError(int bytes) {
         if (bytes == 0) {
-            return "ERR bad_request key is empty; a key has 1 to " + Limits.KEY_MOST_BYTES + " bytes";
+            return "ERR bad_request key is empty; a key has 1 to " + Limits.MAX_KEY_BYTES + " bytes";
         }
-        return bytes <= Limits.KEY_MOST_BYTES
+        return bytes <= Limits.MAX_KEY_BYTES
                 ? null
-                : "ERR key_too_large key of " + bytes + " bytes; a key has at most " + Limits.KEY_MOST_BYTES;
+                : "ERR key_too_large key of " + bytes + " bytes; a key has at most " + Limits.MAX_KEY_BYTES;
     }
 
     public static @Nullable String pairError(int bytes, int maxPairBytes) {

@@ -2,6 +2,7 @@ package dev.kvorum.core.removal;
 
 import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Levels;
@@ -9,7 +10,6 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Ring;
-import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
@@ -25,10 +25,10 @@ import java.util.TreeSet;
  * is found by its next sweep.
  */
 final class PageDeletion {
-    private static final int MOST_NOTED = 4_096;
+    private static final int MAX_NOTED = 4_096;
 
     /** No further read begins while those in progress concern so many pages. */
-    private static final int MOST_PAGES = 64;
+    private static final int MAX_PAGES = 64;
 
     private static final int RETRY_MS = 2_000;
 
@@ -76,7 +76,7 @@ final class PageDeletion {
 
     void onTick() {
         reads.removeIf(Read::isAnswered);
-        while (!byTime.isEmpty() && byTime.first().wallMs <= here.wallMs() && pagesInProgress() < MOST_PAGES) {
+        while (!byTime.isEmpty() && byTime.first().wallMs <= here.wallMs() && pagesInProgress() < MAX_PAGES) {
             Due due = byTime.first();
             Due retry = new Due(here.wallMs() + RETRY_MS, due.key, due.pages);
             int shard = here.shardOf(due.key);
@@ -101,7 +101,7 @@ final class PageDeletion {
     private void add(Due due) {
         byKey.put(due.key, due);
         byTime.add(due);
-        if (byKey.size() > MOST_NOTED) {
+        if (byKey.size() > MAX_NOTED) {
             forget(byTime.last().key);
         }
     }

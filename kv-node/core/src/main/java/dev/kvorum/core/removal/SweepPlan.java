@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SweepPlan {
     private static final int FIRST_PATIENCE_MS = 5_000;
-    private static final int MOST_PATIENCE_MS = 1_200_000;
+    private static final int MAX_PATIENCE_MS = 1_200_000;
 
     /** The rest is 1 ms for this many bytes that stayed, which is half a minute per megabyte. */
     private static final int BYTES_PER_REST_MS = 32;
@@ -110,7 +110,7 @@ final class SweepPlan {
 
     /** Doubles the timeout, or a replica that is slow to fetch missed writes would make every attempt fail. */
     void onTimedOut() {
-        patienceMs = Math.min(MOST_PATIENCE_MS, 2 * patienceMs);
+        patienceMs = Math.min(MAX_PATIENCE_MS, 2 * patienceMs);
     }
 
     /** The dead keys stay due. Attempts that keep failing take at most half of the time. */

@@ -5,11 +5,11 @@ import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
 import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LocalObjects;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CatchUp {
     /** Writes in flight make slots differ, but seldom the same ones a tick later. So few are left to be fetched. */
-    private static final int MOST_COMPARISONS = 4;
+    private static final int MAX_COMPARISONS = 4;
 
     private final LaneState here;
     private final LocalObjects objects;
@@ -100,7 +100,7 @@ final class CatchUp {
     void onHashesRead(HashesRead read) {
         if (exchange instanceof Descent descent && descent.awaits(read.id())) {
             descent.onOwnHashes(read.hashes());
-            if (descent.isDone() && (descent.found.isEmpty() || comparisons == MOST_COMPARISONS)) {
+            if (descent.isDone() && (descent.found.isEmpty() || comparisons == MAX_COMPARISONS)) {
                 onCompared(descent);
             }
         }

@@ -8,11 +8,11 @@ import dev.kvorum.core.lane.ReplicationMessage.CopyHashAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.StreamInput;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.turn.Background;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Copies {
 
-    private static final int MOST_RUNNING = 4;
+    private static final int MAX_RUNNING = 4;
 
     final LaneState here;
     final LocalObjects objects;
@@ -121,11 +121,11 @@ final class Copies {
     }
 
     private void start(List<Integer> busiest, Predicate<Copy> isDue) {
-        for (int rank = 0; rank < busiest.size() && running.size() < MOST_RUNNING; rank++) {
+        for (int rank = 0; rank < busiest.size() && running.size() < MAX_RUNNING; rank++) {
             start(missing.get(busiest.get(rank)), isDue);
         }
         var next = missing.firstEntry();
-        for (; next != null && running.size() < MOST_RUNNING; next = missing.higherEntry(next.getKey())) {
+        for (; next != null && running.size() < MAX_RUNNING; next = missing.higherEntry(next.getKey())) {
             start(next.getValue(), isDue);
         }
     }

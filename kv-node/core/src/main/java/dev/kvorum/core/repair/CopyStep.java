@@ -1,14 +1,14 @@
 package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
 import org.jspecify.annotations.Nullable;
 
 /** A step of a {@link Copy} that reads from one source. It waits for one answer at a time, and reports to its copy. */
 abstract sealed class CopyStep permits Pulling, Matching, Paging {
 
-    private static final int MOST_SILENCE_MS = 16_000;
+    private static final int MAX_SILENCE_MS = 16_000;
 
     final Copy copy;
     final LaneState here;
@@ -63,7 +63,7 @@ abstract sealed class CopyStep permits Pulling, Matching, Paging {
         if (!here.view().isLive(source) && (here.nowMs() >= repeatMs || silenceMs > Copy.RETRY_MS)) {
             copy.onFailed();
         } else if (here.nowMs() >= repeatMs) {
-            silenceMs = Math.min(MOST_SILENCE_MS, 2 * silenceMs);
+            silenceMs = Math.min(MAX_SILENCE_MS, 2 * silenceMs);
             repeatMs = here.nowMs() + silenceMs;
             here.send(source, question);
         }

@@ -7,7 +7,7 @@ import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutOrder.Extent;
 import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.lane.cut.CutResult.Refused;
-import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.lane.state.LaneState;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,7 +17,7 @@ import java.util.function.IntConsumer;
 final class Differences {
 
     private static final int FIRST_WAIT_MS = 10_000;
-    private static final int MOST_WAIT_MS = 600_000;
+    private static final int MAX_WAIT_MS = 600_000;
 
     /**
      * If a slot still differs this long after its keys were fetched, this node recomputes its hash from the objects.
@@ -57,7 +57,7 @@ final class Differences {
         }
 
         boolean isDue(long nowMs, boolean delaysHotSlots) {
-            int dueMs = delaysHotSlots && stage == Stage.SEEN ? MOST_WAIT_MS : waitMs;
+            int dueMs = delaysHotSlots && stage == Stage.SEEN ? MAX_WAIT_MS : waitMs;
             return stage == Stage.LASTING || nowMs - waitsSinceMs >= dueMs;
         }
     }
@@ -104,7 +104,7 @@ final class Differences {
     void onFetched(int slot, long nowMs) {
         Difference difference = Objects.requireNonNull(bySlot.get(slot));
         if (difference.stage != Stage.LASTING) {
-            difference.waitMs = Math.min(MOST_WAIT_MS, 2 * difference.waitMs);
+            difference.waitMs = Math.min(MAX_WAIT_MS, 2 * difference.waitMs);
         }
         difference.stage = difference.stage == Stage.SEEN ? Stage.SEEN : Stage.FETCHED;
         difference.waitsSinceMs = nowMs;

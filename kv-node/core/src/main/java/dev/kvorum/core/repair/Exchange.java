@@ -1,7 +1,7 @@
 package dev.kvorum.core.repair;
 
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
 
 /**
  * One phase of anti-entropy or of a cut with another replica: comparing hashes, or fetching objects. It waits for one

@@ -4,9 +4,9 @@ import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.lane.StreamEffect;
 import dev.kvorum.core.lane.StreamInput;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.LaneState;
 import java.util.TreeMap;
 
 /**

@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class Matching extends CopyStep {
 
-    private static final int MOST_ROUNDS = 4;
+    private static final int MAX_ROUNDS = 4;
     private static final long BETWEEN_ROUNDS_MS = 20;
 
     private final SlotRange slots;
@@ -64,7 +64,7 @@ final class Matching extends CopyStep {
         match();
         if (differing.isEmpty()) {
             copy.onMerged(source);
-        } else if (rounds < MOST_ROUNDS && differing.stream().anyMatch(slot -> isKnown(slot - slots.first()))) {
+        } else if (rounds < MAX_ROUNDS && differing.stream().anyMatch(slot -> isKnown(slot - slots.first()))) {
             dueMs = here.nowMs() + BETWEEN_ROUNDS_MS * rounds;
         } else {
             copy.become(new Paging(copy, source, differing));

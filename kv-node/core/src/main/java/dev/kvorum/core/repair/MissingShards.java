@@ -5,11 +5,11 @@ import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LocalObjects;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 

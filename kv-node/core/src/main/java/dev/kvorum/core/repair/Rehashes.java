@@ -2,9 +2,9 @@ package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.Rehashed;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.Throttle;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.Throttle;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ final class Rehashes {
      */
     private static final int PIECE_BYTES = 1 << 20;
 
-    private static final int MOST_SLOTS = 64;
+    private static final int MAX_SLOTS = 64;
     private static final int RETRY_MS = 500;
 
     private record Piece(long id, SlotRange slots, long begunMs) {}
@@ -64,7 +64,7 @@ final class Rehashes {
             here.hashes.resume(piece.id);
             throttle.spend(done.readBytes(), piece.begunMs, here.nowMs());
             long fitting = (long) piece.slots.size() * PIECE_BYTES / Math.max(1, done.readBytes());
-            slotsAtOnce = Math.clamp(fitting, 1, MOST_SLOTS);
+            slotsAtOnce = Math.clamp(fitting, 1, MAX_SLOTS);
             piece = null;
         }
     }

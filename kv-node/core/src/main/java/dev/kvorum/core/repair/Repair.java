@@ -15,12 +15,12 @@ import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
 import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
 import dev.kvorum.core.lane.StreamInput;
+import dev.kvorum.core.lane.state.Fetching;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LocalObjects;
+import dev.kvorum.core.lane.state.Replica;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.Fetching;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.Replica;
 import java.util.function.IntPredicate;
 
 /**

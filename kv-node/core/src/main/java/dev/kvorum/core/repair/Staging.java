@@ -9,15 +9,15 @@ import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.StreamEffect;
+import dev.kvorum.core.lane.state.AfterStore;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LocalObjects;
+import dev.kvorum.core.lane.state.LongMap;
+import dev.kvorum.core.lane.state.Replica;
+import dev.kvorum.core.lane.state.Settling;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.AfterStore;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Replica;
-import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.BitSet;
@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
 public final class Staging {
 
     /** Staged writes of one key do not replace each other. So at this size a shard is replayed, and copied by pages. */
-    private static final long MOST_SHARD_BYTES = 256L << 20;
+    private static final long MAX_SHARD_BYTES = 256L << 20;
 
     private record Unsynced(int slot, AfterStore.AckTo ack) {}
 
@@ -117,7 +117,7 @@ public final class Staging {
     /** Replays a shard while there is room for that. A full disk would refuse both the replay and the stream. */
     private void count(int shard, long bytes) {
         laneBytes += bytes;
-        if (stagedBytes.merge(shard, bytes, Long::sum) > MOST_SHARD_BYTES || laneBytes > mostLaneBytes) {
+        if (stagedBytes.merge(shard, bytes, Long::sum) > MAX_SHARD_BYTES || laneBytes > mostLaneBytes) {
             stagedBytes.entrySet().stream()
                     .max(Map.Entry.comparingByValue())
                     .map(Map.Entry::getKey)

@@ -1,7 +1,7 @@
 package dev.kvorum.core.repair;
 
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamFailures {
 
-    private static final int MOST_IN_A_ROW = 3;
+    private static final int MAX_IN_A_ROW = 3;
     private static final int AVOIDED_MS = 30_000;
 
     private record Failures(int inARow, long lastMs) {}
@@ -45,6 +45,6 @@ final class StreamFailures {
 
     private boolean streams(NodeId source) {
         Failures failures = bySource.getOrDefault(source, NONE);
-        return failures.inARow < MOST_IN_A_ROW || here.nowMs() >= failures.lastMs + AVOIDED_MS;
+        return failures.inARow < MAX_IN_A_ROW || here.nowMs() >= failures.lastMs + AVOIDED_MS;
     }
 }

@@ -1,9 +1,9 @@
 package dev.kvorum.core.repair;
 
 import dev.kvorum.core.lane.ReplicationMessage.CopyHashRequest;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.LaneState;
 
 /**
  * Asks another replica whether it is still complete under this node's epoch. It answers a {@link Descent} under any

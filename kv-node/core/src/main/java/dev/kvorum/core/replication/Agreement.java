@@ -10,12 +10,12 @@ import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.state.AfterStore;
+import dev.kvorum.core.lane.state.Claims;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LocalObjects;
+import dev.kvorum.core.lane.state.Replica;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.AfterStore;
-import dev.kvorum.core.shard.Claims;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.Replica;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Limits;
 import java.util.OptionalLong;
@@ -66,7 +66,7 @@ public final class Agreement {
     private boolean mayTake(int shard, KvObject object) {
         return here.serves()
                 && !here.isDiskFull()
-                && object.sizeBytes() <= Limits.OBJECT_MOST_BYTES
+                && object.sizeBytes() <= Limits.MAX_OBJECT_BYTES
                 && !here.horizons.mayRevive(shard, KvObject.ABSENT, object, here.wallMs());
     }
 

@@ -1,11 +1,11 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.command.Effort;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.shard.LaneState;
 
 /** A client request that this node is working on. It is answered exactly once. */
 abstract sealed class ClientOperation permits WriteOperation, ReadOperation, ForwardOperation, LedOperation {

@@ -12,6 +12,15 @@ import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.lane.state.Claim;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LiveView;
+import dev.kvorum.core.lane.state.LocalObjects;
+import dev.kvorum.core.lane.state.LocalObjects.ClientWrite;
+import dev.kvorum.core.lane.state.LocalObjects.Look;
+import dev.kvorum.core.lane.state.LongMap;
+import dev.kvorum.core.lane.state.Replica;
+import dev.kvorum.core.lane.state.Settling;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
@@ -19,15 +28,6 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Explanation.State;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.Claim;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LiveView;
-import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.LocalObjects.ClientWrite;
-import dev.kvorum.core.shard.LocalObjects.Look;
-import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Replica;
-import dev.kvorum.core.shard.Settling;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
 import java.util.function.Consumer;
@@ -57,7 +57,7 @@ public final class Coordinator implements Settling.Requests {
     private final Writes writes;
     private final Reads reads;
     private final Forwards forwards;
-    private final Requests requests;
+    private final RequestRouter requests;
 
     public Coordinator(
             LaneState here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged, Leading leading) {
@@ -68,7 +68,7 @@ public final class Coordinator implements Settling.Requests {
         writes = new Writes(here, objects, gathers, admission, unacknowledged);
         reads = new Reads(here, objects, gathers, admission);
         forwards = new Forwards(here, gathers, operations, admission, leading);
-        requests = new Requests(here, writes, reads, forwards, leading);
+        requests = new RequestRouter(here, writes, reads, forwards, leading);
     }
 
     public int operationsInFlight() {

@@ -1,8 +1,8 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

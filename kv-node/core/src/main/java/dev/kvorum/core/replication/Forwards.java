@@ -10,6 +10,9 @@ import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LongMap;
+import dev.kvorum.core.lane.state.Timers;
 import dev.kvorum.core.replication.ForwardOperation.Way;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
@@ -19,9 +22,6 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Timers;
 import dev.kvorum.core.wire.ReplayWindow;
 import java.util.List;
 import java.util.TreeMap;
@@ -35,13 +35,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Forwards {
 
-    private static final int MOST_REFUSALS = 3;
+    private static final int MAX_REFUSALS = 3;
 
     /**
      * How often a forwarded write follows a node's reply that another node is its shard's home. More redirections mean
      * that the nodes still disagree, so the write waits for the next timer tick and starts over.
      */
-    private static final int MOST_REDIRECTIONS = 3;
+    private static final int MAX_REDIRECTIONS = 3;
 
     /**
      * This node waits this long beyond a forwarded request's deadline, so that the coordinator's answer can still
@@ -224,7 +224,7 @@ final class Forwards {
 
     private void redirect(ForwardOperation forward, NodeId home) {
         operations.remove(forward.id);
-        boolean mayRedirect = !home.equals(here.self) && forward.redirections < MOST_REDIRECTIONS;
+        boolean mayRedirect = !home.equals(here.self) && forward.redirections < MAX_REDIRECTIONS;
         if (!mayRedirect || here.remainingMs(forward.deadlineMs) == 0) {
             admission.hold(forward.origin, forward.request, forward.deadlineMs);
             return;
@@ -342,7 +342,7 @@ final class Forwards {
     }
 
     private void askNext(ForwardOperation forward, String why) {
-        NodeId next = forward.refusers.size() <= MOST_REFUSALS && here.remainingMs(forward.deadlineMs) > 0
+        NodeId next = forward.refusers.size() <= MAX_REFUSALS && here.remainingMs(forward.deadlineMs) > 0
                 ? nextTarget(forward)
                 : null;
         if (next == null && here.table().row(forward.shard).move() != null) {

@@ -5,13 +5,13 @@ import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
 import dev.kvorum.core.lane.LeaderMessage.Verdict;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.Timers;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.Timers;
 import org.jspecify.annotations.Nullable;
 
 /** A request for a leader bucket that this node has handed to its leader. */

@@ -3,10 +3,11 @@ package dev.kvorum.core.replication;
 import dev.kvorum.core.command.Draft;
 import dev.kvorum.core.command.Edit;
 import dev.kvorum.core.command.Effort;
-import dev.kvorum.core.command.Meaning;
 import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Receipts;
+import dev.kvorum.core.command.WriteRules;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
@@ -16,7 +17,6 @@ import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.shard.LaneState;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
@@ -170,7 +170,7 @@ final class Mutations {
         if (Programs.isProgram(write.operation)) {
             return runProgram(write);
         }
-        Edit edit = Meaning.of(write.operation, write.key(), write.base, write.judgedByMs, here);
+        Edit edit = WriteRules.of(write.operation, write.key(), write.base, write.judgedByMs, here);
         if (edit == null) {
             return new Result.Unchanged(
                     new ClientReply.ConditionFailed(write.base, write.judgedByMs, Achieved.NOTHING));
@@ -270,15 +270,15 @@ final class Mutations {
      * for their number of siblings.
      */
     private static @Nullable Failed overLimit(WriteOperation write, KvObject object) {
-        if (object.siblingCount() > Limits.SIBLINGS_MOST && object.siblingCount() > write.base.siblingCount()) {
+        if (object.siblingCount() > Limits.MAX_SIBLINGS && object.siblingCount() > write.base.siblingCount()) {
             return Failed.notApplied(
                     ErrorCode.SIBLING_LIMIT,
                     "key has " + write.base.siblingCount() + " concurrent values: GET it and write with its context");
         }
-        if (object.sizeBytes() > Limits.OBJECT_MOST_BYTES && object.sizeBytes() > write.base.sizeBytes()) {
+        if (object.sizeBytes() > Limits.MAX_OBJECT_BYTES && object.sizeBytes() > write.base.sizeBytes()) {
             return Failed.notApplied(
                     ErrorCode.VALUE_TOO_LARGE,
-                    "the concurrent values of this key exceed " + Limits.OBJECT_MOST_BYTES
+                    "the concurrent values of this key exceed " + Limits.MAX_OBJECT_BYTES
                             + " bytes together: GET it and write with its context");
         }
         return null;
@@ -293,7 +293,7 @@ final class Mutations {
                         context,
                         Math.max(fresh.hlc(), write.request.contextHlc()),
                         object.digest(),
-                        Meaning.result(write.operation, edit, write.base, write.judgedByMs),
+                        WriteRules.result(write.operation, edit, write.base, write.judgedByMs),
                         write.judgedByMs,
                         Achieved.NOTHING,
                         here.table().has(Feature.LEADERS) ? null : write.base));

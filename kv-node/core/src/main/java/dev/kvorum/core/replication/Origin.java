@@ -4,10 +4,10 @@ import dev.kvorum.core.lane.LeaderMessage.Ticket;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.memory.Charges;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.memory.Charges;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.LaneState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.LongMap;
 import java.util.BitSet;
 
 /**

@@ -1,6 +1,6 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.shard.LaneState;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;

@@ -1,9 +1,9 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.LaneState;
 
 /**
  * Decides how many other replicas a home must read before it overwrites a key, so that it does not miss a value that

@@ -1,6 +1,8 @@
 package dev.kvorum.core.replication;
 
-import dev.kvorum.core.command.Meaning;
+import dev.kvorum.core.command.WriteRules;
+import dev.kvorum.core.lane.state.Claim;
+import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Levels;
@@ -8,8 +10,6 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
-import dev.kvorum.core.shard.Claim;
-import dev.kvorum.core.shard.LocalObjects;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -189,7 +189,7 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
 
     /** False for a dependent write. One with an id depends on the key's receipts. */
     boolean isUnconditional() {
-        return request.id() == null && Meaning.isUnconditional(operation);
+        return request.id() == null && WriteRules.isUnconditional(operation);
     }
 
     Levels levels() {

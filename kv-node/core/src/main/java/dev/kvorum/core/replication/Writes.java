@@ -11,6 +11,15 @@ import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.state.AfterStore;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.LiveView;
+import dev.kvorum.core.lane.state.LocalObjects;
+import dev.kvorum.core.lane.state.LocalObjects.Look;
+import dev.kvorum.core.lane.state.LongMap;
+import dev.kvorum.core.lane.state.Timers;
+import dev.kvorum.core.lane.state.memory.Charges;
+import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.replication.WriteOperation.Phase;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Achieved.Repair;
@@ -18,15 +27,6 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.AfterStore;
-import dev.kvorum.core.shard.LaneState;
-import dev.kvorum.core.shard.LiveView;
-import dev.kvorum.core.shard.LocalObjects;
-import dev.kvorum.core.shard.LocalObjects.Look;
-import dev.kvorum.core.shard.LongMap;
-import dev.kvorum.core.shard.Timers;
-import dev.kvorum.core.shard.memory.Charges;
-import dev.kvorum.core.shard.memory.NodeMemory;
 import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class Writes {
 
     /** The most queued writes of one key that are applied together. The event loop does nothing else meanwhile. */
-    private static final int GROUP_MOST = 256;
+    private static final int MAX_GROUP = 256;
 
     private static final int RETRY_MS = 200;
 
@@ -213,7 +213,7 @@ final class Writes {
     private void applyGroup(WriteOperation first) {
         WriteOperation lead = apply(first, null);
         WriteOperation last = first;
-        for (int size = 1; size < GROUP_MOST; size++) {
+        for (int size = 1; size < MAX_GROUP; size++) {
             WriteOperation next = (WriteOperation) objects.nextWrite(first.key());
             if (next == null
                     || isTooLate(next, first.local)

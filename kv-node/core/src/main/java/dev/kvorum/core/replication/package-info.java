@@ -11,7 +11,7 @@
  * read is never reported as an absent key. Once a write has been sent or handed to the store, a failure is reported as
  * {@code unknown}, not as {@code not_applied}.
  *
- * <p>Other packages see only {@link dev.kvorum.core.replication.Coordinator}. Imports {@code core.shard}, {@code
+ * <p>Other packages see only {@link dev.kvorum.core.replication.Coordinator}. Imports {@code core.lane.state}, {@code
  * core.lane} and the value types that those use.
  */
 @NullMarked

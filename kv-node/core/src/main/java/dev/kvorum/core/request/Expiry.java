@@ -4,7 +4,7 @@ package dev.kvorum.core.request;
 public sealed interface Expiry {
 
     /** The longest time to live, about 4,400 years. It is short enough that adding it to a clock cannot overflow. */
-    long MOST_MS = 1L << 47;
+    long MAX_MS = 1L << 47;
 
     /** The value never expires. */
     record Never() implements Expiry {}
@@ -28,7 +28,7 @@ public sealed interface Expiry {
     static long atMs(Expiry expiry, long formerMs, long nowMs) {
         return switch (expiry) {
             case Never() -> 0;
-            case After(long ttlMs) -> Math.max(1, nowMs + Math.min(ttlMs, MOST_MS));
+            case After(long ttlMs) -> Math.max(1, nowMs + Math.min(ttlMs, MAX_MS));
             case At(long epochMs) -> Math.max(1, epochMs);
             case Keep() -> formerMs;
         };

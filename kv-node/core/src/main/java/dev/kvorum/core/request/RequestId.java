@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
 public record RequestId(long seriesHigh, long seriesLow, long number, long lowestOpen) {
 
     /** The length of the longest id, in bytes. */
-    public static final int MOST_BYTES = 128;
+    public static final int MAX_BYTES = 128;
 
     private static final Pattern NUMBERED = Pattern.compile("kv1:([0-9a-f]{16}):([0-9]{1,18}):([0-9]{1,18})");
 
     /**
-     * The id that a client has sent; null unless it has 1 to {@link #MOST_BYTES} bytes.
+     * The id that a client has sent; null unless it has 1 to {@link #MAX_BYTES} bytes.
      *
      * @param user empty for an anonymous client
      */
     public static @Nullable RequestId parse(String user, byte[] text) {
-        if (text.length == 0 || text.length > MOST_BYTES) {
+        if (text.length == 0 || text.length > MAX_BYTES) {
             return null;
         }
         WireWriter series = new WireWriter().putText(user);

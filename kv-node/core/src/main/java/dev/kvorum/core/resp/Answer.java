@@ -22,7 +22,7 @@ public sealed interface Answer {
     Answer ONE = new Int(1);
 
     /** How deeply answers may be nested. */
-    int MOST_DEPTH = 128;
+    int MAX_DEPTH = 128;
 
     /** A simple string. */
     record Status(String text) implements Answer {}
@@ -179,8 +179,8 @@ public sealed interface Answer {
     }
 
     private static List<Answer> readAll(WireReader in, int depth) {
-        if (depth > MOST_DEPTH) {
-            throw new MalformedException("an answer is nested more than " + MOST_DEPTH + " deep");
+        if (depth > MAX_DEPTH) {
+            throw new MalformedException("an answer is nested more than " + MAX_DEPTH + " deep");
         }
         List<Answer> elements = new ArrayList<>();
         for (int left = in.getCount(1); left > 0; left--) {

@@ -11,7 +11,7 @@ public final class Numbers {
     public static final String NO_INTEGER = "ERR value is not an integer or out of range";
     public static final String NO_FLOAT = "ERR value is not a valid float";
 
-    private static final int MOST_CHARS = 5120;
+    private static final int MAX_CHARS = 5120;
     private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
     private static final Pattern ZERO = Pattern.compile("[+-]?[0.]++([eE].*)?");
     private static final Pattern INFINITE = Pattern.compile("(?i)[+-]?inf(inity)?");
@@ -56,7 +56,7 @@ public final class Numbers {
 
     /** Reads a decimal or an infinity, or fails with the line {@code error}. */
     public static double real(byte[] word, String error) {
-        String text = word.length > MOST_CHARS ? "" : new String(word, ISO_8859_1);
+        String text = word.length > MAX_CHARS ? "" : new String(word, ISO_8859_1);
         if (DECIMAL.matcher(text).matches()) {
             double value = Double.parseDouble(text);
             if (Double.isFinite(value) && (value != 0 || ZERO.matcher(text).matches())) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Words(List<byte[]> all, int protocol) {
 
-    private static final int MOST_TEXT_BYTES = 128;
+    private static final int MAX_TEXT_BYTES = 128;
 
     /** A command in RESP2. */
     public static Words of(String... words) {
@@ -53,7 +53,7 @@ public record Words(List<byte[]> all, int protocol) {
     /** The first 128 bytes of the word, for options and error lines. */
     public String text(int at) {
         byte[] word = get(at);
-        return new String(word, 0, Math.min(word.length, MOST_TEXT_BYTES), UTF_8);
+        return new String(word, 0, Math.min(word.length, MAX_TEXT_BYTES), UTF_8);
     }
 
     /** Whether there is such a word and it is this option, in any case. */

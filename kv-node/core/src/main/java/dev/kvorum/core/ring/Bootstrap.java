@@ -42,7 +42,7 @@ public record Bootstrap(
     /** The bucket that is used by requests which name none. */
     public static final String DEFAULT_BUCKET = "default";
 
-    static final int MOST_REPLICAS = 9;
+    static final int MAX_REPLICAS = 9;
     private static final int FORM = 1;
     private static final int FORM_WITH_ORIGIN = 2;
     static final int LEAST_NODE_BYTES = NodeId.BYTES + 17;
@@ -209,7 +209,7 @@ public record Bootstrap(
     }
 
     private static void requireReplicas(int factor, Level read, Level write, List<RingNode> nodes) {
-        Checks.requireRange("factor", factor, 1, MOST_REPLICAS);
+        Checks.requireRange("factor", factor, 1, MAX_REPLICAS);
         String remedy = "there are only " + nodes.size() + " nodes, lower it or add nodes";
         Checks.require(factor <= nodes.size(), "factor", factor, remedy);
         Checks.require(read.of(factor) <= factor, "read", read, "use at most the factor " + factor);

@@ -15,11 +15,11 @@ import dev.kvorum.core.wire.WireWriter;
 public record BucketTraits(boolean oneSlot, boolean splitTransactions, int maxPairBytes, boolean scripts) {
 
     public static final int PAIR_STANDARD_BYTES = 10_240;
-    public static final int PAIR_MOST_BYTES = 131_072;
+    public static final int MAX_PAIR_BYTES = 131_072;
     public static final BucketTraits STANDARD = new BucketTraits(false, false, PAIR_STANDARD_BYTES, false);
 
     public BucketTraits {
-        Checks.requireRange("maxPairBytes", maxPairBytes, PAIR_STANDARD_BYTES, PAIR_MOST_BYTES);
+        Checks.requireRange("maxPairBytes", maxPairBytes, PAIR_STANDARD_BYTES, MAX_PAIR_BYTES);
     }
 
     static BucketTraits read(WireReader in) {

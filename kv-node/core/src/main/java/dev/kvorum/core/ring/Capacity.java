@@ -17,7 +17,7 @@ public record Capacity(long nodes, String limitedBy, long bytesPerKey, long data
     private static final int WRITE_US = 54;
     private static final int READ_US = 15;
     private static final int LEAST_SHARDS = 256;
-    private static final int MOST_NODES_OF_LEAST_SHARDS = 60;
+    private static final int MAX_NODES_OF_LEAST_SHARDS = 60;
 
     /** How many keys there are, and the mean sizes of a key and a value. */
     public record Stock(long keys, long keyBytes, long valueBytes) {}
@@ -58,7 +58,7 @@ public record Capacity(long nodes, String limitedBy, long bytesPerKey, long data
 
     private static int shards(long nodes) {
         int shards = LEAST_SHARDS;
-        for (long most = MOST_NODES_OF_LEAST_SHARDS; nodes > most && shards < Slots.COUNT; most *= 4) {
+        for (long most = MAX_NODES_OF_LEAST_SHARDS; nodes > most && shards < Slots.COUNT; most *= 4) {
             shards *= 4;
         }
         return shards;

@@ -25,7 +25,7 @@ public record Level(Kind kind, int number) {
 
     public Level {
         if (kind == Kind.NUMBER) {
-            Checks.requireRange("level", number, 1, Bootstrap.MOST_REPLICAS);
+            Checks.requireRange("level", number, 1, Bootstrap.MAX_REPLICAS);
         } else {
             Checks.require(number == 0, "number of level " + kind, number, "use 0, the factor decides");
         }

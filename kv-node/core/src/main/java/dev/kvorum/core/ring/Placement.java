@@ -64,7 +64,7 @@ public final class Placement {
         int shards = current.size();
         Checks.require(Integer.bitCount(shards) == 1, "number of shards", shards, "use a power of two");
         Checks.requireRange("number of shards", shards, 1, Slots.COUNT);
-        Checks.requireRange("factor", factor, 1, Bootstrap.MOST_REPLICAS);
+        Checks.requireRange("factor", factor, 1, Bootstrap.MAX_REPLICAS);
         Checks.require(factor <= nodes.size(), "factor", factor, "there are only " + nodes.size() + " nodes");
         return new Placement(nodes, current).plan(factor);
     }

@@ -28,10 +28,10 @@ public record ContextToken(Version version, long hlc) {
 
     private static final int FORM = 1;
     private static final int CHECKSUM_BYTES = Integer.BYTES;
-    private static final int MOST_BYTES = Limits.CONTEXT_MOST_CHARACTERS / 4 * 3;
+    private static final int MAX_BYTES = Limits.MAX_CONTEXT_CHARACTERS / 4 * 3;
 
     /**
-     * Encodes this token as text for the client. If the text would exceed {@link Limits#CONTEXT_MOST_CHARACTERS}, the
+     * Encodes this token as text for the client. If the text would exceed {@link Limits#MAX_CONTEXT_CHARACTERS}, the
      * oldest dots are left out. The client's next write may then keep values that it could have replaced, but never
      * deletes one that the client has not seen.
      */
@@ -39,7 +39,7 @@ public record ContextToken(Version version, long hlc) {
         int scope = scope(bucket, key);
         Version shown = version;
         byte[] bytes = bytes(shown, scope);
-        while (bytes.length > MOST_BYTES) {
+        while (bytes.length > MAX_BYTES) {
             int claims = shown.vectorSize() + shown.dotCount();
             shown = VersionTrim.withoutOldest(shown, 1 + claims / 16);
             bytes = bytes(shown, scope);
@@ -88,8 +88,8 @@ public record ContextToken(Version version, long hlc) {
     }
 
     private static byte[] bytesOf(String text) {
-        if (text.length() > Limits.CONTEXT_MOST_CHARACTERS) {
-            throw refused("has " + text.length() + " characters, at most " + Limits.CONTEXT_MOST_CHARACTERS);
+        if (text.length() > Limits.MAX_CONTEXT_CHARACTERS) {
+            throw refused("has " + text.length() + " characters, at most " + Limits.MAX_CONTEXT_CHARACTERS);
         }
         try {
             return Base64.getUrlDecoder().decode(text);

@@ -110,7 +110,7 @@ final class KvObjectCodec {
         expect(sequence > 0, "a sequence above 2^63", in);
         expect(expiresAtMs >= 0, "an expiry above 2^63", in);
 
-        expect(contentType.length() <= Limits.CONTENT_TYPE_MOST_CHARACTERS, "a content type above its limit", in);
+        expect(contentType.length() <= Limits.MAX_CONTENT_TYPE_CHARACTERS, "a content type above its limit", in);
         expect(kind != Kind.TOMBSTONE || value.length == 0, "a value in a tombstone", in);
         return new Sibling(new Dot(actor, sequence), kind, contentType, expiresAtMs, hlc, receipts, value);
     }

@@ -3,7 +3,7 @@ package dev.kvorum.core.version;
 /**
  * Size limits for keys, values and stored objects. They are enforced on clients' writes. Data that other replicas hold
  * is merged whatever its size. The exception: a replica refuses a write from another node that makes an object grow
- * beyond {@link #OBJECT_MOST_BYTES}.
+ * beyond {@link #MAX_OBJECT_BYTES}.
  */
 public final class Limits {
 
@@ -11,13 +11,13 @@ public final class Limits {
     public static final int KEY_LEAST_BYTES = 1;
 
     /** The length of the longest key, in bytes. */
-    public static final int KEY_MOST_BYTES = 1_024;
+    public static final int MAX_KEY_BYTES = 1_024;
 
     /**
      * The limit on the encoded size of a key's siblings and their version, in bytes. Merging replicas can exceed it;
      * such a key then accepts only writes that do not make it grow.
      */
-    public static final int OBJECT_MOST_BYTES = 512 * 1_024;
+    public static final int MAX_OBJECT_BYTES = 512 * 1_024;
 
     /**
      * This many siblings of a key suggest that a client writes without reading the key first, so that its writes
@@ -29,16 +29,16 @@ public final class Limits {
      * The most siblings of a key. A client's write that would leave more is refused; the client must read the key
      * first, so that its write replaces them.
      */
-    public static final int SIBLINGS_MOST = 32;
+    public static final int MAX_SIBLINGS = 32;
 
     /** The longest content type, in characters. */
-    public static final int CONTENT_TYPE_MOST_CHARACTERS = 255;
+    public static final int MAX_CONTENT_TYPE_CHARACTERS = 255;
 
     /** How long a sibling passes a receipt on to the writes that replace it. */
     public static final long RECEIPT_MS = 60_000;
 
     /** The longest context token, in characters. */
-    public static final int CONTEXT_MOST_CHARACTERS = 4_096;
+    public static final int MAX_CONTEXT_CHARACTERS = 4_096;
 
     private Limits() {}
 }

@@ -9,7 +9,7 @@ import java.util.Arrays;
  * <p>Equal by content. The arrays are not copied, in or out: nobody may modify them.
  *
  * @param dot of the write that made this value
- * @param contentType as the client gave it; at most {@link Limits#CONTENT_TYPE_MOST_CHARACTERS}
+ * @param contentType as the client gave it; at most {@link Limits#MAX_CONTENT_TYPE_CHARACTERS}
  * @param expiresAtMs wall-clock milliseconds since 1970 from which on this counts as a tombstone; 0 for never
  * @param hlc the home's timestamp, see {@link Hlc}
  * @param receipts the encoded replies to recent writes with an id whose effect this value includes; mostly empty. Not
@@ -26,7 +26,7 @@ public record Sibling(
         Invariants.check(expiresAtMs >= 0, "expiry %d of %s is negative", expiresAtMs, dot);
         Invariants.check(kind != Kind.TOMBSTONE || value.length == 0, "tombstone %s carries a value", dot);
         Invariants.check(
-                contentType.length() <= Limits.CONTENT_TYPE_MOST_CHARACTERS,
+                contentType.length() <= Limits.MAX_CONTENT_TYPE_CHARACTERS,
                 "content type of %d characters",
                 contentType.length());
     }

@@ -8,8 +8,8 @@ import dev.kvorum.core.authority.AuthorityMessage.IAm;
 import dev.kvorum.core.authority.AuthorityMessage.NotLeader;
 import dev.kvorum.core.authority.AuthorityMessage.Reply;
 import dev.kvorum.core.authority.AuthorityMessage.WhoAreYou;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Submission;
@@ -152,9 +152,10 @@ class AuthorityCodecTest {
         CommandId id = new CommandId(1, 2);
         List<AuthorityMessage> messages = new ArrayList<>();
         messages.add(new Forward(new Story(1).founding()));
-        messages.add(new Reply(id, 9, new Answer.Registered(Cluster.id(1), Cluster.volume(3), NodeState.PENDING, 7)));
-        messages.add(new Reply(id, 9, new Answer.LossAccepted(3, List.of(Cluster.id(1)))));
-        messages.add(new Reply(id, 9, new Answer.Refused(RefusalCode.OLD_COPY, "an older copy")));
+        messages.add(
+                new Reply(id, 9, new CommandResult.Registered(Cluster.id(1), Cluster.volume(3), NodeState.PENDING, 7)));
+        messages.add(new Reply(id, 9, new CommandResult.LossAccepted(3, List.of(Cluster.id(1)))));
+        messages.add(new Reply(id, 9, new CommandResult.Refused(RefusalCode.OLD_COPY, "an older copy")));
         messages.add(new NotLeader(id, null));
         messages.add(new NotLeader(id, Cluster.id(2)));
         messages.add(new WhoAreYou(-5));

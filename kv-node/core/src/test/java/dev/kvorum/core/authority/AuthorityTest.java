@@ -22,12 +22,12 @@ import dev.kvorum.core.authority.AuthorityMessage.IAm;
 import dev.kvorum.core.authority.AuthorityMessage.NotLeader;
 import dev.kvorum.core.authority.AuthorityMessage.Reply;
 import dev.kvorum.core.authority.AuthorityMessage.WhoAreYou;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.NewVolume;
 import dev.kvorum.core.authority.command.Command.OpenSession;
 import dev.kvorum.core.authority.command.Command.Register;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.Proof;
 import dev.kvorum.core.authority.command.RefusalCode;
@@ -74,7 +74,7 @@ class AuthorityTest {
         assertThat(asked.command()).isInstanceOf(Register.class);
         take(fresh, new Received(first.to(), new NotLeader(asked.id(), id(2))));
         assertThat(of(Send.class).getLast()).isEqualTo(new Send(id(2), new Forward(asked)));
-        Answer.Registered in = new Answer.Registered(id(0), Cluster.volume(100), NodeState.ACTIVE, 1);
+        CommandResult.Registered in = new CommandResult.Registered(id(0), Cluster.volume(100), NodeState.ACTIVE, 1);
         take(fresh, new Received(id(2), new Reply(asked.id(), 4, in)));
         assertThat(effects).contains(new AuthorityEffect.Registered(in));
     }
@@ -167,7 +167,7 @@ class AuthorityTest {
     @Test
     void aRetiredNodeThatWasForgottenIsNotTakenForANewOne() {
         Cluster cluster = Cluster.running(3);
-        for (int node = 3; node < AuthorityState.MOST_NODES; node++) {
+        for (int node = 3; node < AuthorityState.MAX_NODES; node++) {
             cluster.apply(new Register(start(node, 100 + node, 1)));
         }
         Authority leader = leading(cluster.state);
@@ -179,8 +179,8 @@ class AuthorityTest {
                 .as("the leader may lag behind it")
                 .isTrue();
         assertThat(isProposed(leader, 3, 4, forgotten)).isFalse();
-        Answer answer = ((Reply) of(Send.class).getLast().message()).answer();
-        assertThat(((Answer.Refused) answer).code()).isEqualTo(RefusalCode.NODE_RETIRED);
+        CommandResult answer = ((Reply) of(Send.class).getLast().message()).answer();
+        assertThat(((CommandResult.Refused) answer).code()).isEqualTo(RefusalCode.NODE_RETIRED);
     }
 
     private boolean isProposed(Authority leader, int number, long basis, Start start) {
@@ -231,7 +231,7 @@ class AuthorityTest {
     private void answer(RefusalCode code) {
         Send sent = of(Send.class).getLast();
         CommandId asked = ((Forward) sent.message()).submission().id();
-        take(fresh, new Received(sent.to(), new Reply(asked, 4, new Answer.Refused(code, "no"))));
+        take(fresh, new Received(sent.to(), new Reply(asked, 4, new CommandResult.Refused(code, "no"))));
     }
 
     /** The command that was proposed to the Raft log under this id, or null if there is none. */

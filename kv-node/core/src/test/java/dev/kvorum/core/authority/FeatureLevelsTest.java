@@ -4,12 +4,12 @@ import static dev.kvorum.core.authority.rules.Cluster.place;
 import static dev.kvorum.core.authority.rules.Cluster.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.RaiseFeatureLevel;
 import dev.kvorum.core.authority.command.Command.Register;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.Proof;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.command.Submission;
@@ -143,7 +143,7 @@ class FeatureLevelsTest {
     }
 
     private void start(int node, long boot, int knows) {
-        assertThat(cluster.apply(registration(node, boot, knows))).isInstanceOf(Answer.Registered.class);
+        assertThat(cluster.apply(registration(node, boot, knows))).isInstanceOf(CommandResult.Registered.class);
     }
 
     private static Register registration(int node, long boot, int knows) {

@@ -15,9 +15,9 @@ import dev.kvorum.core.authority.AuthorityInput.Settled;
 import dev.kvorum.core.authority.AuthorityInput.Stored;
 import dev.kvorum.core.authority.AuthorityInput.Submit;
 import dev.kvorum.core.authority.AuthorityInput.Tick;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.BarrierPassed;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.command.Submission;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 final class Group {
 
     /** The most events that the nodes may need to converge after the faults end: about 3 minutes of virtual time. */
-    private static final int MOST_CALM_EVENTS = 20_000;
+    private static final int MAX_CALM_EVENTS = 20_000;
 
     private final SplittableRandom random;
     private final AuthorityConfig config;
@@ -87,7 +87,7 @@ final class Group {
         calm = true;
         network.clear();
         hosts.stream().filter(host -> host.machine == null).forEach(Host::start);
-        for (int i = 0; i < MOST_CALM_EVENTS && !isAtRest(); i++) {
+        for (int i = 0; i < MAX_CALM_EVENTS && !isAtRest(); i++) {
             event();
         }
         quiet = true;
@@ -321,7 +321,7 @@ final class Group {
                 case AuthorityEffect.RegistrationRefused refused ->
                     LawBook.law(false, number + " is refused: " + refused);
                 case AuthorityEffect.RegistrationWaits(var ignored, String reason) -> waits = reason;
-                case AuthorityEffect.Answered(long ticket, long index, Answer answer) ->
+                case AuthorityEffect.Answered(long ticket, long index, CommandResult answer) ->
                     onAnswer(ticket, index, answer);
                 case AuthorityEffect.Unanswered ignored -> {}
                 case AuthorityEffect.Trace ignored -> {}
@@ -377,7 +377,7 @@ final class Group {
             toldEpoch = epoch;
         }
 
-        private void onAnswer(long ticket, long index, Answer answer) {
+        private void onAnswer(long ticket, long index, CommandResult answer) {
             LawBook.law(index <= log.size(), "ticket " + ticket + " was answered before it was committed");
             tickets.onAnswer(ticket, answer, log.answerAt(index));
         }
@@ -407,7 +407,7 @@ final class Group {
     }
 
     /** The answers to all committed commands, so that tests can check that the run did real work. */
-    List<Answer> answers() {
+    List<CommandResult> answers() {
         return log.answers();
     }
 }

@@ -1,7 +1,7 @@
 package dev.kvorum.core.authority;
 
 import dev.kvorum.core.authority.AuthorityInput.Agreed;
-import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.rules.LawBook;
 import dev.kvorum.core.authority.rules.Rules;
@@ -20,7 +20,7 @@ final class SureLog {
     private final LawBook laws = new LawBook();
     private final List<Agreed> entries = new ArrayList<>();
     private final List<AuthorityState> states = new ArrayList<>(List.of(AuthorityState.EMPTY));
-    private final List<Answer> answers = new ArrayList<>();
+    private final List<CommandResult> answers = new ArrayList<>();
 
     long size() {
         return entries.size();
@@ -34,11 +34,11 @@ final class SureLog {
         return states.get((int) index);
     }
 
-    Answer answerAt(long index) {
+    CommandResult answerAt(long index) {
         return answers.get((int) index - 1);
     }
 
-    List<Answer> answers() {
+    List<CommandResult> answers() {
         return answers;
     }
 
@@ -53,7 +53,7 @@ final class SureLog {
         AuthorityState before = latest();
         if (submission == null) {
             states.add(before);
-            answers.add(new Answer.Done(0));
+            answers.add(new CommandResult.Done(0));
             return;
         }
         Rules.Applied applied = rules.apply(before, index, submission);

@@ -1,6 +1,6 @@
 package dev.kvorum.core.authority;
 
-import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.rules.LawBook;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,9 +16,9 @@ final class Tickets {
         return answered;
     }
 
-    void onAnswer(long ticket, Answer answer, Answer ofTheLog) {
+    void onAnswer(long ticket, CommandResult answer, CommandResult ofTheLog) {
         LawBook.law(ofTheLog.equals(answer), "ticket " + ticket + " got another answer than the log's");
-        if (answer instanceof Answer.SessionOpened(long session)) {
+        if (answer instanceof CommandResult.SessionOpened(long session)) {
             LawBook.law(sessions.put(ticket, session) == null, "ticket " + ticket + " was answered twice");
             boolean distinct = new TreeSet<>(sessions.values()).size() == sessions.size();
             LawBook.law(distinct, "two operators got session " + session);

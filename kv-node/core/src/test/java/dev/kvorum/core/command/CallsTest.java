@@ -167,10 +167,10 @@ class CallsTest {
 
     @Test
     void longestTransactionOnOneKeyFitsTheBudget() {
-        led.exec(IntStream.range(0, Programs.STEPS_MOST)
+        led.exec(IntStream.range(0, Programs.MAX_STEPS)
                 .mapToObj(i -> Words.of("HSET", "h", "f" + i, "v"))
                 .toList());
-        assertThat(led.call("HLEN", "h")).isEqualTo(Answer.integer(Programs.STEPS_MOST));
+        assertThat(led.call("HLEN", "h")).isEqualTo(Answer.integer(Programs.MAX_STEPS));
         assertThat(error(led.exec(Collections.nCopies(100, Words.of("HKEYS", "h")))))
                 .contains("too much work");
     }

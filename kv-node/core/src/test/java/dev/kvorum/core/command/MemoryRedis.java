@@ -58,7 +58,7 @@ public final class MemoryRedis {
 
     /** A leader bucket with one slot and the largest values. */
     public static MemoryRedis led() {
-        var traits = new BucketTraits(true, false, BucketTraits.PAIR_MOST_BYTES, true);
+        var traits = new BucketTraits(true, false, BucketTraits.MAX_PAIR_BYTES, true);
         return new MemoryRedis(Host.of(BucketSettings.led("redis").with(traits)));
     }
 

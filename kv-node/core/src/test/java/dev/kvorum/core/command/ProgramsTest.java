@@ -168,7 +168,8 @@ class ProgramsTest {
         run(take);
         ClientRequest release = Programs.release(take);
         assertThat(object(release.key()).valueBytes()).isGreaterThan(10_000);
-        assertThat(Events.of(release.key(), release.operation(), run(release))).isEmpty();
+        assertThat(WriteEvents.of(release.key(), release.operation(), run(release)))
+                .isEmpty();
         assertThat(object(release.key()).sizeBytes()).isLessThan(100);
         hlc = Hlc.plus(hlc, 60_001);
         assertThat(object(release.key()).deadSinceMs()).isLessThan(Hlc.millis(hlc));
@@ -187,10 +188,10 @@ class ProgramsTest {
         assertThat(run(program(OnUnmet.GO_ON, new Step(key("elsewhere"), LOCK))))
                 .isEqualTo(Programs.CROSS_SLOT);
         assertThat(((Failed) run(many(0, 1_001, DELETE))).code()).isEqualTo(ErrorCode.BAD_REQUEST);
-        assertThat(run(many(200, 400, LOCK))).isEqualTo(Draft.tooLarge("change", Draft.MOST_BYTES));
+        assertThat(run(many(200, 400, LOCK))).isEqualTo(Draft.tooLarge("change", Draft.MAX_BYTES));
         assertThat(run(once("ann", many(0, 200, new Operation.Append(new byte[1])))))
-                .isEqualTo(Draft.tooLarge("change", Draft.MOST_BYTES));
-        assertThat(run(many(0, 200, READ))).isEqualTo(Draft.tooLarge("read", Draft.MOST_BYTES));
+                .isEqualTo(Draft.tooLarge("change", Draft.MAX_BYTES));
+        assertThat(run(many(0, 200, READ))).isEqualTo(Draft.tooLarge("read", Draft.MAX_BYTES));
         assertThat(((Failed) run(once("ann", many(0, 50, READ)))).code()).isEqualTo(ErrorCode.VALUE_TOO_LARGE);
         assertThat(store).isEqualTo(before);
         assertThat(((Ran) run(once("ann", many(0, 1_000, DELETE)))).steps()).hasSize(1_000);

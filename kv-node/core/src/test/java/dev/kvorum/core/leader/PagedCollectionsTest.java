@@ -28,7 +28,7 @@ class PagedCollectionsTest {
     private static final String LARGE = "x".repeat(5_000);
 
     private final ThreeLanes nodes = new ThreeLanes(
-            BucketSettings.led("default").with(new BucketTraits(false, false, BucketTraits.PAIR_MOST_BYTES, false)));
+            BucketSettings.led("default").with(new BucketTraits(false, false, BucketTraits.MAX_PAIR_BYTES, false)));
 
     private static Operation.Call command(String line) {
         Words words = Words.of(line.split(" ", -1));

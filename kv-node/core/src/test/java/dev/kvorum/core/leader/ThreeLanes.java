@@ -10,7 +10,7 @@ import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.Standing;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Levels;
@@ -73,7 +73,7 @@ final class ThreeLanes {
     BiConsumer<Integer, ReplicationEffect> others = (node, effect) -> {};
 
     private final BucketSettings bucket;
-    private final Map<Integer, Replication> running = new TreeMap<>();
+    private final Map<Integer, LaneMachine> running = new TreeMap<>();
     private final ArrayDeque<Input> inputs = new ArrayDeque<>();
     private final Map<Long, ClientReply> replies = new HashMap<>();
     private final SplittableRandom random = new SplittableRandom(1);
@@ -117,7 +117,7 @@ final class ThreeLanes {
     }
 
     void start(int node) {
-        var machine = new Replication(id(node), ReplicationConfig.standard(), Lane.WHOLE, random.split());
+        var machine = new LaneMachine(id(node), ReplicationConfig.standard(), Lane.WHOLE, random.split());
         machine.restore(List.copyOf(disks.get(node).notes.values()));
         tell(node, ring);
         tell(node, new ReplicationInput.StandingChanged(Standing.VOTING));
@@ -136,7 +136,7 @@ final class ThreeLanes {
         run(0);
     }
 
-    Replication machine(int node) {
+    LaneMachine machine(int node) {
         return Objects.requireNonNull(running.get(node));
     }
 
@@ -196,7 +196,7 @@ final class ThreeLanes {
     private void drain() {
         while (!inputs.isEmpty()) {
             Input next = inputs.remove();
-            Replication machine = running.get(next.node);
+            LaneMachine machine = running.get(next.node);
             if (machine != null) {
                 machine.step(nowMs, next.input, effect -> perform(next.node, effect));
             }

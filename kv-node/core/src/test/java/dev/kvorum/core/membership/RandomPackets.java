@@ -73,7 +73,7 @@ public record RandomPackets(SplittableRandom random, List<NodeId> nodes) {
 
     private Vitals vitals() {
         return new Vitals(
-                random.nextInt(20) == 0 ? Vitals.MOST_INCARNATION : 1 + (random.nextLong() >>> random.nextInt(2, 63)),
+                random.nextInt(20) == 0 ? Vitals.MAX_INCARNATION : 1 + (random.nextLong() >>> random.nextInt(2, 63)),
                 random.nextInt(20) == 0 ? Long.MAX_VALUE : random.nextLong() >>> random.nextInt(1, 63),
                 random.nextInt(101));
     }

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 final class World {
 
     static final String CLUSTER = "cluster-1";
-    private static final int MOST_BUFFERED = 300;
+    private static final int MAX_BUFFERED = 300;
 
     /** An event that is scheduled in virtual time. */
     sealed interface Event {}
@@ -259,7 +259,7 @@ final class World {
             return;
         }
         if (to.paused) {
-            if (arrival.transport == Transport.TCP || to.buffered.size() < MOST_BUFFERED) {
+            if (arrival.transport == Transport.TCP || to.buffered.size() < MAX_BUFFERED) {
                 to.buffered.add(arrival);
             }
             return;

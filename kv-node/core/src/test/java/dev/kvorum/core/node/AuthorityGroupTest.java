@@ -3,8 +3,8 @@ package dev.kvorum.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.AuthorityInput;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.ring.BucketSettings;
 import java.util.List;
@@ -30,7 +30,7 @@ class AuthorityGroupTest {
         town.runUntil(town::isAtRest);
         town.submit(town.leader(), 7, new Command.DeclareBucket(BucketSettings.named("orders")));
         town.runUntil(() -> town.answers().containsKey(7L));
-        assertThat(town.answers().get(7L)).isEqualTo(new Answer.Done(1));
+        assertThat(town.answers().get(7L)).isEqualTo(new CommandResult.Done(1));
         int former = town.leader();
         town.kill(former);
         town.runUntil(() -> town.leader() >= 0 && town.leader() != former);

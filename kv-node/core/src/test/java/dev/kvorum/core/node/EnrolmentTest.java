@@ -3,7 +3,7 @@ package dev.kvorum.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.GreetingVerdict;
-import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.VolumeId;
@@ -27,7 +27,7 @@ class EnrolmentTest {
     }
 
     private static EnrolmentInput known(NodeId as) {
-        return new EnrolmentInput.Registered(new Answer.Registered(as, VOLUME, NodeState.ACTIVE, 1));
+        return new EnrolmentInput.Registered(new CommandResult.Registered(as, VOLUME, NodeState.ACTIVE, 1));
     }
 
     @Test

@@ -7,8 +7,8 @@ import dev.kvorum.core.authority.Authority;
 import dev.kvorum.core.authority.AuthorityConfig;
 import dev.kvorum.core.authority.AuthorityEffect;
 import dev.kvorum.core.authority.AuthorityMessage;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.command.VolumeStart;
@@ -47,10 +47,10 @@ import org.jspecify.annotations.Nullable;
 /** Simulated nodes that run the authority. Messages and disk writes complete after one millisecond. */
 final class GroupTown {
 
-    private static final int MOST_MS = 120_000;
+    private static final int MAX_MS = 120_000;
 
     private final List<House> houses = new ArrayList<>();
-    private final Map<Long, Answer> answers = new TreeMap<>();
+    private final Map<Long, CommandResult> answers = new TreeMap<>();
     private final ArrayDeque<Runnable> due = new ArrayDeque<>();
     private final SplittableRandom random;
     private final Bootstrap document;
@@ -91,7 +91,7 @@ final class GroupTown {
     }
 
     void runUntil(BooleanSupplier done) {
-        long endMs = nowMs + MOST_MS;
+        long endMs = nowMs + MAX_MS;
         while (!done.getAsBoolean()) {
             assertThat(nowMs).as("%s", houses).isLessThan(endMs);
             run(10);
@@ -126,7 +126,7 @@ final class GroupTown {
         houses.get(node).take(AuthorityGroupTest.submit(ticket, command));
     }
 
-    Map<Long, Answer> answers() {
+    Map<Long, CommandResult> answers() {
         return answers;
     }
 
@@ -278,7 +278,7 @@ final class GroupTown {
                 due.add(() -> take(new AuthorityGroupInput.Settled(ring.epoch())));
             } else if (effect instanceof AuthorityEffect.Registered) {
                 registered = true;
-            } else if (effect instanceof AuthorityEffect.Answered(long ticket, long index, Answer answer)) {
+            } else if (effect instanceof AuthorityEffect.Answered(long ticket, long index, CommandResult answer)) {
                 answers.put(ticket, answer);
             } else if (effect instanceof AuthorityEffect.RegistrationRefused refused) {
                 throw new AssertionError(refused);

@@ -103,7 +103,7 @@ class BlockedCommandTest {
             command.onReply(0, UNKNOWN);
         }
         assertThat(without.next(0)).isEqualTo(new Fail(UNKNOWN));
-        assertThat(with.next(BlockedCommand.DOUBT_MOST_MS)).isEqualTo(new Fail(UNKNOWN));
+        assertThat(with.next(BlockedCommand.MAX_DOUBT_MS)).isEqualTo(new Fail(UNKNOWN));
     }
 
     @Test

@@ -11,7 +11,8 @@ import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.Standing;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.lane.state.Horizons;
+import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
@@ -23,7 +24,6 @@ import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.shard.Horizons;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
@@ -49,7 +49,7 @@ class RemovalTest {
 
     private final TreeMap<Key, KvObject> disk = new TreeMap<>(Key.STORE_ORDER);
     private final ArrayDeque<ReplicationInput> inputs = new ArrayDeque<>();
-    private Replication machine = machine(1);
+    private LaneMachine machine = machine(1);
     private long nowMs = 1_000_000;
     private int written;
     private long scanned;
@@ -129,9 +129,9 @@ class RemovalTest {
         return most;
     }
 
-    private static Replication machine(int removeAfterMs) {
+    private static LaneMachine machine(int removeAfterMs) {
         var limits = new RepairLimits(100 << 20, 0, 1, removeAfterMs, 0);
-        return new Replication(SELF, ReplicationConfig.standard().with(limits), Lane.WHOLE, new SplittableRandom(1));
+        return new LaneMachine(SELF, ReplicationConfig.standard().with(limits), Lane.WHOLE, new SplittableRandom(1));
     }
 
     private void start(int removeAfterMs) {

@@ -29,6 +29,10 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.lane.state.Claims;
+import dev.kvorum.core.lane.state.Horizons;
+import dev.kvorum.core.lane.state.Links;
+import dev.kvorum.core.lane.state.WarmUp;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
@@ -40,10 +44,6 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Loss;
-import dev.kvorum.core.shard.Claims;
-import dev.kvorum.core.shard.Horizons;
-import dev.kvorum.core.shard.Links;
-import dev.kvorum.core.shard.WarmUp;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
@@ -130,7 +130,7 @@ class AgreementTest {
 
     @Test
     void equalHashesDoNotLiftTheSizeLimit() {
-        receive(firstWrite(value(1, Limits.OBJECT_MOST_BYTES)));
+        receive(firstWrite(value(1, Limits.MAX_OBJECT_BYTES)));
 
         assertThat(refusals()).containsExactly(Refused.Reason.TOO_LARGE);
     }
@@ -186,7 +186,7 @@ class AgreementTest {
         node.step(new Received(id(2), new Yield(88, 1, 0)));
         assertThat(scopeForNewHome(0)).isEqualTo(Scope.KEY);
 
-        node.run(Claims.MOST_WAIT_MS);
+        node.run(Claims.MAX_WAIT_MS);
         assertThat(scopeForNewHome(0)).isEqualTo(Scope.SHARD);
     }
 

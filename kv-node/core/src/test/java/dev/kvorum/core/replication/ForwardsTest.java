@@ -12,6 +12,7 @@ import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.lane.state.Links;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
@@ -20,7 +21,6 @@ import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.change.Loss;
-import dev.kvorum.core.shard.Links;
 import dev.kvorum.core.version.Dot;
 import org.junit.jupiter.api.Test;
 

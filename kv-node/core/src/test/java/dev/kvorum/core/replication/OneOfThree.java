@@ -20,7 +20,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.lane.Standing;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
@@ -100,8 +100,8 @@ final class OneOfThree {
     /** If set, disk writes report a failure. Reads still find the written object, as they do after a failed fsync. */
     boolean storesFail;
 
-    private Replication machine =
-            new Replication(id(0), ReplicationConfig.standard(), Lane.WHOLE, new SplittableRandom(7));
+    private LaneMachine machine =
+            new LaneMachine(id(0), ReplicationConfig.standard(), Lane.WHOLE, new SplittableRandom(7));
     private final ArrayDeque<ReplicationInput> late = new ArrayDeque<>();
     private final ArrayDeque<ReplicationInput> inputs = new ArrayDeque<>();
     private final Map<Key, KvObject> disk = new HashMap<>();
@@ -119,7 +119,7 @@ final class OneOfThree {
     /** A node 0 that has just started, and has no connections to its peers yet. */
     static OneOfThree justStarted() {
         OneOfThree fresh = new OneOfThree();
-        fresh.machine = new Replication(id(0), ReplicationConfig.standard(), Lane.WHOLE, new SplittableRandom(8));
+        fresh.machine = new LaneMachine(id(0), ReplicationConfig.standard(), Lane.WHOLE, new SplittableRandom(8));
         fresh.start();
         fresh.effects.clear();
         return fresh;
@@ -127,7 +127,7 @@ final class OneOfThree {
 
     /** Restarts node 0 on the same disk. The new process has no connections to its peers yet. */
     void restart(RepairLimits limits) {
-        machine = new Replication(
+        machine = new LaneMachine(
                 id(0), ReplicationConfig.standard().with(limits), Lane.WHOLE, new SplittableRandom(nowMs));
         machine.restore(List.copyOf(notes.headMap(new byte[] {Note.HINT}).values()));
         start();
@@ -136,7 +136,7 @@ final class OneOfThree {
 
     /** Restarts node 0 on the same disk, with this ring as its first. */
     void restart(RepairLimits limits, ReplicationInput.RingChanged first) {
-        machine = new Replication(
+        machine = new LaneMachine(
                 id(0), ReplicationConfig.standard().with(limits), Lane.WHOLE, new SplittableRandom(nowMs));
         machine.restore(notes.values().stream()
                 .filter(note -> note.name()[0] != Note.HINT)

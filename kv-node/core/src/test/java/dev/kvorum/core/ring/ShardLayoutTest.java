@@ -2,7 +2,7 @@ package dev.kvorum.core.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.lane.Lanes;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

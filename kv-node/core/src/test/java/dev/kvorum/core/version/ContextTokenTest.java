@@ -73,7 +73,7 @@ class ContextTokenTest {
         String text = new ContextToken(version, 5).encode("default", KEY);
         Version read = ContextToken.parse(text, "default", KEY).version();
 
-        assertThat(text).hasSizeBetween(3_500, Limits.CONTEXT_MOST_CHARACTERS);
+        assertThat(text).hasSizeBetween(3_500, Limits.MAX_CONTEXT_CHARACTERS);
         assertThat(version.covers(read)).isTrue();
         assertThat(read.covers(vector)).isTrue();
         assertThat(read.covers(own)).isTrue();
@@ -93,7 +93,7 @@ class ContextTokenTest {
         String text = new ContextToken(version, 5).encode("default", KEY);
         Version read = ContextToken.parse(text, "default", KEY).version();
 
-        assertThat(text).hasSizeBetween(3_500, Limits.CONTEXT_MOST_CHARACTERS);
+        assertThat(text).hasSizeBetween(3_500, Limits.MAX_CONTEXT_CHARACTERS);
         assertThat(version.covers(read)).isTrue();
         assertThat(read.dotCount()).isZero();
         assertThat(read.highest(1_999)).isEqualTo(1_999);

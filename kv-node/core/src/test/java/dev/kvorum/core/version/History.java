@@ -18,7 +18,7 @@ final class History {
 
     private static final int CLIENTS = 2;
     private static final int STEPS = 22;
-    private static final int MOST_WRITES = 60;
+    private static final int MAX_WRITES = 60;
 
     private final HistoryRules rules;
     private final SplittableRandom random;
@@ -28,7 +28,7 @@ final class History {
     private final Client[] clients = new Client[CLIENTS];
 
     private final List<Dot> writes = new ArrayList<>();
-    private final long[] kills = new long[MOST_WRITES];
+    private final long[] kills = new long[MAX_WRITES];
     private long durable;
     private long lastActor;
 

@@ -20,9 +20,9 @@ final class AuditLog {
     static final long WINDOW_MS = 60_000;
 
     /** Bounds memory and lines. Further different events of a minute are counted by door and outcome alone. */
-    static final int EVENTS_MOST = 1_024;
+    static final int MAX_EVENTS = 1_024;
 
-    private static final int TEXT_MOST = 320;
+    private static final int MAX_TEXT = 320;
 
     private final Consumer<String> out;
 
@@ -53,7 +53,7 @@ final class AuditLog {
         }
 
         private static String shortened(String text) {
-            return text.substring(0, Math.min(text.length(), TEXT_MOST));
+            return text.substring(0, Math.min(text.length(), MAX_TEXT));
         }
     }
 
@@ -72,7 +72,7 @@ final class AuditLog {
 
     synchronized void add(Event event, long nowMs) {
         var table = !event.outcome().equals(OK) ? refusals : event.action().equals(Event.LOGIN) ? logins : changes;
-        boolean fits = table.size() < EVENTS_MOST || table.containsKey(event);
+        boolean fits = table.size() < MAX_EVENTS || table.containsKey(event);
         Event kept = fits ? event : new Event("*", "*", event.door(), "*", null, event.outcome());
         Repeats repeats = table.get(kept);
         if (repeats == null) {
@@ -97,7 +97,7 @@ final class AuditLog {
 
     private void write(Event event, long count) {
         JsonText json = new JsonText().beginObject();
-        json.field("time", Instant.ofEpochMilli(Clock.wallMs()).toString()).field("logger", Doorkeeper.AUDIT_LOGGER);
+        json.field("time", Instant.ofEpochMilli(Clock.wallMs()).toString()).field("logger", AccessControl.AUDIT_LOGGER);
         json.field("user", event.user()).field("address", event.address()).field("door", event.door());
         json.field("action", event.action()).field("bucket", event.bucket());
         json.field("outcome", event.outcome()).field("count", count);

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 public final class SlowLog {
 
     public static final long SLOW_NS = 10_000_000;
-    public static final int MOST_ENTRIES = 1_024;
+    public static final int MAX_ENTRIES = 1_024;
 
     private static final long SPACING_NS = 1_000_000;
 
@@ -39,7 +39,7 @@ public final class SlowLog {
     public synchronized void add(Sent sent, long startNs, long endNs) {
         lastNs = endNs;
         entries.addFirst(new Entry(nextId++, clusterMs.getAsLong(), endNs - startNs, sent));
-        if (entries.size() > MOST_ENTRIES) {
+        if (entries.size() > MAX_ENTRIES) {
             entries.removeLast();
         }
     }

@@ -12,7 +12,7 @@ final class TokenBucket {
     private static final long SECOND_NS = 1_000 * MS_NS;
 
     /** One huge command must not stop its user for hours. */
-    private static final long DEBT_MOST_NS = 10 * SECOND_NS;
+    private static final long MAX_DEBT_NS = 10 * SECOND_NS;
 
     private final long perSecond;
     private final long tokenNs;
@@ -41,7 +41,7 @@ final class TokenBucket {
 
     /** Takes tokens whether or not they are there. Later requests wait for them. */
     void charge(int tokens, long nowMs) {
-        spentUntilNs.updateAndGet(before -> Math.min(spend(before, tokens, nowMs), nowMs * MS_NS + DEBT_MOST_NS));
+        spentUntilNs.updateAndGet(before -> Math.min(spend(before, tokens, nowMs), nowMs * MS_NS + MAX_DEBT_NS));
     }
 
     private long spend(long untilNs, int tokens, long nowMs) {

@@ -14,19 +14,19 @@ import java.util.Set;
 public final class Visitors {
 
     static final long LOGIN_MS = 10_000;
-    static final int BEFORE_LOGIN_MOST = 1_024;
+    static final int MAX_BEFORE_LOGIN = 1_024;
 
-    private final Doorkeeper keeper;
+    private final AccessControl keeper;
     private final String door;
-    private final Set<Visitor> open = new LinkedHashSet<>();
+    private final Set<ConnectionAuth> open = new LinkedHashSet<>();
 
     /** Those that must log in, the oldest first, each with the time since when. */
-    private final SequencedMap<Visitor, Long> beforeLogin = new LinkedHashMap<>();
+    private final SequencedMap<ConnectionAuth, Long> beforeLogin = new LinkedHashMap<>();
 
     private final ClientCount plain = new ClientCount();
     private final ClientCount anonymous = new ClientCount();
 
-    Visitors(Doorkeeper keeper, String door) {
+    Visitors(AccessControl keeper, String door) {
         this.keeper = keeper;
         this.door = door;
     }
@@ -36,8 +36,8 @@ public final class Visitors {
      *
      * @param close ends the connection without waiting for the client; called on this loop
      */
-    public Visitor enter(Channel channel, Runnable close) {
-        Visitor visitor = new Visitor(keeper, this, channel, close);
+    public ConnectionAuth enter(Channel channel, Runnable close) {
+        ConnectionAuth visitor = new ConnectionAuth(keeper, this, channel, close);
         open.add(visitor);
         if (keeper.policy().isClosed()) {
             awaitLogin(visitor);
@@ -53,7 +53,7 @@ public final class Visitors {
         while (!beforeLogin.isEmpty() && nowMs - beforeLogin.firstEntry().getValue() >= LOGIN_MS) {
             expel(beforeLogin.firstEntry().getKey(), "login_timeout");
         }
-        plain.publish((int) open.stream().filter(Visitor::isPlainClient).count(), nowMs);
+        plain.publish((int) open.stream().filter(ConnectionAuth::isPlainClient).count(), nowMs);
         anonymous.publish(
                 (int) open.stream()
                         .filter(each -> each.isAnonymousClient(nowMs))
@@ -74,26 +74,26 @@ public final class Visitors {
         return anonymous.count();
     }
 
-    void awaitLogin(Visitor visitor) {
+    void awaitLogin(ConnectionAuth visitor) {
         if (open.contains(visitor)) {
             beforeLogin.putIfAbsent(visitor, keeper.nowMs());
         }
-        if (beforeLogin.size() > BEFORE_LOGIN_MOST) {
+        if (beforeLogin.size() > MAX_BEFORE_LOGIN) {
             expel(beforeLogin.firstEntry().getKey(), "too_many_before_login");
         }
     }
 
-    void onAdmitted(Visitor visitor) {
+    void onAdmitted(ConnectionAuth visitor) {
         beforeLogin.remove(visitor);
     }
 
-    void expel(Visitor visitor, String why) {
+    void expel(ConnectionAuth visitor, String why) {
         leave(visitor);
         visitor.audit("connection", null, why);
         visitor.close();
     }
 
-    private void leave(Visitor visitor) {
+    private void leave(ConnectionAuth visitor) {
         beforeLogin.remove(visitor);
         if (!open.remove(visitor)) {
             return;

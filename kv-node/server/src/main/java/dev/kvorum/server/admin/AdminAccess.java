@@ -2,10 +2,10 @@ package dev.kvorum.server.admin;
 
 import dev.kvorum.core.access.AdminRole;
 import dev.kvorum.core.access.User;
+import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.access.Verdict;
-import dev.kvorum.server.access.Visitor;
 import dev.kvorum.server.config.DoorSettings;
-import dev.kvorum.server.web.Entrance;
+import dev.kvorum.server.web.HttpAuth;
 import dev.kvorum.server.web.Principal;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.Promise;
@@ -27,8 +27,8 @@ record AdminAccess(AdminToken token, DoorSettings config) {
 
     /** Throws {@link Refused} unless the request's principal is among the callers. Returns its user, if any. */
     @Nullable
-    User check(HttpServerRequest request, Visitor visitor, Route.Caller callers, String action) {
-        Entrance entrance = new Entrance(request, visitor, action, CHALLENGE, config.now());
+    User check(HttpServerRequest request, ConnectionAuth visitor, Route.Caller callers, String action) {
+        HttpAuth entrance = new HttpAuth(request, visitor, action, CHALLENGE, config.now());
         return switch (callers) {
             case ANYONE -> {
                 closeUnlessAdmitted(request, visitor);
@@ -44,13 +44,13 @@ record AdminAccess(AdminToken token, DoorSettings config) {
     }
 
     /** A connection without a login is dropped after some seconds, which could hit a later probe or scrape on it. */
-    private static void closeUnlessAdmitted(HttpServerRequest request, Visitor visitor) {
+    private static void closeUnlessAdmitted(HttpServerRequest request, ConnectionAuth visitor) {
         if (visitor.verdict() != Verdict.ADMITTED && request.version() == HttpVersion.HTTP_1_1) {
             request.response().putHeader("Connection", "close");
         }
     }
 
-    private Principal admit(Entrance entrance, AdminRole needed) {
+    private Principal admit(HttpAuth entrance, AdminRole needed) {
         entrance.requireTls();
         Principal principal = token.isConfigured() ? byTokenOrUser(entrance) : withoutToken(entrance);
         User user = principal.user();
@@ -60,9 +60,9 @@ record AdminAccess(AdminToken token, DoorSettings config) {
         return principal;
     }
 
-    private Principal byTokenOrUser(Entrance entrance) {
+    private Principal byTokenOrUser(HttpAuth entrance) {
         HttpServerRequest request = entrance.request();
-        Visitor visitor = entrance.visitor();
+        ConnectionAuth visitor = entrance.visitor();
         if (token.isShownBy(request)) {
             visitor.admitAs(TOKEN_HOLDER);
             return entrance.admit(Verdict.ADMITTED);
@@ -82,7 +82,7 @@ record AdminAccess(AdminToken token, DoorSettings config) {
         return entrance.admit(verdict);
     }
 
-    private static Principal withoutToken(Entrance entrance) {
+    private static Principal withoutToken(HttpAuth entrance) {
         Verdict verdict = entrance.logIn();
 
         if (verdict == Verdict.LOGIN_NEEDED) {

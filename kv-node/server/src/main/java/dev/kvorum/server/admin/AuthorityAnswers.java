@@ -1,7 +1,7 @@
 package dev.kvorum.server.admin;
 
 import dev.kvorum.core.authority.AuthorityEffect.Trouble;
-import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
@@ -21,9 +21,9 @@ final class AuthorityAnswers {
 
     static void send(HttpServerRequest request, Decision decision) {
         switch (decision) {
-            case Decision.Answered(var ignored, Answer.Refused(RefusalCode code, String detail)) ->
+            case Decision.Answered(var ignored, CommandResult.Refused(RefusalCode code, String detail)) ->
                 Answers.problem(request, problem(code, detail));
-            case Decision.Answered(long index, Answer answer) -> Answers.json(request, document(index, answer));
+            case Decision.Answered(long index, CommandResult answer) -> Answers.json(request, document(index, answer));
             case Decision.Unanswered(Trouble trouble, Outcome outcome) ->
                 Answers.problem(request, problem(trouble, outcome));
         }
@@ -51,26 +51,27 @@ final class AuthorityAnswers {
      */
     static Decision.Answered accepted(Decision decision) {
         return switch (decision) {
-            case Decision.Answered(var _, Answer.Refused(RefusalCode code, String detail)) ->
+            case Decision.Answered(var _, CommandResult.Refused(RefusalCode code, String detail)) ->
                 throw new Refused(problem(code, detail));
             case Decision.Answered answered -> answered;
             case Decision.Unanswered(Trouble trouble, Outcome outcome) -> throw new Refused(problem(trouble, outcome));
         };
     }
 
-    static byte[] document(long index, Answer answer) {
+    static byte[] document(long index, CommandResult answer) {
         JsonText json = new JsonText().beginObject();
         switch (answer) {
-            case Answer.Done(long epoch) -> json.field("epoch", epoch);
-            case Answer.SessionOpened(long number) -> json.field("session", number);
-            case Answer.UserKept(long revision) -> json.field("revision", revision);
-            case Answer.LossAccepted(int shard, var without) -> {
+            case CommandResult.Done(long epoch) -> json.field("epoch", epoch);
+            case CommandResult.SessionOpened(long number) -> json.field("session", number);
+            case CommandResult.UserKept(long revision) -> json.field("revision", revision);
+            case CommandResult.LossAccepted(int shard, var without) -> {
                 json.field("shard", shard).name("without").beginArray();
                 without.forEach(node -> json.value(node.toString()));
                 json.endArray();
             }
-            case Answer.Registered ignored -> throw new IllegalStateException("the admin API registers no nodes");
-            case Answer.Refused ignored -> throw new IllegalStateException("a refusal is a problem");
+            case CommandResult.Registered ignored ->
+                throw new IllegalStateException("the admin API registers no nodes");
+            case CommandResult.Refused ignored -> throw new IllegalStateException("a refusal is a problem");
         }
         return json.field("index", index).endObject().toBytes();
     }

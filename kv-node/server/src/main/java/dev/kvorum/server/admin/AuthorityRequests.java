@@ -2,7 +2,7 @@ package dev.kvorum.server.admin;
 
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
-import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.door.AuthorityControl;
@@ -26,7 +26,7 @@ record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
     /** The header in which the operator sends the number of its session. Human administrators omit it. */
     static final String SESSION = "Kvorum-Operator-Session";
 
-    private static final int BODY_MOST_BYTES = 65_536;
+    private static final int MAX_BODY_BYTES = 65_536;
 
     void openSession(HttpServerRequest request) {
         decide(request, CommandJson::openSession);
@@ -64,7 +64,7 @@ record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
 
     private void decide(HttpServerRequest request, Function<byte[], Command> reader) {
         long session = session(request);
-        NodeRequests.readJson(request, BODY_MOST_BYTES, body -> {
+        NodeRequests.readJson(request, MAX_BODY_BYTES, body -> {
             Command command = reader.apply(body);
             Feature needed = command.neededFeature();
             if (needed != null) {
@@ -104,7 +104,7 @@ record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
                     "moving a shard's home (coordinating replica) needs feature level"
                             + " 9, which begins an hour after all nodes were upgraded"));
         }
-        Draft raised = new Draft(now.state());
+        StateDraft raised = new StateDraft(now.state());
         raised.featureLevel = needed.level();
         Decisions.rehearse(raised.toState(), now.applied(), command);
         return decisions.raise(needed).mapEmpty();

@@ -3,7 +3,7 @@ package dev.kvorum.server.admin;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.ChangeJobs;
 import dev.kvorum.core.authority.state.AuthorityState;
-import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Lineage;
@@ -33,7 +33,7 @@ import java.util.function.Function;
 
 /** The admin requests about backups and their jobs. Only those that show or delete a backup wait for the store. */
 record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Keyring keyring, BackupView store) {
-    private static final int BODY_MOST_BYTES = 16 << 10;
+    private static final int MAX_BODY_BYTES = 16 << 10;
 
     void take(HttpServerRequest request) {
         order(request, JobJson::backup);
@@ -103,7 +103,7 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
         Decisions decisions = decisions(request);
         NodeRequests.readJson(
                 request,
-                BODY_MOST_BYTES,
+                MAX_BODY_BYTES,
                 body -> RingRequests.answer(
                         request,
                         Future.succeededFuture().compose(read -> ask(decisions, id -> reader.apply(body, id)))));
@@ -126,7 +126,7 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
         if (state.features().contains(Feature.BACKUPS)) {
             return Future.succeededFuture();
         }
-        Draft raised = new Draft(state);
+        StateDraft raised = new StateDraft(state);
         raised.featureLevel = Feature.BACKUPS.level();
         Decisions.rehearse(raised.toState(), authority.authority().applied(), command);
         return decisions.raise(Feature.BACKUPS);

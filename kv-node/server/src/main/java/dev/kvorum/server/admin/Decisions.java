@@ -1,8 +1,8 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.rules.Rules;
@@ -22,7 +22,7 @@ import io.vertx.core.Vertx;
 record Decisions(Vertx vertx, AuthorityControl authority, long session) {
 
     private static final int LOOK_MS = 10;
-    private static final int MOST_LOOKS = 300;
+    private static final int MAX_LOOKS = 300;
 
     /**
      * A no-op command that serves as a read barrier. Once this node has applied it, its copy of the authority's state
@@ -62,12 +62,12 @@ record Decisions(Vertx vertx, AuthorityControl authority, long session) {
     /** Throws {@link Refused} if the authority would refuse the command in this state. Commits nothing. */
     static void rehearse(AuthorityState state, long applied, Command command) {
         Submission entry = new Submission(new CommandId(0, 0), applied, 0, command);
-        Answer answer = Rules.standard().apply(state, applied + 1, entry).answer();
+        CommandResult answer = Rules.standard().apply(state, applied + 1, entry).answer();
         AuthorityAnswers.accepted(new Decision.Answered(0, answer));
     }
 
     Future<AuthorityView> applied(Decision.Answered answered) {
-        return applied(answered.index(), MOST_LOOKS);
+        return applied(answered.index(), MAX_LOOKS);
     }
 
     private Future<AuthorityView> applied(long index, int looks) {

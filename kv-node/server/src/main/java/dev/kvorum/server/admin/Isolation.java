@@ -21,7 +21,7 @@ final class Isolation {
     /** How long a link may be missing. Gossip needs some of this time to notice that a killed node is down. */
     static final long PATIENCE_MS = 5_000;
 
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
     private Isolation() {}
 
@@ -76,8 +76,8 @@ final class Isolation {
 
     private static String names(List<MemberRow> members) {
         String named =
-                members.stream().map(MemberRow::name).sorted().limit(MOST_NAMED).collect(Collectors.joining(", "));
-        return members.size() > MOST_NAMED ? named + " and " + (members.size() - MOST_NAMED) + " more" : named;
+                members.stream().map(MemberRow::name).sorted().limit(MAX_NAMED).collect(Collectors.joining(", "));
+        return members.size() > MAX_NAMED ? named + " and " + (members.size() - MAX_NAMED) + " more" : named;
     }
 
     private static boolean isAlive(MemberRow member) {

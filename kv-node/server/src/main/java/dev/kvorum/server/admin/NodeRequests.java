@@ -26,11 +26,11 @@ import java.util.function.Consumer;
 /** Handles the admin requests that this node carries out by itself, without a decision of the authority. */
 record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocuments documents, RespConnections resp) {
 
-    private static final int BODY_MOST_BYTES = 65_536;
-    private static final int DOCUMENT_MOST_BYTES = 1_048_576;
+    private static final int MAX_BODY_BYTES = 65_536;
+    private static final int MAX_DOCUMENT_BYTES = 1_048_576;
 
     void changeSettings(HttpServerRequest request) {
-        readJson(request, BODY_MOST_BYTES, body -> {
+        readJson(request, MAX_BODY_BYTES, body -> {
             try {
                 control.change(CommandJson.settings(body));
                 Answers.json(request, documents.settings());
@@ -43,7 +43,7 @@ record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocu
     void found(HttpServerRequest request) {
         readJson(
                 request,
-                DOCUMENT_MOST_BYTES,
+                MAX_DOCUMENT_BYTES,
                 body -> control.found(BootstrapJson.read(body))
                         .onSuccess(new Guard(request).handler(founding -> answer(request, founding)))
                         .onFailure(failure -> failed(
@@ -51,14 +51,14 @@ record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocu
     }
 
     void search(HttpServerRequest request) {
-        readJson(request, BODY_MOST_BYTES, body -> {
+        readJson(request, MAX_BODY_BYTES, body -> {
             var asked = RestoreJson.search(body);
             restore(request, empty -> empty.search(asked.name(), asked.request()));
         });
     }
 
     void load(HttpServerRequest request) {
-        readJson(request, DOCUMENT_MOST_BYTES, body -> {
+        readJson(request, MAX_DOCUMENT_BYTES, body -> {
             var asked = RestoreJson.load(body);
             restore(request, empty -> empty.load(asked.name(), asked.request()));
         });
@@ -91,7 +91,7 @@ record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocu
     }
 
     void closeConnections(HttpServerRequest request) {
-        readJson(request, BODY_MOST_BYTES, body -> {
+        readJson(request, MAX_BODY_BYTES, body -> {
             Future<RespConnections.Report> closing = resp.close(CommandJson.closeOrder(body));
             if (closing == null) {
                 Answers.problem(
@@ -107,7 +107,7 @@ record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocu
 
     /** Rebuilds the authority when most of its voters are lost for good. */
     void recover(HttpServerRequest request) {
-        readJson(request, BODY_MOST_BYTES, body -> {
+        readJson(request, MAX_BODY_BYTES, body -> {
             CommandJson.Recover asked = CommandJson.recover(body);
             control.recover(asked.clusterId(), asked.generation())
                     .onSuccess(new Guard(request).handler(recovery -> answer(request, recovery)))

@@ -1,7 +1,7 @@
 package dev.kvorum.server.admin;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.rules.RingPlan;
@@ -165,6 +165,6 @@ record RingOrder(Vertx vertx, Decisions decisions) {
 
     static byte[] done(AuthorityView now) {
         return AuthorityAnswers.document(
-                now.applied(), new Answer.Done(now.state().epoch()));
+                now.applied(), new CommandResult.Done(now.state().epoch()));
     }
 }

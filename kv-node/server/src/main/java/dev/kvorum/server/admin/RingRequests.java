@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /** The admin requests with which a cluster grows and shrinks. */
 record RingRequests(Vertx vertx, AuthorityControl authority) {
     private static final Logger LOG = LoggerFactory.getLogger(RingRequests.class);
-    private static final int BODY_MOST_BYTES = 2 << 20;
+    private static final int MAX_BODY_BYTES = 2 << 20;
     private static final String NO_MEMBER = "it is not a member of a cluster";
 
     void invitation(HttpServerRequest request) {
@@ -96,7 +96,7 @@ record RingRequests(Vertx vertx, AuthorityControl authority) {
         RingOrder order = new RingOrder(vertx, new Decisions(vertx, authority, AuthorityRequests.session(request)));
         BodyReader.read(
                 request,
-                BODY_MOST_BYTES,
+                MAX_BODY_BYTES,
                 body -> answer(request, Future.succeededFuture(body).compose(read -> work.apply(order, read))),
                 refused -> Answers.problem(request, refused.problem()));
     }

@@ -1,9 +1,9 @@
 package dev.kvorum.server.admin;
 
 import dev.kvorum.core.access.User;
-import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.json.Problem;
-import dev.kvorum.server.web.Entrance;
+import dev.kvorum.server.web.HttpAuth;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpMethod;
@@ -24,7 +24,7 @@ record Router(Route.Handlers handlers, AdminAccess access) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 
     /** Answers a request, or throws {@link Refused} before any answer has begun. */
-    void handle(HttpServerRequest request, Visitor visitor) {
+    void handle(HttpServerRequest request, ConnectionAuth visitor) {
         String uri = request.uri();
         int question = uri.indexOf('?');
         String path = question < 0 ? uri : uri.substring(0, question);
@@ -35,7 +35,7 @@ record Router(Route.Handlers handlers, AdminAccess access) {
                 .findFirst();
         // Without a role, a caller does not learn which paths and methods exist below /admin/.
         Route.Caller otherwise = path.startsWith("/admin/") ? Route.Caller.VIEW : Route.Caller.ANYONE;
-        String audited = found.isPresent() ? request.method() + " " + path : Entrance.NO_ROUTE;
+        String audited = found.isPresent() ? request.method() + " " + path : HttpAuth.NO_ROUTE;
         User user = access.check(request, visitor, found.map(Route::caller).orElse(otherwise), audited);
         Query.of(question < 0 ? null : uri.substring(question + 1)).end();
         if (atPath.isEmpty()) {

@@ -1,9 +1,9 @@
 package dev.kvorum.server.admin;
 
 import dev.kvorum.core.access.Users;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command.DeleteUser;
 import dev.kvorum.core.authority.command.Command.PutUser;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
@@ -23,7 +23,7 @@ import io.vertx.core.http.HttpServerRequest;
 record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
 
     /** Enough for the most rights, with every byte of their prefixes escaped. */
-    private static final int BODY_MOST_BYTES = 128 << 10;
+    private static final int MAX_BODY_BYTES = 128 << 10;
 
     void list(HttpServerRequest request) {
         Users users = node.users();
@@ -39,7 +39,7 @@ record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
         if (!state.isFounded() || node.founded() == null || node.doubtsTime()) {
             throw starting("state or time");
         }
-        NodeRequests.readJson(request, BODY_MOST_BYTES, body -> {
+        NodeRequests.readJson(request, MAX_BODY_BYTES, body -> {
             // The body is checked first, because a raise ends the way back to an older release.
             PutUser put = UserJson.put(name, body, state.charter().salt(), node.clusterMs());
             Future<?> raised = holdsUsers(state) ? Future.succeededFuture() : decisions.raise(Feature.SECURITY);
@@ -63,7 +63,7 @@ record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
 
     private static Future<byte[]> keep(Decisions decisions, PutUser put) {
         return decisions.submit(put).compose(answered -> {
-            long revision = ((Answer.UserKept) answered.answer()).revision();
+            long revision = ((CommandResult.UserKept) answered.answer()).revision();
             return decisions.applied(answered).map(UserJson.one(put.user(), revision));
         });
     }

@@ -34,7 +34,7 @@ final class StoreThreads {
     private static final Logger LOG = LoggerFactory.getLogger(StoreThreads.class);
 
     /** A job needs five. The others are for abandoned tasks that still wait for the store. */
-    private static final int MOST_TASKS = 16;
+    private static final int MAX_TASKS = 16;
 
     private static final int STOP_MS = 1_000;
 
@@ -90,7 +90,7 @@ final class StoreThreads {
 
     /** Fails with a {@link BackupFailure}. */
     Future<JobInput.Result> run(JobEffect.Task task) {
-        if (errands.size() >= MOST_TASKS) {
+        if (errands.size() >= MAX_TASKS) {
             return Future.failedFuture(new BackupFailure(Code.STORE_SLOW, "earlier requests to the store still hang"));
         }
         BackupFiles present = files;

@@ -5,8 +5,8 @@ import dev.kvorum.core.authority.AuthorityEffect;
 import dev.kvorum.core.authority.AuthorityInput;
 import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.authority.AuthorityTrace;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.Role;
@@ -260,11 +260,11 @@ final class AuthorityShell implements CommitListener {
                 format.before(state.features());
                 node.step(new EnrolmentInput.Decided(ring, state));
             }
-            case AuthorityEffect.Registered(Answer.Registered answer) -> onRegistered(answer);
+            case AuthorityEffect.Registered(CommandResult.Registered answer) -> onRegistered(answer);
             case AuthorityEffect.RegistrationRefused(RefusalCode code, String detail) ->
                 node.step(new EnrolmentInput.Refused(code, detail));
             case AuthorityEffect.RegistrationWaits(RefusalCode code, String reason) -> onWaits(code, reason);
-            case AuthorityEffect.Answered(long ticket, long index, Answer answer) ->
+            case AuthorityEffect.Answered(long ticket, long index, CommandResult answer) ->
                 answer(ticket, new Decision.Answered(index, answer));
             case AuthorityEffect.Unanswered(long ticket, var trouble, var outcome) ->
                 answer(ticket, new Decision.Unanswered(trouble, outcome));
@@ -276,7 +276,7 @@ final class AuthorityShell implements CommitListener {
         }
     }
 
-    private void onRegistered(Answer.Registered answer) {
+    private void onRegistered(CommandResult.Registered answer) {
         LOG.info("registered: {}", answer);
         node.step(new EnrolmentInput.Registered(answer));
     }

@@ -14,7 +14,7 @@ import dev.kvorum.core.membership.packet.MembershipCodec;
 import dev.kvorum.core.membership.packet.MembershipPacket;
 import dev.kvorum.core.membership.packet.Seed;
 import dev.kvorum.core.membership.packet.Transport;
-import dev.kvorum.core.node.data.MemberWatch;
+import dev.kvorum.core.node.lane.MemberWatch;
 import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
@@ -268,7 +268,7 @@ public final class ControlLoop {
             int length = received.getInt(0);
             if (length == ControlLinks.MAGIC) {
                 hand(socket, received.getBuffer(LENGTH_BYTES, received.length()));
-            } else if (length < 0 || length > MembershipCodec.MOST_BYTES) {
+            } else if (length < 0 || length > MembershipCodec.MAX_BYTES) {
                 LOG.warn("membership stream from {}: a packet of {} bytes", socket.remoteAddress(), length);
                 socket.close();
             } else if (received.length() >= LENGTH_BYTES + length) {

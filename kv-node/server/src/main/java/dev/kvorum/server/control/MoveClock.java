@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 /** Measures how long the recent moves of one ring change took, from the times at which the moves left became fewer. */
 final class MoveClock {
 
-    private static final int MOST_STEPS = 64;
+    private static final int MAX_STEPS = 64;
 
     /**
      * A step that takes so many times as long as the median one is a standstill, as while a node is down. It says
@@ -32,7 +32,7 @@ final class MoveClock {
             steps.add(new Step(nowMs - lastMs, movesLeft - left));
             lastMs = nowMs;
         }
-        if (steps.size() > MOST_STEPS) {
+        if (steps.size() > MAX_STEPS) {
             steps.remove();
         }
         movesLeft = left;

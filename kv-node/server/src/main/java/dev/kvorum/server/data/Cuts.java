@@ -2,7 +2,7 @@ package dev.kvorum.server.data;
 
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutResult;
-import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.storage.transfer.SlotExport;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,8 +4,8 @@ import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.lane.ReplicationConfig;
-import dev.kvorum.core.node.data.Lanes;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.lane.LaneMachine;
+import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.Memory;
 import dev.kvorum.server.config.RepairConfig;
@@ -33,7 +33,7 @@ public final class LaneMachines {
 
     private LaneMachines() {}
 
-    public static List<Replication> of(
+    public static List<LaneMachine> of(
             NodeId self, Lanes lanes, RepairConfig repair, List<Note> horizons, NodeStorage store) {
         var limits = new RepairLimits(
                 repair.repairBytesPerSecond(),
@@ -44,9 +44,9 @@ public final class LaneMachines {
         long keys = Memory.ofThisProcess().cacheIndexBytes() / 2 / Long.BYTES / lanes.count();
         ReplicationConfig config = ReplicationConfig.standard().with(limits).rememberingAtMost(keys);
         SplittableRandom seeds = new SplittableRandom(new SecureRandom().nextLong());
-        List<Replication> machines = new ArrayList<>();
+        List<LaneMachine> machines = new ArrayList<>();
         for (int lane = 0; lane < lanes.count(); lane++) {
-            machines.add(new Replication(self, config, new Lane(lane, lanes.count()), seeds.split()));
+            machines.add(new LaneMachine(self, config, new Lane(lane, lanes.count()), seeds.split()));
             machines.getLast().restore(horizons);
             machines.getLast().explanations().timeBy(() -> System.nanoTime() / 1_000);
         }
@@ -54,7 +54,7 @@ public final class LaneMachines {
     }
 
     /** Lets the lanes of each event loop share one script engine. */
-    public static void runScripts(List<Replication> machines, Lanes lanes, NodeScripts scripts) {
+    public static void runScripts(List<LaneMachine> machines, Lanes lanes, NodeScripts scripts) {
         var engines = Stream.generate(scripts::forLoop).limit(lanes.loops()).toList();
         for (int lane = 0; lane < lanes.count(); lane++) {
             machines.get(lane).runScriptsBy(engines.get(lanes.loopOf(lane)));
@@ -66,7 +66,7 @@ public final class LaneMachines {
      * {@code cacheBytes} for its object cache.
      */
     public static Future<?> begin(
-            List<Loop> loops, List<Replication> machines, NodeStorage store, long cacheBytes, CurrentRing first) {
+            List<Loop> loops, List<LaneMachine> machines, NodeStorage store, long cacheBytes, CurrentRing first) {
         Lanes lanes = new Lanes(machines.size(), loops.size());
         long indexBytes = Memory.ofThisProcess().cacheIndexBytes() / loops.size();
         var caches = Stream.generate(() -> new ObjectCache(cacheBytes / loops.size(), indexBytes))

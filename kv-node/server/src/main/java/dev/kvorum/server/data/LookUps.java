@@ -21,7 +21,7 @@ final class LookUps {
     /** A batch should take at most this long, because each of its keys waits for all the others. */
     private static final long BATCH_NANOS = 2_000_000;
 
-    private static final int MOST_BATCH_KEYS = 64;
+    private static final int MAX_BATCH_KEYS = 64;
 
     /** The store bounds the bytes of a batch, so this bounds the values that no lane has charged yet. */
     private static final int MAX_BATCHES = 16;
@@ -32,7 +32,7 @@ final class LookUps {
     /** A failed try wastes about as much time as this many successful ones save. */
     private static final int FAILURE_COST = 4;
 
-    private static final int MOST_CREDIT = 4 * FAILURE_COST;
+    private static final int MAX_CREDIT = 4 * FAILURE_COST;
 
     /**
      * A key that the object cache lacks.
@@ -62,7 +62,7 @@ final class LookUps {
     private final ArrayDeque<Miss> misses = new ArrayDeque<>();
     private int batchesInFlight;
     private boolean triesMemory = true;
-    private int mostKeys = MOST_BATCH_KEYS;
+    private int mostKeys = MAX_BATCH_KEYS;
 
     /**
      * What recent tries have saved, less what they have wasted. It outlasts the false alarms of Bloom filters. A debt
@@ -92,7 +92,7 @@ final class LookUps {
             credit -= FAILURE_COST;
             return false;
         }
-        credit = Math.min(MOST_CREDIT, credit + 1);
+        credit = Math.min(MAX_CREDIT, credit + 1);
         listener.accept(miss, read);
         return true;
     }
@@ -142,6 +142,6 @@ final class LookUps {
      */
     private void resize(long nanosPerKey) {
         boolean isSlow = nanosPerKey * mostKeys > BATCH_NANOS;
-        mostKeys = Math.clamp(isSlow ? mostKeys * 3L / 4 : mostKeys * 4L / 3 + 1, 1, MOST_BATCH_KEYS);
+        mostKeys = Math.clamp(isSlow ? mostKeys * 3L / 4 : mostKeys * 4L / 3 + 1, 1, MAX_BATCH_KEYS);
     }
 }

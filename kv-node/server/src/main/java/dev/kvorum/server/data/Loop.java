@@ -9,11 +9,12 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamEffect;
 import dev.kvorum.core.lane.WatchMessage;
-import dev.kvorum.core.node.data.LaneLoop;
-import dev.kvorum.core.node.data.Lanes;
-import dev.kvorum.core.node.data.LoopInput;
-import dev.kvorum.core.node.data.Replication;
-import dev.kvorum.core.node.data.Rows;
+import dev.kvorum.core.lane.state.LongMap;
+import dev.kvorum.core.node.lane.LaneLoop;
+import dev.kvorum.core.node.lane.LaneMachine;
+import dev.kvorum.core.node.lane.Lanes;
+import dev.kvorum.core.node.lane.LoopInput;
+import dev.kvorum.core.node.lane.Rows;
 import dev.kvorum.core.pubsub.BrokerInput;
 import dev.kvorum.core.pubsub.BrokerMessage;
 import dev.kvorum.core.request.ClientReply;
@@ -23,7 +24,6 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.core.shard.LongMap;
 import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.server.background.BackgroundShell;
 import dev.kvorum.server.door.BrokerShell;
@@ -72,7 +72,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
 
     /** Published messages may fill a link only so far, which leaves the rest to replication. */
-    private static final int PUBLISHED_MOST_BYTES = 4 << 20;
+    private static final int MAX_PUBLISHED_BYTES = 4 << 20;
 
     /** What an event loop asks of the rest of the node, and reports to it. */
     public interface Node {
@@ -168,7 +168,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
      *
      * @param machines returns the machine of a lane
      */
-    void begin(Lanes lanes, IntFunction<Replication> machines, NodeStorage storage, ObjectCache cache) {
+    void begin(Lanes lanes, IntFunction<LaneMachine> machines, NodeStorage storage, ObjectCache cache) {
         data = new LaneLoop(number, lanes, machines, this);
         machines().forEach(machine -> machine.speakTo(node.broker()));
         machines().forEach(machine -> machine.scheduleBy(new LaneTurns(turn, this::step)));
@@ -265,12 +265,12 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     }
 
     /** The lanes that run on this event loop; empty until the node has joined a cluster. */
-    public List<Replication> machines() {
+    public List<LaneMachine> machines() {
         LaneLoop begun = data;
         return begun == null ? List.of() : begun.machines();
     }
 
-    public int sum(ToIntFunction<Replication> figure) {
+    public int sum(ToIntFunction<LaneMachine> figure) {
         return machines().stream().mapToInt(figure).sum();
     }
 
@@ -285,7 +285,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     }
 
     public int operationsInFlight() {
-        return sum(Replication::operationsInFlight);
+        return sum(LaneMachine::operationsInFlight);
     }
 
     public long sharedReads() {
@@ -501,7 +501,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     @Override
     public boolean send(NodeId to, BrokerMessage message) {
         boolean mayLeave =
-                !(message instanceof BrokerMessage.Published) || outbox.waitingBytes(to) < PUBLISHED_MOST_BYTES;
+                !(message instanceof BrokerMessage.Published) || outbox.waitingBytes(to) < MAX_PUBLISHED_BYTES;
         return mayLeave && outbox.send(to, new ReplicationMessage.ForBroker(message.encode()));
     }
 

@@ -1,11 +1,11 @@
 package dev.kvorum.server.data;
 
 import dev.kvorum.core.lane.ShardOutlook;
-import dev.kvorum.core.node.data.Lanes;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.lane.state.Clocks;
+import dev.kvorum.core.node.lane.LaneMachine;
+import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
-import dev.kvorum.core.shard.Clocks;
 import dev.kvorum.server.thread.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ public record Outlooks(List<Loop> loops, Lanes lanes) {
     }
 
     private @Nullable Clocks clocks() {
-        List<Replication> machines = loops.getFirst().machines();
+        List<LaneMachine> machines = loops.getFirst().machines();
         return machines.isEmpty() ? null : machines.getFirst().clocks();
     }
 

@@ -2,7 +2,7 @@ package dev.kvorum.server.data;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationInput.CheckAsked;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.thread.Contexts;
@@ -19,7 +19,7 @@ public record Repairs(List<Loop> loops) implements RepairControl {
     public RepairProgress progress() {
         return loops.stream()
                 .flatMap(loop -> loop.machines().stream())
-                .map(Replication::repairProgress)
+                .map(LaneMachine::repairProgress)
                 .reduce(RepairProgress.NONE, RepairProgress::plus);
     }
 

@@ -2,7 +2,7 @@ package dev.kvorum.server.data;
 
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.StreamInput;
-import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.server.stream.Streams;
 import java.util.List;

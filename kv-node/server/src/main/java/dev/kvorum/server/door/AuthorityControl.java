@@ -1,8 +1,8 @@
 package dev.kvorum.server.door;
 
 import dev.kvorum.core.authority.AuthorityEffect.Trouble;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.request.Outcome;
@@ -62,7 +62,7 @@ public interface AuthorityControl {
     sealed interface Decision {
 
         /** The authority has processed the command, and has either carried it out or rejected it. */
-        record Answered(long index, Answer answer) implements Decision {}
+        record Answered(long index, CommandResult answer) implements Decision {}
 
         /** No answer came in time. The outcome says whether the command may still have been applied. */
         record Unanswered(Trouble trouble, Outcome outcome) implements Decision {}

@@ -23,7 +23,7 @@ public interface HomeKeys {
     /**
      * The highest valid cursor of {@code SCAN}. A cursor has 14 bits for the slot and 34 for the position within it.
      */
-    long CURSOR_MOST = (1L << 48) - 1;
+    long MAX_CURSOR = (1L << 48) - 1;
 
     /**
      * Reads one page of a scan. In a scan from {@link #START} to the end, a key that exists all the time is returned

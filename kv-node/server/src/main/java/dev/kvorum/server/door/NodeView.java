@@ -3,7 +3,7 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.access.Users;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.server.access.Doorkeeper;
+import dev.kvorum.server.access.AccessControl;
 import dev.kvorum.server.script.NodeScripts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ public interface NodeView {
     Users users();
 
     /** Decides who enters, for all doors. */
-    Doorkeeper access();
+    AccessControl access();
 
     /**
      * The home of {@code shard}, as this node sees it. The candidates are the shard's replicas, in ring order, that are

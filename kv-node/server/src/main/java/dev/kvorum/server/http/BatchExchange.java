@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchExchange {
 
-    private static final int IN_FLIGHT_MOST = 32;
-    private static final int READ_MOST_BYTES = 4 << 20;
+    private static final int MAX_IN_FLIGHT = 32;
+    private static final int MAX_READ_BYTES = 4 << 20;
     private static final ClientReply TOO_MUCH = ClientReply.Failed.notApplied(
-            ErrorCode.VALUE_TOO_LARGE, "a batch reads at most " + READ_MOST_BYTES + " bytes; ask for this key again");
+            ErrorCode.VALUE_TOO_LARGE, "a batch reads at most " + MAX_READ_BYTES + " bytes; ask for this key again");
     private static final ClientReply TOO_LATE =
             ClientReply.Failed.notApplied(ErrorCode.TIMEOUT, "the batch timed out before this operation began");
 
@@ -117,7 +117,7 @@ final class BatchExchange {
         }
         beginning = true;
         while (begun < items.size()
-                && inFlight.size() < IN_FLIGHT_MOST
+                && inFlight.size() < MAX_IN_FLIGHT
                 && !request.response().closed()
                 && inFlight.add(items.get(begun).target().named())) {
             begin(begun++);
@@ -152,7 +152,7 @@ final class BatchExchange {
 
     /** The result, or an error in place of a value for which there is no room. That of a write is always kept. */
     private byte[] kept(BatchItem item, ClientReply reply) {
-        if (reply instanceof ClientReply.Value && readBytes > READ_MOST_BYTES) {
+        if (reply instanceof ClientReply.Value && readBytes > MAX_READ_BYTES) {
             unread = TOO_MUCH;
             return kept(item, TOO_MUCH);
         }

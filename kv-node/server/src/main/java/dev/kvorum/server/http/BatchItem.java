@@ -74,7 +74,7 @@ record BatchItem(Target target, Operation operation, Options options) {
         KeyRequests.checkSize(target, value);
         String ttl = fields.text("ttl");
         Expiry expiry =
-                ttl != null ? new Expiry.After(Duration.parseMs(ttl, "field ttl", Expiry.MOST_MS)) : Expiry.NEVER;
+                ttl != null ? new Expiry.After(Duration.parseMs(ttl, "field ttl", Expiry.MAX_MS)) : Expiry.NEVER;
         return new Operation.Put(ContentTypes.kindOf(type, value), type, value, expiry, condition);
     }
 

@@ -9,7 +9,7 @@ import dev.kvorum.server.json.InvalidJson;
 import dev.kvorum.server.json.JsonDocument;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.value.Options;
-import dev.kvorum.server.value.Unit;
+import dev.kvorum.server.value.TransactionKeys;
 import dev.kvorum.server.value.ValueText;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
@@ -23,9 +23,9 @@ import java.util.function.IntConsumer;
 /** {@code POST /v1/buckets/{bucket}/batch}. No operation begins unless all are well-formed and allowed. */
 record Batches(Requests requests, RequestMeter meter, DoorSettings config) {
 
-    static final int BODY_MOST_BYTES = 2 << 20;
+    static final int MAX_BODY_BYTES = 2 << 20;
 
-    private static final int OPERATIONS_MOST = 1_000;
+    private static final int MAX_OPERATIONS = 1_000;
 
     /** What the head of a request has said, and whose rate its operations count against. */
     private record Head(Permit permit, ValueText.Form form, Options options, IntConsumer account) {}
@@ -38,7 +38,7 @@ record Batches(Requests requests, RequestMeter meter, DoorSettings config) {
                 KeyQuery.of(query, permit.founded(), bucket).withIdOf(permit.principal(), KeyHeaders.id(request));
         Head head = new Head(permit, form, options, permit.principal().visitor().account());
         BodyReader.read(
-                request, BODY_MOST_BYTES, body -> onBody(request, head, body), refused -> refuse(request, refused));
+                request, MAX_BODY_BYTES, body -> onBody(request, head, body), refused -> refuse(request, refused));
     }
 
     private void onBody(HttpServerRequest request, Head head, byte[] body) {
@@ -61,7 +61,7 @@ record Batches(Requests requests, RequestMeter meter, DoorSettings config) {
         if (!isAtomic && head.options().id() != null) {
             throw Refused.badRequest("Idempotency-Key is for an atomic batch; give each write an idempotencyKey");
         }
-        List<byte[]> each = JsonDocument.elements(operations, "operations", OPERATIONS_MOST);
+        List<byte[]> each = JsonDocument.elements(operations, "operations", MAX_OPERATIONS);
         head.account().accept(each.size() - 1);
         List<BatchItem> items = items(each, head.permit(), isAtomic ? Options.NONE : head.options());
         BatchExchange exchange = new BatchExchange(request, this, items, head.form());
@@ -90,7 +90,7 @@ record Batches(Requests requests, RequestMeter meter, DoorSettings config) {
         List<Step> steps = items.stream()
                 .map(item -> new Step(item.target().named(), item.operation()))
                 .toList();
-        steps.forEach(new Unit(items.getFirst().target().bucket())::add);
+        steps.forEach(new TransactionKeys(items.getFirst().target().bucket())::add);
         return new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.ABORT);
     }
 

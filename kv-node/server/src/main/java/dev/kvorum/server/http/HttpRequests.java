@@ -5,7 +5,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
@@ -16,7 +16,7 @@ import dev.kvorum.server.json.RingJson;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.watch.Watches;
 import dev.kvorum.server.web.Answers;
-import dev.kvorum.server.web.Entrance;
+import dev.kvorum.server.web.HttpAuth;
 import dev.kvorum.server.web.OpenApi;
 import dev.kvorum.server.web.Percent;
 import dev.kvorum.server.web.Principal;
@@ -56,13 +56,13 @@ final class HttpRequests {
     }
 
     /** Answers a request, or throws {@link Refused} before any answer has begun. */
-    void handle(HttpServerRequest request, Visitor visitor) {
+    void handle(HttpServerRequest request, ConnectionAuth visitor) {
         String uri = originForm(request.uri());
         int question = uri.indexOf('?');
         String path = question < 0 ? uri : uri.substring(0, question);
         HttpRoute route = HttpRoute.of(request.method(), path);
-        var entrance = new Entrance(
-                request, visitor, route == null ? Entrance.NO_ROUTE : route.action(), CHALLENGE, config.now());
+        var entrance = new HttpAuth(
+                request, visitor, route == null ? HttpAuth.NO_ROUTE : route.action(), CHALLENGE, config.now());
         entrance.requireTls();
         Principal principal = entrance.admitOrPresume(entrance.logIn());
         Query query = Query.of(question < 0 ? null : uri.substring(question + 1));

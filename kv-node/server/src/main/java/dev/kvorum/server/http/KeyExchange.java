@@ -52,7 +52,7 @@ final class KeyExchange implements ReplySink {
     private static final Pattern BEYOND_ASCII = Pattern.compile("[^ -~]");
 
     /** The event loop does nothing else while it writes a collection as JSON. */
-    private static final int COLLECTION_MOST_BYTES = 1 << 20;
+    private static final int MAX_COLLECTION_BYTES = 1 << 20;
 
     private final HttpServerRequest request;
     private final Target target;
@@ -117,7 +117,7 @@ final class KeyExchange implements ReplySink {
         header("Kvorum-Kind", kind.word());
         if (!PagedTree.isPaged(value.value())) {
             Answers.json(request, CollectionText.shown(value));
-        } else if (PagedTree.open(value.value(), Pages.NONE).sizeBytes() > COLLECTION_MOST_BYTES) {
+        } else if (PagedTree.open(value.value(), Pages.NONE).sizeBytes() > MAX_COLLECTION_BYTES) {
             fail(ErrorCode.VALUE_TOO_LARGE, "the collection has over 1 MiB; read it in parts with Redis commands");
         } else if (listed == null) {
             readPages(kind);

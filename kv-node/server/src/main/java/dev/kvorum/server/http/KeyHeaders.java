@@ -124,7 +124,7 @@ record KeyHeaders(
         if (!method.equals(HttpMethod.PUT)) {
             throw Refused.badRequest("header Kvorum-TTL belongs to PUT, not to " + method);
         }
-        return new Expiry.After(Duration.parseMs(ttl.toLowerCase(Locale.ROOT), "header Kvorum-TTL", Expiry.MOST_MS));
+        return new Expiry.After(Duration.parseMs(ttl.toLowerCase(Locale.ROOT), "header Kvorum-TTL", Expiry.MAX_MS));
     }
 
     private static Condition condition(boolean hasIfMatch, List<Long> tags) {

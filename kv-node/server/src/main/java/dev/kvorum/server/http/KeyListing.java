@@ -113,8 +113,8 @@ record KeyListing(HttpServerRequest request, Permit permit, Requests requests, C
         if (text == null) {
             return LIMIT_BY_DEFAULT;
         }
-        if (!text.matches("[1-9][0-9]{0,3}") || Integer.parseInt(text) > ScanMessage.MOST_KEYS) {
-            throw Refused.badRequest("parameter limit is \"" + text + "\"; use 1 to " + ScanMessage.MOST_KEYS);
+        if (!text.matches("[1-9][0-9]{0,3}") || Integer.parseInt(text) > ScanMessage.MAX_KEYS) {
+            throw Refused.badRequest("parameter limit is \"" + text + "\"; use 1 to " + ScanMessage.MAX_KEYS);
         }
         return Integer.parseInt(text);
     }

@@ -1,8 +1,8 @@
 package dev.kvorum.server.http;
 
 import dev.kvorum.server.door.CurrentRing;
-import dev.kvorum.server.value.Chosen;
 import dev.kvorum.server.value.Options;
+import dev.kvorum.server.value.RequestLevels;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 
@@ -13,14 +13,15 @@ final class KeyQuery {
 
     static Options of(Query query, CurrentRing founded, CurrentRing.Bucket bucket) {
         int factor = founded.ring().factor();
-        Chosen chosen = Chosen.NOTHING
+        RequestLevels chosen = RequestLevels.NOTHING
                 .with("r", query.text("r"), factor)
                 .with("w", query.text("w"), factor)
                 .with("durability", query.text("durability"), factor)
                 .with("zones", query.text("zones"), factor);
         String timeout = query.text("timeout");
         if (timeout != null) {
-            chosen = chosen.withTimeoutMs((int) Duration.parseMs(timeout, "parameter timeout", Chosen.TIMEOUT_MOST_MS));
+            chosen = chosen.withTimeoutMs(
+                    (int) Duration.parseMs(timeout, "parameter timeout", RequestLevels.MAX_TIMEOUT_MS));
         }
         chosen.check(bucket);
         Options options = explained(query).with(chosen);

@@ -148,12 +148,12 @@ final class KeyRequests {
     /** Refuses a key that is empty or too long. */
     static void checkKey(byte[] key) {
         if (key.length == 0) {
-            throw Refused.badRequest("the key is empty; a key has 1 to " + Limits.KEY_MOST_BYTES + " bytes");
+            throw Refused.badRequest("the key is empty; a key has 1 to " + Limits.MAX_KEY_BYTES + " bytes");
         }
-        if (key.length > Limits.KEY_MOST_BYTES) {
+        if (key.length > Limits.MAX_KEY_BYTES) {
             throw Refused.tooLarge(
                     ErrorCode.KEY_TOO_LARGE,
-                    "the key has " + key.length + " bytes; a key has at most " + Limits.KEY_MOST_BYTES);
+                    "the key has " + key.length + " bytes; a key has at most " + Limits.MAX_KEY_BYTES);
         }
     }
 

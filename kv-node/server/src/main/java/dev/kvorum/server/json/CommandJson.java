@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandJson {
 
-    private static final int NAME_MOST_CHARACTERS = 253;
+    private static final int MAX_NAME_CHARACTERS = 253;
 
     private CommandJson() {}
 
@@ -33,9 +33,9 @@ public final class CommandJson {
     private static String name(JsonFields fields) {
         String operator = fields.text("operator");
         if (operator.isBlank()
-                || operator.length() > NAME_MOST_CHARACTERS
+                || operator.length() > MAX_NAME_CHARACTERS
                 || !operator.chars().allMatch(c -> c > 31 && c < 127)) {
-            throw new InvalidJson("operator is \"" + operator + "\"; use 1 to " + NAME_MOST_CHARACTERS
+            throw new InvalidJson("operator is \"" + operator + "\"; use 1 to " + MAX_NAME_CHARACTERS
                     + " ASCII characters, such as the name of its pod");
         }
         return operator;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The JSON of the admin API's requests about backups, and of their answers. */
 public final class JobJson {
-    private static final int MOST_PREFIX_BYTES = 1_024;
+    private static final int MAX_PREFIX_BYTES = 1_024;
 
     private JobJson() {}
 
@@ -62,7 +62,7 @@ public final class JobJson {
         String bucket = BucketSettings.named(fields.text("bucket")).name();
         String into = BucketSettings.named(text(fields, "into", bucket)).name();
         String prefix = text(fields, "prefix", "");
-        Checks.requireRange("the length of prefix", JsonText.utf8(prefix).length, 0, MOST_PREFIX_BYTES);
+        Checks.requireRange("the length of prefix", JsonText.utf8(prefix).length, 0, MAX_PREFIX_BYTES);
         String existing = text(fields, "existing", "keep");
         Checks.require(existing.matches("[Kk]eep|[Oo]verwrite"), "existing", existing, "use keep or overwrite");
         return new JobOrder.Selection(bucket, prefix, into, existing.equalsIgnoreCase("overwrite"));

@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonDocument {
 
-    private static final int NESTING_MOST = 64;
-    private static final int FIELDS_MOST = 64;
+    private static final int MAX_NESTING = 64;
+    private static final int MAX_FIELDS = 64;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(NESTING_MOST)
+                    .maxNestingDepth(MAX_NESTING)
                     // Long numbers are only skipped, never converted, so they cost no more than strings.
                     .maxNumberLength(Integer.MAX_VALUE)
                     .build())
@@ -147,8 +147,8 @@ public final class JsonDocument {
                 String name = parser.currentName();
                 parser.nextToken();
                 fields.put(name, slice(parser, json));
-                if (fields.size() > FIELDS_MOST) {
-                    throw new InvalidJson("an object has more than " + FIELDS_MOST + " fields");
+                if (fields.size() > MAX_FIELDS) {
+                    throw new InvalidJson("an object has more than " + MAX_FIELDS + " fields");
                 }
             }
             end(parser);
@@ -253,7 +253,7 @@ public final class JsonDocument {
     private static InvalidJson refused(IOException e) {
         if (e instanceof StreamConstraintsException limit
                 && limit.getOriginalMessage().contains("nesting depth")) {
-            return new InvalidJson("the body nests lists and objects more than " + NESTING_MOST + " deep");
+            return new InvalidJson("the body nests lists and objects more than " + MAX_NESTING + " deep");
         }
         if (e instanceof JsonProcessingException json) {
             JsonLocation at = json.getLocation();

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 /** The JSON with which an empty node finds and loads a backup. The readers throw {@link InvalidJson}. */
 public final class RestoreJson {
 
-    private static final int NAME_MOST_CHARS = 320;
+    private static final int MAX_NAME_CHARS = 320;
 
     /** A request, with the name by which its sender knows it. */
     public record Named<T>(String name, T request) {}
@@ -43,8 +43,8 @@ public final class RestoreJson {
 
     private static String name(JsonFields fields) {
         String name = fields.has("name") ? fields.text("name") : "";
-        if (name.length() > NAME_MOST_CHARS) {
-            throw new InvalidJson("name has over " + NAME_MOST_CHARS + " characters");
+        if (name.length() > MAX_NAME_CHARS) {
+            throw new InvalidJson("name has over " + MAX_NAME_CHARS + " characters");
         }
         return name;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the requests that change the ring. Each reader throws {@link InvalidJson} naming the field that is wrong. */
 public final class RingChangeJson {
-    private static final int MOST_NODES = 1_024;
+    private static final int MAX_NODES = 1_024;
 
     private RingChangeJson() {}
 
@@ -40,8 +40,8 @@ public final class RingChangeJson {
                 fields -> new Target(
                         fields.objects("nodes", RingChangeJson::node),
                         fields.has("supersedes") ? fields.text("supersedes") : ""));
-        if (target.nodes().size() > MOST_NODES) {
-            throw new InvalidJson("nodes has more than " + MOST_NODES + " entries");
+        if (target.nodes().size() > MAX_NODES) {
+            throw new InvalidJson("nodes has more than " + MAX_NODES + " entries");
         }
         if (!target.supersedes().matches("([0-9a-f]{16})?")) {
             throw new InvalidJson("supersedes must be the id of a change: 16 hex digits");

@@ -10,7 +10,7 @@ public final class FailureLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailureLog.class);
     private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final int MOST_CHARS = 300;
+    private static final int MAX_CHARS = 300;
 
     private final String subject;
     private long quietUntilNs = System.nanoTime();
@@ -27,7 +27,7 @@ public final class FailureLog {
             return;
         }
         String others = unlogged == 0 ? "" : " (and " + unlogged + " times since the last such line)";
-        LOG.warn("{} {} failed{}: {}", subject, address, others, why.substring(0, Math.min(why.length(), MOST_CHARS)));
+        LOG.warn("{} {} failed{}: {}", subject, address, others, why.substring(0, Math.min(why.length(), MAX_CHARS)));
         quietUntilNs = nowNs + QUIET_NS;
         unlogged = 0;
     }

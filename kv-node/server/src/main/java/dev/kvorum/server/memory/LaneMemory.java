@@ -1,7 +1,7 @@
 package dev.kvorum.server.memory;
 
+import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.memory.NodeMemory;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.kvorum.server.metrics;
 
-import dev.kvorum.server.access.Doorkeeper;
+import dev.kvorum.server.access.AccessControl;
 import dev.kvorum.server.door.Reading;
 import java.util.List;
 
@@ -9,7 +9,7 @@ public final class AccessReadings {
 
     private AccessReadings() {}
 
-    public static List<Reading> of(Doorkeeper keeper) {
+    public static List<Reading> of(AccessControl keeper) {
         return List.of(
                 Reading.of(
                         "clients_plain",

@@ -9,13 +9,13 @@ import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeMachine;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.NodeStanding.State;
-import dev.kvorum.core.node.data.Lanes;
-import dev.kvorum.core.node.data.LoopInput;
+import dev.kvorum.core.node.lane.Lanes;
+import dev.kvorum.core.node.lane.LoopInput;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.server.access.Doorkeeper;
+import dev.kvorum.server.access.AccessControl;
 import dev.kvorum.server.background.BackgroundShell;
 import dev.kvorum.server.background.JobPace;
 import dev.kvorum.server.backup.JobShell;
@@ -100,7 +100,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private final ProcessEnd processEnd;
     private final ControlLoop control;
     private final OwnCluster ownCluster;
-    private final Doorkeeper access;
+    private final AccessControl access;
     private final BrokerShell broker;
     private volatile NodeStanding standing;
     private volatile boolean fenced;
@@ -122,7 +122,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.config = config;
         this.halt = halt;
         this.background = new BackgroundShell(config.repair().minBackgroundPercent());
-        this.access = new Doorkeeper(config.doors()::policy, this::users, this::clusterMs, Clock::nowMs);
+        this.access = new AccessControl(config.doors()::policy, this::users, this::clusterMs, Clock::nowMs);
         Budget budget = config.doors().budget();
         contexts.data().forEach(context -> loops.add(new Loop(vertx, context, loops.size(), this, budget)));
         this.broker = new BrokerShell(this::founded, budget, loops.getFirst());
@@ -490,7 +490,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     @Override
-    public Doorkeeper access() {
+    public AccessControl access() {
         return access;
     }
 

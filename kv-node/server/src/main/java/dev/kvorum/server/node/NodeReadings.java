@@ -1,7 +1,7 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.server.control.OwnCluster;
@@ -82,7 +82,7 @@ final class NodeReadings {
         add(
                 "replica_pending_stores",
                 "Objects handed to the store and not durable yet.",
-                sum(loops, loop -> loop.sum(Replication::pendingStores)));
+                sum(loops, loop -> loop.sum(LaneMachine::pendingStores)));
     }
 
     private void addLeaders(List<Loop> loops) {
@@ -103,7 +103,7 @@ final class NodeReadings {
                         .sum());
     }
 
-    private void addClock(List<Replication> machines) {
+    private void addClock(List<LaneMachine> machines) {
         long nowMs = Clock.nowMs();
         add(
                 "clock_offset_ms",
@@ -128,7 +128,7 @@ final class NodeReadings {
         add("copy_bytes_total", "Bytes received for copies of whole shards.", copying.bytes());
     }
 
-    private void addHintsAndRemoval(List<Replication> machines) {
+    private void addHintsAndRemoval(List<LaneMachine> machines) {
         add(
                 "replica_hint_bytes",
                 "Size of the hints on the disk.",
@@ -147,7 +147,7 @@ final class NodeReadings {
         add(
                 "removal_oldest_dead_seconds",
                 "Age of the oldest deleted or expired key that this node has yet to remove.",
-                machines.stream().mapToLong(Replication::oldestDeadMs).max().orElse(0) / 1_000);
+                machines.stream().mapToLong(LaneMachine::oldestDeadMs).max().orElse(0) / 1_000);
     }
 
     private void addLinks(PeerLinks links) {

@@ -1,7 +1,7 @@
 package dev.kvorum.server.node;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -98,7 +98,7 @@ record StandaloneStart(Vertx vertx, ServerConfig config, NodeProcess process) {
 
     private Future<Boolean> declare(BucketSettings bucket) {
         return process.ownCluster().decide(0, new Command.DeclareBucket(bucket)).map(decision -> {
-            if (decision instanceof Decision.Answered(var _, Answer.Refused(var _, String detail))) {
+            if (decision instanceof Decision.Answered(var _, CommandResult.Refused(var _, String detail))) {
                 throw new SetUpException("bucket " + bucket.name() + " cannot be added: " + detail);
             }
             return false;

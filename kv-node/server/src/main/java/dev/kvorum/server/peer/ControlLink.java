@@ -12,7 +12,7 @@ import io.vertx.core.net.NetSocket;
 final class ControlLink {
 
     /** The limit for unsent bytes on this connection. While it is exceeded, further messages are dropped. */
-    private static final int MOST_WAITING_BYTES = 8 << 20;
+    private static final int MAX_WAITING_BYTES = 8 << 20;
 
     final Greeting greeting;
     final long greetedMs = Clock.nowMs();
@@ -52,7 +52,7 @@ final class ControlLink {
     }
 
     void send(ControlMessage message) {
-        if (waitingBytes > MOST_WAITING_BYTES) {
+        if (waitingBytes > MAX_WAITING_BYTES) {
             return;
         }
         byte[] frame = Frames.frame(message::write);

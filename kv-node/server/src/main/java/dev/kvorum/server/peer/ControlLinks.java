@@ -55,7 +55,7 @@ public final class ControlLinks {
 
     private static final Logger LOG = LoggerFactory.getLogger(ControlLinks.class);
     private static final int REDIAL_PAUSE_MS = 200;
-    private static final int MOST_WAITING = 64;
+    private static final int MAX_WAITING = 64;
 
     /** How long a link on a former key stays open beside its successor, for the messages in flight. */
     private static final int FAREWELL_MS = 2_000;
@@ -179,7 +179,7 @@ public final class ControlLinks {
 
     private void dial(Place place, List<ControlMessage> messages) {
         Dial dial = dials.computeIfAbsent(place, each -> new Dial());
-        if (Clock.nowMs() < dial.notBeforeMs || dial.waiting.size() >= MOST_WAITING) {
+        if (Clock.nowMs() < dial.notBeforeMs || dial.waiting.size() >= MAX_WAITING) {
             return;
         }
         dial.waiting.addAll(messages);

@@ -1,9 +1,9 @@
 package dev.kvorum.server.peer;
 
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.state.memory.Charges;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.shard.memory.Charges;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;

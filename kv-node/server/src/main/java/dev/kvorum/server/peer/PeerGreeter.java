@@ -2,7 +2,7 @@ package dev.kvorum.server.peer;
 
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.node.Greetings;
-import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.node.link.FrameReader;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.node.link.Handshake;

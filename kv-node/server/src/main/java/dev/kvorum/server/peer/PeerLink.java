@@ -33,7 +33,7 @@ public final class PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
 
     /** The limit for unsent bytes on this connection. While it is exceeded, further messages are dropped. */
-    private static final int MOST_WAITING_BYTES = 32 << 20;
+    private static final int MAX_WAITING_BYTES = 32 << 20;
 
     /** A connection may keep this much even if the others have used up the allowance for peers. */
     private static final int LEAST_WAITING_BYTES = 64 << 10;
@@ -211,7 +211,7 @@ public final class PeerLink {
      */
     boolean takes(int gatheredBytes, Allowance all) {
         long leftBytes = all.mostBytes() - all.usedBytes();
-        return waitingBytes.get() + gatheredBytes <= Math.clamp(leftBytes, LEAST_WAITING_BYTES, MOST_WAITING_BYTES);
+        return waitingBytes.get() + gatheredBytes <= Math.clamp(leftBytes, LEAST_WAITING_BYTES, MAX_WAITING_BYTES);
     }
 
     void onDropped() {

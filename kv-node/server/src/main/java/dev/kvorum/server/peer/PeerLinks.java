@@ -41,7 +41,7 @@ public final class PeerLinks {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
     private static final int LEAST_PAUSE_MS = 50;
-    private static final int MOST_PAUSE_MS = 1_000;
+    private static final int MAX_PAUSE_MS = 1_000;
     private static final int KEY_LOOK_MS = 250;
 
     /**
@@ -331,7 +331,7 @@ public final class PeerLinks {
     private void dialLater(Dial dial) {
         if (!closed) {
             vertx.setTimer(dial.pauseMs, due -> dial(dial));
-            dial.pauseMs = Math.min(MOST_PAUSE_MS, dial.pauseMs * 2);
+            dial.pauseMs = Math.min(MAX_PAUSE_MS, dial.pauseMs * 2);
         }
     }
 

@@ -21,8 +21,8 @@ final class Window {
 
     static final int TIMEOUT_MS = 5_000;
 
-    private static final int MOST_WRITES = 128;
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_WRITES = 128;
+    private static final int MAX_BYTES = 1 << 20;
     private static final int AGAIN_MS = 200;
     private static final int PATIENCE_MS = 60_000;
 
@@ -41,7 +41,7 @@ final class Window {
 
     /** Sends the write of one key, and counts its reply later. */
     void add(ClientRequest request) {
-        while (open.size() >= MOST_WRITES || openBytes >= MOST_BYTES) {
+        while (open.size() >= MAX_WRITES || openBytes >= MAX_BYTES) {
             countOldest();
         }
         open.add(send(request));

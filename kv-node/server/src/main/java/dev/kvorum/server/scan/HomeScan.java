@@ -1,6 +1,5 @@
 package dev.kvorum.server.scan;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.node.link.ScanMessage.Wanted;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
@@ -36,16 +35,16 @@ import java.util.stream.IntStream;
 public final class HomeScan implements HomeKeys {
 
     private static final int NUMBER_BITS = 34;
-    private static final int SLOT_KEYS_MOST = 1_000;
+    private static final int MAX_SLOT_KEYS = 1_000;
 
     /**
      * Limits the work for one page of a scan. After examining this many objects, the scan finishes the current slot and
      * returns the page, even if few keys matched.
      */
-    private static final int VISITED_MOST = 5_000;
+    private static final int MAX_VISITED = 5_000;
 
-    private static final int SAMPLE_MOST = 5_000;
-    private static final int WAITING_MOST = 64;
+    private static final int MAX_SAMPLE = 5_000;
+    private static final int MAX_WAITING = 64;
 
     /** A walk that has found more than a few others before it is refused if it cannot begin within this time. */
     private static final int MAX_WAIT_MS = 4_000;
@@ -142,7 +141,7 @@ public final class HomeScan implements HomeKeys {
             return count(all, keyNumber, counted, Long.MAX_VALUE);
         }
         HomeEntries entries = new HomeEntries(HomeEntries.Source.of(storage), isSampled, 0, Slots.COUNT);
-        Counted sample = count(entries, bucket, counted, SAMPLE_MOST);
+        Counted sample = count(entries, bucket, counted, MAX_SAMPLE);
         Scan.Entry unread = entries.peek();
         long read = Math.max(1, slots(isSampled, unread == null ? Slots.COUNT : unread.slot() + 1));
         return new Counted(sample.keys() * slots / read, sample.expiring() * slots / read);
@@ -174,10 +173,10 @@ public final class HomeScan implements HomeKeys {
             return vertx.timer(DOUBT_STEP_MS).compose(passed -> onWorker(reading));
         }
         int place = waiting.incrementAndGet();
-        if (place > WAITING_MOST) {
+        if (place > MAX_WAITING) {
             waiting.decrementAndGet();
-            return Future.succeededFuture(refused(
-                    ErrorCode.OVERLOADED, WAITING_MOST + " key scans are queued on this node; try again later"));
+            return Future.succeededFuture(
+                    refused(ErrorCode.OVERLOADED, MAX_WAITING + " key scans are queued on this node; try again later"));
         }
         long untilMs = place > MAX_PATIENT_WALKS ? Clock.nowMs() + MAX_WAIT_MS : Long.MAX_VALUE;
         return worker.executeBlocking(() -> Clock.nowMs() < untilMs ? answer(reading) : TOO_LATE, false)
@@ -226,13 +225,13 @@ public final class HomeScan implements HomeKeys {
         for (Scan.Entry next = entries.peek(); next != null; next = entries.peek()) {
             int slot = next.slot();
             long from = slot == firstSlot ? cursor & SlotKeys.NUMBERS - 1 : 0;
-            SlotKeys slotKeys = new SlotKeys(from, SLOT_KEYS_MOST);
+            SlotKeys slotKeys = new SlotKeys(from, MAX_SLOT_KEYS);
             visited += readSlot(entries, slot, slotKeys, choice);
             keys.addAll(slotKeys.keys());
             if (slotKeys.bound() < SlotKeys.NUMBERS) {
                 return new Page(keys, cursor(slot, slotKeys.bound()));
             }
-            if (keys.size() >= most || visited >= VISITED_MOST) {
+            if (keys.size() >= most || visited >= MAX_VISITED) {
                 return new Page(keys, slot + 1 == Slots.COUNT ? START : cursor(slot + 1, 0));
             }
         }

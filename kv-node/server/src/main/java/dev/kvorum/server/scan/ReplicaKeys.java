@@ -16,12 +16,12 @@ import java.util.Optional;
 
 /** Reads this replica's keys from the store, for a scan of the cluster. Blocks. */
 public record ReplicaKeys(NodeView node, NodeStorage store) {
-    private static final int READ_MOST_BYTES = 2 << 20;
+    private static final int MAX_READ_BYTES = 2 << 20;
 
     public ScanMessage.Listed read(StoreRead read) throws IOException {
         ScanPosition after = read.wanted().after();
         byte[] cursor = StoredKey.of(after.slot(), read.wanted().bucket(), after.key());
-        var limits = new PageLimits(read.mostObjects(), READ_MOST_BYTES);
+        var limits = new PageLimits(read.mostObjects(), MAX_READ_BYTES);
         if (!(store.scan(after.slot(), read.endSlot(), Optional.of(cursor), limits) instanceof Scan.Page page)) {
             throw new IOException("the store cannot be read");
         }

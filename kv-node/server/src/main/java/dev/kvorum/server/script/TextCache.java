@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TextCache {
 
-    static final long MOST_BYTES = 4 << 20;
+    static final long MAX_BYTES = 4 << 20;
 
     private static final int ENTRY_BYTES = 200;
 
@@ -54,7 +54,7 @@ final class TextCache {
         if (texts.putIfAbsent(name, text) == null) {
             bytes += sizeOf(text);
         }
-        for (Iterator<byte[]> oldest = texts.values().iterator(); bytes > MOST_BYTES; oldest.remove()) {
+        for (Iterator<byte[]> oldest = texts.values().iterator(); bytes > MAX_BYTES; oldest.remove()) {
             bytes -= sizeOf(oldest.next());
         }
     }

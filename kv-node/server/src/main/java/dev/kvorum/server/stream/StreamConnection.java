@@ -35,7 +35,7 @@ final class StreamConnection implements AutoCloseable {
     private static final int BEATS = 10;
 
     /** One read brings at most the rest of a chunk, the last chunk, and the verdict. */
-    private static final int MOST_UNREAD = 3;
+    private static final int MAX_UNREAD = 3;
 
     /** Linux doubles this. Left to itself, it would charge the container up to 32 MiB for each socket. */
     private static final int SOCKET_BYTES = 512 << 10;
@@ -246,7 +246,7 @@ final class StreamConnection implements AutoCloseable {
             if (message instanceof Chunk(ByteBuf bytes)) {
                 memory.add(bytes.capacity());
             }
-            if (inbox.size() > MOST_UNREAD) {
+            if (inbox.size() > MAX_UNREAD) {
                 // When the other node closes, Netty reads all that is left without being asked.
                 end("the other node has closed the connection, or sends out of turn");
             }

@@ -6,7 +6,7 @@ import dev.kvorum.core.lane.StreamEffect;
 import dev.kvorum.core.lane.StreamEffect.Pull;
 import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.lane.StreamInput.Cause;
-import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.server.door.Reading;
@@ -38,7 +38,7 @@ public final class Streams {
     private static final Logger LOG = LoggerFactory.getLogger(Streams.class);
 
     /** The most streams in each direction, whatever the cluster allows: each takes a thread and up to 1 MiB. */
-    private static final int MOST_AT_ONCE = 8;
+    private static final int MAX_AT_ONCE = 8;
 
     /**
      * So many further streams may be opening or closing. That takes several answers from the lanes, and on a busy node
@@ -47,7 +47,7 @@ public final class Streams {
     private static final int AHEAD = 8;
 
     /** Far more than a cluster opens, because a target dials only for the streams that have a thread. */
-    private static final int MOST_ACCEPTED = 256;
+    private static final int MAX_ACCEPTED = 256;
 
     /** The lanes of the node. Calls come from any thread, and must take effect in their order. */
     public interface Listener {
@@ -89,7 +89,7 @@ public final class Streams {
         Scheduling scheduling = new Scheduling();
         IoHandlerFactory loops = transport.ioHandlerFactory();
         pulls = Threads.inOrder(Threads.named("stream-in", loops, scheduling));
-        exports = Threads.atOnce(MOST_ACCEPTED, Threads.named("stream-out", loops, scheduling));
+        exports = Threads.atOnce(MAX_ACCEPTED, Threads.named("stream-out", loops, scheduling));
         ingestions = Threads.inOrder(Threads.named("stream-ingest", loops, scheduling));
         sockets.onAccepted(this::accept);
     }
@@ -102,7 +102,7 @@ public final class Streams {
      */
     public void become(long atOnce) {
         connections.judgeAgain();
-        int moving = Math.clamp(atOnce, 1, MOST_AT_ONCE);
+        int moving = Math.clamp(atOnce, 1, MAX_AT_ONCE);
         traffic.in.turns.resize(moving);
         traffic.out.turns.resize(moving);
         pulls.resize(moving + AHEAD);

@@ -28,9 +28,9 @@ public final class ContentTypes {
             return OCTETS;
         }
         String type = given.getFirst();
-        if (given.size() > 1 || type.isBlank() || type.length() > Limits.CONTENT_TYPE_MOST_CHARACTERS) {
+        if (given.size() > 1 || type.isBlank() || type.length() > Limits.MAX_CONTENT_TYPE_CHARACTERS) {
             throw Refused.badRequest(
-                    "Content-Type must be one header of 1 to " + Limits.CONTENT_TYPE_MOST_CHARACTERS + " characters");
+                    "Content-Type must be one header of 1 to " + Limits.MAX_CONTENT_TYPE_CHARACTERS + " characters");
         }
         // Vert.x checks the values of incoming headers only on HTTP/1.1.
         if (!fitsHeader(type)) {

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /** All that a client adds to an operation: levels, a context, an idempotency key, and the wish for an explanation. */
 public record Options(
-        Chosen chosen,
+        RequestLevels chosen,
         @Nullable ContextToken context,
         @Nullable RequestId id,
         boolean explain) {
 
-    public static final Options NONE = new Options(Chosen.NOTHING, null, null, false);
+    public static final Options NONE = new Options(RequestLevels.NOTHING, null, null, false);
 
-    public Options with(Chosen levels) {
+    public Options with(RequestLevels levels) {
         return levels.equals(chosen) ? this : new Options(levels, context, id, explain);
     }
 
@@ -35,7 +35,7 @@ public record Options(
         }
         RequestId given = RequestId.parse(user == null ? "" : user.name(), text);
         if (given == null || id != null) {
-            throw Refused.badRequest("give one idempotency key, of 1 to " + RequestId.MOST_BYTES + " bytes");
+            throw Refused.badRequest("give one idempotency key, of 1 to " + RequestId.MAX_BYTES + " bytes");
         }
         return new Options(chosen, context, given, explain);
     }

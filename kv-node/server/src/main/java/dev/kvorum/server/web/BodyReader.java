@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BodyReader {
 
-    private static final int THROWN_AWAY_MOST_BYTES = 1_048_576;
+    private static final int MAX_THROWN_AWAY_BYTES = 1_048_576;
     private static final byte[] NOTHING = {};
     public static final Problem NO_ROOM =
             Problem.of(ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, "this node is short of memory; try again"));
@@ -81,7 +81,7 @@ public final class BodyReader {
         int more = buffer.length();
         if (over) {
             thrownAway += more;
-            if (thrownAway > THROWN_AWAY_MOST_BYTES) {
+            if (thrownAway > MAX_THROWN_AWAY_BYTES) {
                 request.connection().close();
             }
             return;

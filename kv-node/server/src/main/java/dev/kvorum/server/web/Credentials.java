@@ -2,8 +2,8 @@ package dev.kvorum.server.web;
 
 import dev.kvorum.core.access.PasswordHash;
 import dev.kvorum.core.access.User;
+import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.access.Verdict;
-import dev.kvorum.server.access.Visitor;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
@@ -66,11 +66,11 @@ final class Credentials {
     /** False if no user can have this name and password, whatever users there are. */
     boolean mayBeOfUser() {
         return password.length >= PasswordHash.LEAST_CHARACTERS
-                && password.length <= PasswordHash.MOST_BYTES
+                && password.length <= PasswordHash.MAX_BYTES
                 && (name == null || name.isEmpty() || User.isName(name));
     }
 
-    Verdict logIn(Visitor visitor) {
+    Verdict logIn(ConnectionAuth visitor) {
         return visitor.logIn(name, password);
     }
 }

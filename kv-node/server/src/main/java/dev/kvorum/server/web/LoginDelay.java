@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 final class LoginDelay {
 
     /** More than a connection may have open. Only a client that cancels its streams gets here. */
-    private static final int WAITING_MOST = 256;
+    private static final int MAX_WAITING = 256;
 
     private final Channel channel;
     private final Queue<HttpServerRequest> waiting = new ArrayDeque<>(0);
@@ -33,7 +33,7 @@ final class LoginDelay {
     }
 
     void add(HttpServerRequest request) {
-        if (waiting.size() < WAITING_MOST) {
+        if (waiting.size() < MAX_WAITING) {
             waiting.add(request.pause());
         } else {
             var _ = channel.close();

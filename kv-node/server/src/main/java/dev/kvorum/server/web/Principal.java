@@ -1,7 +1,7 @@
 package dev.kvorum.server.web;
 
 import dev.kvorum.core.access.User;
-import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.json.Problem;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param isPresumed whether it counts as anonymous only because the node cannot check its credentials yet
  */
 public record Principal(
-        Visitor visitor, @Nullable String name, @Nullable User user, String action, boolean isPresumed) {
+        ConnectionAuth visitor,
+        @Nullable String name,
+        @Nullable User user,
+        String action,
+        boolean isPresumed) {
 
     /** The user, where the request's effect depends on it. Throws {@link Refused} if it is not known. */
     public @Nullable User knownUser() {
         if (isPresumed) {
-            throw Entrance.starting();
+            throw HttpAuth.starting();
         }
         return user;
     }

@@ -86,7 +86,7 @@ final class WebMemory {
 
     /** What a body that is longer than any value is charged for the copies that its parsing makes. */
     int parsingBytes(int bodyBytes) {
-        return (int) Math.clamp(3L * (bodyBytes - 2 * BucketTraits.PAIR_MOST_BYTES), 0, budget.commandBytes() / 4);
+        return (int) Math.clamp(3L * (bodyBytes - 2 * BucketTraits.MAX_PAIR_BYTES), 0, budget.commandBytes() / 4);
     }
 
     /** Whether a large answer to a read may be kept. One always may while memory is to spare, whatever its size. */

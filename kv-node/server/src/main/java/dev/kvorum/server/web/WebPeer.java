@@ -1,6 +1,6 @@
 package dev.kvorum.server.web;
 
-import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.json.Problem;
 import io.netty.buffer.ByteBuf;
@@ -43,7 +43,7 @@ final class WebPeer extends ChannelDuplexHandler {
     private final Channel channel;
     private final Place place;
     private final WebMemory memory;
-    private final Visitor visitor;
+    private final ConnectionAuth visitor;
     private final LoginDelay delay;
     private final Renewal renewal = new Renewal();
     private final List<Begun> begun = new ArrayList<>(1);
@@ -96,7 +96,7 @@ final class WebPeer extends ChannelDuplexHandler {
         return memory;
     }
 
-    Visitor visitor() {
+    ConnectionAuth visitor() {
         return visitor;
     }
 

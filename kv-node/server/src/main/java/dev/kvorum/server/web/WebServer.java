@@ -1,7 +1,7 @@
 package dev.kvorum.server.web;
 
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.config.DoorSettings;
@@ -57,10 +57,10 @@ public final class WebServer {
      */
     public record Door(
             Visitors visitors,
-            BiConsumer<HttpServerRequest, Visitor> handler,
+            BiConsumer<HttpServerRequest, ConnectionAuth> handler,
             BiConsumer<HttpServerRequest, Problem> refusals) {
 
-        public Door(Visitors visitors, BiConsumer<HttpServerRequest, Visitor> handler) {
+        public Door(Visitors visitors, BiConsumer<HttpServerRequest, ConnectionAuth> handler) {
             this(visitors, handler, Answers::problem);
         }
     }
@@ -235,7 +235,7 @@ public final class WebServer {
         if (refused.isFailedLogin()) {
             peer.delay().begin();
             vertx.setTimer(
-                    Visitor.FAILURE_DELAY_MS,
+                    ConnectionAuth.FAILURE_DELAY_MS,
                     new Guard(request).handler(timer -> answerFailedLogin(request, peer, refused.problem())));
         } else {
             door.refusals().accept(request, refused.problem());

@@ -29,7 +29,7 @@ class AuditLogTest {
     void aFloodOfDifferentRefusalsIsBoundedAndHidesNoChange() {
         IntStream.range(0, 20_000).forEach(number -> log.add(refusal("b" + number), 0));
         log.add(new AuditLog.Event("root", "127.0.0.1", "admin", "delete user shop", null, "ok"), 0);
-        assertThat(lines).hasSize(AuditLog.EVENTS_MOST + 2).last().asString().contains("delete user shop");
+        assertThat(lines).hasSize(AuditLog.MAX_EVENTS + 2).last().asString().contains("delete user shop");
 
         log.sweep(AuditLog.WINDOW_MS);
         assertThat(counts().sum()).isEqualTo(20_001);

@@ -30,7 +30,7 @@ class VisitorsTest {
     private Policy policy = Policy.OPEN;
     private @Nullable Users users = FakeUsers.of(SHOP);
     private long nowMs;
-    private final Doorkeeper keeper = new Doorkeeper(() -> policy, () -> users, () -> nowMs, () -> nowMs);
+    private final AccessControl keeper = new AccessControl(() -> policy, () -> users, () -> nowMs, () -> nowMs);
     private final Visitors visitors = keeper.visitors("resp");
     private final List<String> closed = new ArrayList<>();
 
@@ -56,8 +56,8 @@ class VisitorsTest {
     void nothingButALoginExtendsTheTenSeconds() {
         policy = FakeUsers.NO_ANONYMOUS;
         enter("silent");
-        Visitor busy = enter("busy");
-        Visitor late = enter("late");
+        ConnectionAuth busy = enter("busy");
+        ConnectionAuth late = enter("late");
         sweepAt(9_999);
         logIn(busy, "nobody");
         busy.withoutPassword();
@@ -82,7 +82,7 @@ class VisitorsTest {
 
     @Test
     void theLastUserDoesNotBecomeAnonymousWhenItIsDeleted() {
-        Visitor visitor = enter("user");
+        ConnectionAuth visitor = enter("user");
         logIn(visitor, "shop");
         users = Users.NONE;
 
@@ -94,7 +94,7 @@ class VisitorsTest {
         var channel = new EmbeddedChannel();
         visitors.enter(channel, () -> {}).verdict();
         channel.finishAndReleaseAll();
-        Visitor proxy = enter("proxy");
+        ConnectionAuth proxy = enter("proxy");
         proxy.withoutPassword();
         logIn(proxy, "shop");
         sweepAt(0);
@@ -108,8 +108,8 @@ class VisitorsTest {
     @Test
     void doorsShareAUsersTokens() {
         users = FakeUsers.of(FakeUsers.user("shop", new Rights("orders", List.of(), AdminRole.NONE, 1)));
-        Visitor one = enter("one");
-        Visitor other = keeper.visitors("http").enter(new EmbeddedChannel(), () -> {});
+        ConnectionAuth one = enter("one");
+        ConnectionAuth other = keeper.visitors("http").enter(new EmbeddedChannel(), () -> {});
         logIn(one, "shop");
         logIn(other, "shop");
 
@@ -118,11 +118,11 @@ class VisitorsTest {
 
     @Test
     void theAuditLogNamesOnlyUsersThatExist() {
-        var logger = (Logger) LoggerFactory.getLogger(Doorkeeper.AUDIT_LOGGER);
+        var logger = (Logger) LoggerFactory.getLogger(AccessControl.AUDIT_LOGGER);
         var log = new ListAppender<ILoggingEvent>();
         log.start();
         logger.addAppender(log);
-        Visitor visitor = enter("user");
+        ConnectionAuth visitor = enter("user");
         visitor.logIn(FakeUsers.password("shop"), "shop".getBytes(UTF_8));
         visitor.logIn("shop", FakeUsers.password("typo").getBytes(UTF_8));
         logIn(visitor, "shop");
@@ -136,11 +136,11 @@ class VisitorsTest {
                 .containsExactly("null unauthenticated", "shop unauthenticated", "shop ok");
     }
 
-    private Visitor enter(String label) {
+    private ConnectionAuth enter(String label) {
         return visitors.enter(new EmbeddedChannel(), () -> closed.add(label));
     }
 
-    private static void logIn(Visitor visitor, String name) {
+    private static void logIn(ConnectionAuth visitor, String name) {
         visitor.logIn(null, FakeUsers.password(name).getBytes(UTF_8));
     }
 

@@ -3,10 +3,10 @@ package dev.kvorum.server.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.Start;
@@ -198,7 +198,7 @@ class MoveTimesTest {
     private void apply(Command command) {
         var submission = new Submission(new CommandId(1, index), index, 0, command);
         Rules.Applied applied = Rules.standard().apply(state, ++index, submission);
-        assertThat(applied.answer()).isNotInstanceOf(Answer.Refused.class);
+        assertThat(applied.answer()).isNotInstanceOf(CommandResult.Refused.class);
         state = applied.state();
         times.onAdopted(nowMs, state);
     }

@@ -9,7 +9,7 @@ import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.Term;
-import dev.kvorum.core.node.data.LoopInput;
+import dev.kvorum.core.node.lane.LoopInput;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;

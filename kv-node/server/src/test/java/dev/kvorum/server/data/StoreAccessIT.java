@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
-import dev.kvorum.core.node.data.LoopInput;
+import dev.kvorum.core.node.lane.LoopInput;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;

@@ -3,7 +3,7 @@ package dev.kvorum.server.door;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import dev.kvorum.server.access.Doorkeeper;
+import dev.kvorum.server.access.AccessControl;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Queue;
@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** Collects the audit log of this JVM. Tests that run at the same time tell their lines apart by the user. */
 public final class AuditLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
 
-    private final Logger logger = (Logger) LoggerFactory.getLogger(Doorkeeper.AUDIT_LOGGER);
+    private final Logger logger = (Logger) LoggerFactory.getLogger(AccessControl.AUDIT_LOGGER);
     private final Queue<JsonObject> lines = new ConcurrentLinkedQueue<>();
 
     public AuditLines() {

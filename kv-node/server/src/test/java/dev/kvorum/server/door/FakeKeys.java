@@ -1,6 +1,5 @@
 package dev.kvorum.server.door;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.node.scan.Listing;

@@ -18,7 +18,7 @@ import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.keys.Policy;
-import dev.kvorum.server.access.Doorkeeper;
+import dev.kvorum.server.access.AccessControl;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.thread.Clock;
@@ -50,8 +50,8 @@ public final class FakeNode implements NodeView {
     private volatile ClusterKeys clusterKeys = keys::list;
     private final AtomicLong skippedMs = new AtomicLong();
     private volatile Policy policy = Policy.OPEN;
-    private final Doorkeeper access =
-            new Doorkeeper(() -> policy, this::users, this::clusterMs, () -> Clock.nowMs() + skippedMs.get());
+    private final AccessControl access =
+            new AccessControl(() -> policy, this::users, this::clusterMs, () -> Clock.nowMs() + skippedMs.get());
     private volatile NodeStanding standing = NodeStanding.of(NodeStanding.State.READY);
     private final NodeScripts scripts = new NodeScripts();
     private volatile @Nullable CurrentRing founded = new CurrentRing(Rules.found(DOCUMENT), RING);
@@ -113,7 +113,7 @@ public final class FakeNode implements NodeView {
     }
 
     @Override
-    public Doorkeeper access() {
+    public AccessControl access() {
         return access;
     }
 

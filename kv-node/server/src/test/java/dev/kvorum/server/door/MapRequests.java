@@ -3,8 +3,8 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.command.Edit;
 import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Host;
-import dev.kvorum.core.command.Meaning;
 import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.command.WriteRules;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -90,7 +90,7 @@ public final class MapRequests implements Requests {
      * a sibling.
      */
     public void putConcurrently(Key key, Operation.Put put) {
-        Edit edit = Objects.requireNonNull(Meaning.of(put, key, KvObject.ABSENT, nowMs(), Host.PLAIN));
+        Edit edit = Objects.requireNonNull(WriteRules.of(put, key, KvObject.ABSENT, nowMs(), Host.PLAIN));
         Sibling ours = sibling(edit, nowMs());
         Sibling theirs = edit.sibling(new Dot(ours.dot().sequence() << 32, 1), ours.hlc());
         objects.merge(key, KvObject.ABSENT.write(Version.EMPTY, theirs), KvObject::merge);
@@ -113,7 +113,7 @@ public final class MapRequests implements Requests {
             case Operation.Program _, Operation.Call _ -> ran(request, nowMs);
             case Operation.Read read -> new ClientReply.Value(before, nowMs, achieved);
             case Operation.Write write
-            when Meaning.of(write, request.key(), before, nowMs, Host.PLAIN) == null ->
+            when WriteRules.of(write, request.key(), before, nowMs, Host.PLAIN) == null ->
                 new ClientReply.ConditionFailed(before, nowMs, achieved);
             case Operation.Write write -> written(request, write, before, nowMs, achieved);
         };
@@ -134,14 +134,20 @@ public final class MapRequests implements Requests {
 
     private ClientReply written(
             ClientRequest request, Operation.Write write, KvObject before, long nowMs, Achieved achieved) {
-        Edit edit = Objects.requireNonNull(Meaning.of(write, request.key(), before, nowMs, Host.PLAIN));
+        Edit edit = Objects.requireNonNull(WriteRules.of(write, request.key(), before, nowMs, Host.PLAIN));
         Sibling fresh = sibling(edit, nowMs);
         Version context = request.context();
         KvObject after = context == null ? before.overwriteAll(fresh) : before.write(context, fresh);
         objects.put(request.key(), after);
         Version shown = after.contextAfterWrite(context == null ? Version.EMPTY : context, fresh.dot());
         return new ClientReply.Written(
-                shown, fresh.hlc(), after.digest(), Meaning.result(write, edit, before, nowMs), nowMs, achieved, null);
+                shown,
+                fresh.hlc(),
+                after.digest(),
+                WriteRules.result(write, edit, before, nowMs),
+                nowMs,
+                achieved,
+                null);
     }
 
     private Sibling sibling(Edit edit, long nowMs) {

@@ -28,7 +28,7 @@ public record Fuzzer(Class<?> target, String guide, int runs, List<String> examp
     private static final int SECONDS = Integer.getInteger("kvorum.fuzz.seconds", 0);
     private static final boolean IS_FULL_RUN = "all".equals(System.getenv("GROUNDS"));
     private static final int FIXED_SEED = 1;
-    private static final int INPUT_MOST_BYTES = 2_048;
+    private static final int MAX_INPUT_BYTES = 2_048;
     private static final int PATIENCE_S = 600;
     private static final int SHOWN_CHARACTERS = 6_000;
 
@@ -90,7 +90,7 @@ public record Fuzzer(Class<?> target, String guide, int runs, List<String> examp
                 "-seed=" + Integer.getInteger("kvorum.fuzz.seed", searches() ? 0 : FIXED_SEED),
                 searches() ? "-max_total_time=" + SECONDS : "-runs=" + (IS_FULL_RUN ? runs : runs / 4),
                 "-keep_seed=1",
-                "-max_len=" + INPUT_MOST_BYTES,
+                "-max_len=" + MAX_INPUT_BYTES,
                 "-seed_inputs=@" + list);
     }
 

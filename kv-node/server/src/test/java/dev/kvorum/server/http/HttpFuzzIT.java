@@ -130,7 +130,7 @@ public final class HttpFuzzIT {
     }
 
     private static void duration(String text) {
-        assertThat(Duration.parseMs(text, "it", Expiry.MOST_MS)).isBetween(1L, Expiry.MOST_MS);
+        assertThat(Duration.parseMs(text, "it", Expiry.MAX_MS)).isBetween(1L, Expiry.MAX_MS);
     }
 
     /** Parses lines of {@code name:value}. They bypass Vert.x's checks of characters, as values do on HTTP/2. */

@@ -96,7 +96,7 @@ class TlsDoorsIT {
 
     @Test
     void manyLargeResponsesOnOneHttp2ConnectionAllEnd() throws Exception {
-        var traits = new BucketTraits(false, false, BucketTraits.PAIR_MOST_BYTES, false);
+        var traits = new BucketTraits(false, false, BucketTraits.MAX_PAIR_BYTES, false);
         fixture.node.defaultBucket(BucketSettings.named("default").with(traits));
         set("large", 130_000);
         set("small", 10_000);

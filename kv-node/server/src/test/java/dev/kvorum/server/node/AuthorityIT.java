@@ -2,8 +2,8 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.BucketSettings;
@@ -32,14 +32,16 @@ class AuthorityIT {
         try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
             nodes.foundAll();
             awaitRegistered(nodes, 0);
-            assertThat(decide(nodes, 1, 0, new Command.OpenSession("first"))).isEqualTo(new Answer.SessionOpened(1));
-            assertThat(decide(nodes, 2, 0, new Command.OpenSession("second"))).isEqualTo(new Answer.SessionOpened(2));
+            assertThat(decide(nodes, 1, 0, new Command.OpenSession("first")))
+                    .isEqualTo(new CommandResult.SessionOpened(1));
+            assertThat(decide(nodes, 2, 0, new Command.OpenSession("second")))
+                    .isEqualTo(new CommandResult.SessionOpened(2));
             assertThat(decide(nodes, 0, 1, new Command.DeclareBucket(BucketSettings.named("late"))))
                     .isInstanceOfSatisfying(
-                            Answer.Refused.class,
+                            CommandResult.Refused.class,
                             refused -> assertThat(refused.code()).isEqualTo(RefusalCode.SESSION_SUPERSEDED));
             assertThat(decide(nodes, 0, 2, new Command.DeclareBucket(BucketSettings.named("late"))))
-                    .isInstanceOf(Answer.Done.class);
+                    .isInstanceOf(CommandResult.Done.class);
             for (int node = 0; node < 3; node++) {
                 int at = node;
                 LoopbackNodes.awaitTrue("node " + node + " knows the bucket", () -> hasBucket(nodes, at));
@@ -86,7 +88,7 @@ class AuthorityIT {
         }
     }
 
-    static Answer decide(LoopbackNodes nodes, int node, long session, Command command) throws Exception {
+    static CommandResult decide(LoopbackNodes nodes, int node, long session, Command command) throws Exception {
         Decision decision =
                 LoopbackNodes.await(nodes.server(node).process().ownCluster().decide(session, command));
         assertThat(decision).isInstanceOf(Decision.Answered.class);

@@ -56,7 +56,7 @@ class BucketDoorsIT {
         nodes.buckets.add(BucketSettings.led("led").withDatabase(0));
         nodes.buckets.add(BucketSettings.named("plain").withDatabase(3));
         nodes.buckets.add(
-                BucketSettings.led("wide").with(new BucketTraits(false, false, BucketTraits.PAIR_MOST_BYTES, false)));
+                BucketSettings.led("wide").with(new BucketTraits(false, false, BucketTraits.MAX_PAIR_BYTES, false)));
         Bootstrap usual = nodes.document("it");
         var weak = new Bootstrap(
                 "it", 1, 16, 3, Level.ONE, Level.ONE, Durability.OS, usual.nodes(), usual.voters(), usual.buckets());

@@ -153,7 +153,7 @@ final class FuzzedNode {
      * @param written the value that a write has been acknowledged for; null if the key may have any value or none
      */
     private void checkAndDelete(String key, @Nullable String written) throws Exception {
-        if (!key.isEmpty() && key.length() <= Limits.KEY_MOST_BYTES) {
+        if (!key.isEmpty() && key.length() <= Limits.MAX_KEY_BYTES) {
             Answer first = served(wire.http1(Request.get(path(key))));
             if (written != null) {
                 assertThat(first.body()).isEqualTo(written);

@@ -1,7 +1,7 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.core.node.NodeStanding;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
@@ -182,7 +182,7 @@ final class LoopbackNodes implements AutoCloseable {
         return servers.get(node);
     }
 
-    Stream<Replication> machines(int node) {
+    Stream<LaneMachine> machines(int node) {
         return server(node).process().loops().stream().flatMap(loop -> loop.machines().stream());
     }
 

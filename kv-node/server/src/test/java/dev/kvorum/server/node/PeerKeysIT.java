@@ -12,7 +12,7 @@ import dev.kvorum.core.membership.packet.MembershipPacket;
 import dev.kvorum.core.membership.packet.Profile;
 import dev.kvorum.core.membership.packet.Rumour;
 import dev.kvorum.core.membership.packet.Vitals;
-import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.node.link.Frames;

@@ -10,7 +10,7 @@ import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.Standing;
-import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.node.link.Handshake;
 import dev.kvorum.core.request.ClientReply;

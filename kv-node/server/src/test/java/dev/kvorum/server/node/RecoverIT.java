@@ -2,8 +2,8 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.BucketSettings;
@@ -151,8 +151,9 @@ class RecoverIT {
     }
 
     private static void bucket(LoopbackNodes nodes, int node, String name) throws Exception {
-        Answer answer = AuthorityIT.decide(nodes, node, 0, new Command.DeclareBucket(BucketSettings.named(name)));
-        assertThat(answer).isInstanceOf(Answer.Done.class);
+        CommandResult answer =
+                AuthorityIT.decide(nodes, node, 0, new Command.DeclareBucket(BucketSettings.named(name)));
+        assertThat(answer).isInstanceOf(CommandResult.Done.class);
     }
 
     private static boolean knowsBoth(LoopbackNodes nodes, int node) {

@@ -41,7 +41,7 @@ class SameAsRedisIT {
 
     private static final int CONNECTIONS = 6;
     private static final int COMMANDS = 500;
-    private static final int AT_ONCE_MOST = 200;
+    private static final int MAX_AT_ONCE = 200;
 
     @TempDir
     Path directory;
@@ -92,7 +92,7 @@ class SameAsRedisIT {
     @Timeout(600)
     void allFamiliesGetTheSameAnswersAloneInTransactionsAndInScripts() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory, Map.of(), 1)) {
-            int bytes = BucketTraits.PAIR_MOST_BYTES;
+            int bytes = BucketTraits.MAX_PAIR_BYTES;
             nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, bytes, true)));
             nodes.buckets.add(BucketSettings.named("quorum").with(new BucketTraits(false, false, bytes, true)));
             nodes.foundAll();
@@ -145,7 +145,7 @@ class SameAsRedisIT {
         try (RedisTalk ours = new RedisTalk(node);
                 RedisTalk theirs = new RedisTalk(UnixDomainSocketAddress.of(socket()))) {
             for (int left = COMMANDS; left > 0; ) {
-                int count = luck.nextBoolean() ? 1 : luck.nextInt(1, AT_ONCE_MOST);
+                int count = luck.nextBoolean() ? 1 : luck.nextInt(1, MAX_AT_ONCE);
                 left -= count;
                 List<List<String>> sent = commands.next(count);
                 differences.addAll(differences(sent, ours.ask(sent), theirs.ask(sent)));

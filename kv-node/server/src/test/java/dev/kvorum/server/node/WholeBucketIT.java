@@ -46,7 +46,7 @@ class WholeBucketIT {
 
     @Test
     void allDoorsObeyTheTraitsAndSeeTheWholeBucket() throws Exception {
-        var traits = new BucketTraits(true, false, BucketTraits.PAIR_MOST_BYTES, false);
+        var traits = new BucketTraits(true, false, BucketTraits.MAX_PAIR_BYTES, false);
         nodes.buckets.add(BucketSettings.led("redis").with(traits));
         nodes.foundAll();
         nodes.awaitFirstHomes();
@@ -71,7 +71,7 @@ class WholeBucketIT {
     }
 
     private void pairsAreBoundedByTheirBucket() {
-        String most = "v".repeat(BucketTraits.PAIR_MOST_BYTES - 3);
+        String most = "v".repeat(BucketTraits.MAX_PAIR_BYTES - 3);
         assertThat(admin.send(0, "PUT", REDIS + "keys/big", most).statusCode()).isEqualTo(201);
         assertThat(admin.send(1, "GET", REDIS + "keys/big", "").body()).isEqualTo(most);
         assertThat(ask(2, "redis", "GET big")).containsExactly(most);

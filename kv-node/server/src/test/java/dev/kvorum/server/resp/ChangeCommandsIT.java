@@ -148,7 +148,7 @@ class ChangeCommandsIT extends RespTalk {
         says("EXPIRE k 253402300799", ":1\r\n");
         says("EXPIREAT k 253402300799", ":1\r\n");
         says("PEXPIREAT k 9223372036854770000", ":1\r\n");
-        says("PEXPIREAT k " + (Expiry.MOST_MS - 1) + " LT", ":1\r\n");
+        says("PEXPIREAT k " + (Expiry.MAX_MS - 1) + " LT", ":1\r\n");
         says("GET k", "$1\r\n0\r\n");
     }
 

@@ -17,7 +17,7 @@ public final class RespFuzzIT {
     /** Stands for 5,000 bytes, so that short inputs reach the limits of arguments, commands and lines. */
     private static final String FILLER = "~";
 
-    private static final int FILLERS_MOST = 16;
+    private static final int MAX_FILLERS = 16;
 
     private static final List<String> EXAMPLES = List.of(
             "\3*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$5\r\nv\r\nal\r\n*0\r\n*-10\r\nPING\r\n",
@@ -38,7 +38,7 @@ public final class RespFuzzIT {
             return;
         }
         String text = new String(input, 1, input.length - 1, StandardCharsets.ISO_8859_1);
-        String[] parts = text.split(FILLER, FILLERS_MOST + 1);
+        String[] parts = text.split(FILLER, MAX_FILLERS + 1);
         byte[] sent = String.join("x".repeat(5_000), parts).getBytes(StandardCharsets.ISO_8859_1);
         int portion = (1 + (input[0] & 0xFF)) * (parts.length > 1 ? 97 : 1);
         List<String> whole = new ParserFeed(ParserFeed.ROOMY_BYTES).add(sent, Integer.MAX_VALUE);

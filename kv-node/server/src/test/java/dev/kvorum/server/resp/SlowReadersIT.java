@@ -25,7 +25,7 @@ class SlowReadersIT extends RespTalk {
     /**
      * The most direct memory that the node may use: 256 KiB for each client, plus 32 MiB for the allocator's overhead.
      */
-    private static final long MOST_BYTES = CLIENTS * 262_144L + 33_554_432L;
+    private static final long MAX_BYTES = CLIENTS * 262_144L + 33_554_432L;
 
     @ParameterizedTest
     @ValueSource(strings = {"GET", "MGET", "ECHO"})
@@ -41,7 +41,7 @@ class SlowReadersIT extends RespTalk {
             }
             for (int round = 0; round < 200; round++) {
                 says("SET other " + round, "+OK\r\n");
-                assertThat(directBytes() - before).as("round " + round).isLessThan(MOST_BYTES);
+                assertThat(directBytes() - before).as("round " + round).isLessThan(MAX_BYTES);
             }
         } finally {
             greedy.forEach(RawSocket::close);

@@ -12,7 +12,7 @@ class TextCacheTest {
 
     @Test
     void theTextThatWasNotUsedForLongestIsForgotten() {
-        int third = (int) TextCache.MOST_BYTES / 3;
+        int third = (int) TextCache.MAX_BYTES / 3;
         ScriptTexts texts = cache.of(1);
         String used = texts.add(new byte[third]);
         String idle = texts.add(new byte[third + 1]);

@@ -15,7 +15,7 @@ import dev.kvorum.core.lane.StreamInput.Exported;
 import dev.kvorum.core.lane.StreamInput.Failed;
 import dev.kvorum.core.lane.StreamInput.Ingested;
 import dev.kvorum.core.lane.StreamInput.Pulled;
-import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.node.link.Frames;
 import dev.kvorum.core.node.link.Handshake;

@@ -34,7 +34,7 @@ enum Bucket {
     final int elements;
 
     Bucket(BucketSettings plain, int elements) {
-        this.settings = plain.with(new BucketTraits(plain.isLed(), false, BucketTraits.PAIR_MOST_BYTES, true));
+        this.settings = plain.with(new BucketTraits(plain.isLed(), false, BucketTraits.MAX_PAIR_BYTES, true));
         this.elements = elements;
     }
 

@@ -2,10 +2,10 @@ package dev.kvorum.server.stress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.lane.state.WarmUp;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
-import dev.kvorum.core.shard.WarmUp;
 import dev.kvorum.server.Main;
 import dev.kvorum.testkit.Shell;
 import io.vertx.core.json.JsonObject;

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 record Template(String name, String text, String normalError) {
 
     static final int STRINGS = 100;
-    private static final String BIG = "v".repeat(BucketTraits.PAIR_MOST_BYTES - 1_100);
+    private static final String BIG = "v".repeat(BucketTraits.MAX_PAIR_BYTES - 1_100);
     private static final String LUA =
             "local t = {} for i = 1, 2000 do t[i] = tostring(i * 7919 % 4001) end table.sort(t) return t[1]";
     private static final Pattern PLACEHOLDER = Pattern.compile("@|\\$[a-z]+");

@@ -1,14 +1,14 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.state.AuthorityState;
 
 /** A command that the authority has committed, its answer, and the state before and after it. */
-public record Agreed(long index, AuthorityState before, Submission entry, Answer answer, AuthorityState after) {
+public record Agreed(long index, AuthorityState before, Submission entry, CommandResult answer, AuthorityState after) {
 
     boolean isRefused() {
-        return answer instanceof Answer.Refused;
+        return answer instanceof CommandResult.Refused;
     }
 
     /** Whether two states of the authority are equal, apart from the answers that they keep for retried commands. */

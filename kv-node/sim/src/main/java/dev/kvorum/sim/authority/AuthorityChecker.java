@@ -1,7 +1,7 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeId;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class AuthorityChecker {
 
     /** An answer that a client got, and the index of its command in the log. */
-    private record Told(long index, Answer answer) {}
+    private record Told(long index, CommandResult answer) {}
 
     /** Comparing whole states is slow, and a difference would last. So it is done only at every so many entries. */
     private static final int COMPARED_EVERY = 16;
@@ -92,7 +92,7 @@ final class AuthorityChecker {
     }
 
     /** Called when a node has applied a committed command. */
-    void onApplied(String node, long index, Submission entry, Answer answer, AuthorityState after) {
+    void onApplied(String node, long index, Submission entry, CommandResult answer, AuthorityState after) {
         Agreed known = agreed.get(index);
         if (known == null) {
             Agreed next = new Agreed(index, latest(), entry, answer, after);
@@ -155,13 +155,13 @@ final class AuthorityChecker {
      * Checks an answer to a client, and returns whether it is the first answer to this command. A retry must get the
      * same answer as the first attempt, as long as the authority still keeps that answer.
      */
-    boolean onAnswered(long ticket, long index, Answer answer) {
-        if (index == 0 && answer instanceof Answer.Refused) {
+    boolean onAnswered(long ticket, long index, CommandResult answer) {
+        if (index == 0 && answer instanceof CommandResult.Refused) {
             // The leader refuses to retire a node that Raft still counts as a voter without asking the log.
             return false;
         }
-        boolean isForgotten =
-                answer instanceof Answer.Refused(RefusalCode code, String ignored) && code == RefusalCode.TOO_LATE;
+        boolean isForgotten = answer instanceof CommandResult.Refused(RefusalCode code, String ignored)
+                && code == RefusalCode.TOO_LATE;
         Told now = new Told(index, answer);
         Told before = told.putIfAbsent(ticket, now);
         if (before != null) {
@@ -171,7 +171,7 @@ final class AuthorityChecker {
             return false;
         }
         Agreed place = agreed.get(index);
-        Answer right = isForgotten ? answer : answerAt(place);
+        CommandResult right = isForgotten ? answer : answerAt(place);
         law(place != null, "I10: ticket %s was answered before anybody applied %s", ticket, index);
         law(answer.equals(right), "I10: ticket %s was answered %s, the log says %s", ticket, answer, right);
         boolean isLater = index > begunAbove.getOrDefault(ticket, 0L);
@@ -180,7 +180,7 @@ final class AuthorityChecker {
         return true;
     }
 
-    private static @Nullable Answer answerAt(@Nullable Agreed place) {
+    private static @Nullable CommandResult answerAt(@Nullable Agreed place) {
         return place == null ? null : place.answer();
     }
 

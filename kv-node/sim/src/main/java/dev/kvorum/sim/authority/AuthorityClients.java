@@ -1,10 +1,10 @@
 package dev.kvorum.sim.authority;
 
 import dev.kvorum.core.authority.AuthorityMessage;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.engine.Dice;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AuthorityClients {
 
-    private static final int MOST_TRIES = 12;
+    private static final int MAX_TRIES = 12;
     private static final int SERVED = 3;
     private static final int FLOOD = 1_100;
     private static final int FLOOD_AT_ONCE = 20;
@@ -87,7 +87,7 @@ final class AuthorityClients {
         submit(node, new Command.DeclareLost(volume.node, volume.id, Cause.PERSON));
     }
 
-    void onAnswered(long ticket, long index, Answer answer) {
+    void onAnswered(long ticket, long index, CommandResult answer) {
         if (world.checker().onAnswered(ticket, index, answer)) {
             sinceHealed++;
             wishes.onAnswer(answer);
@@ -96,7 +96,7 @@ final class AuthorityClients {
 
     void receive(AuthorityMessage message) {
         switch (message) {
-            case AuthorityMessage.Reply(CommandId id, long index, Answer answer) -> {
+            case AuthorityMessage.Reply(CommandId id, long index, CommandResult answer) -> {
                 Errand errand = errands.get(id);
                 if (errand != null) {
                     errand.isAnswered = true;
@@ -166,7 +166,7 @@ final class AuthorityClients {
          * repeats messages.
          */
         void go() {
-            if (++tries > MOST_TRIES || (isAnswered && !dice.chance(300))) {
+            if (++tries > MAX_TRIES || (isAnswered && !dice.chance(300))) {
                 return;
             }
             ask();

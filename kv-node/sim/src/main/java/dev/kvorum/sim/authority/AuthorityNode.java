@@ -1,7 +1,7 @@
 package dev.kvorum.sim.authority;
 
 import dev.kvorum.core.authority.AuthorityMessage;
-import dev.kvorum.core.authority.command.Answer;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
@@ -190,7 +190,7 @@ final class AuthorityNode implements Victim, AuthorityShell.Host {
     }
 
     @Override
-    public void onAnswered(long ticket, long index, Answer answer) {
+    public void onAnswered(long ticket, long index, CommandResult answer) {
         if (ticket > 0) {
             world.clients().onAnswered(ticket, index, answer);
         }

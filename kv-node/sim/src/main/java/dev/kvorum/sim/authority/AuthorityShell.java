@@ -6,8 +6,8 @@ import dev.kvorum.core.authority.AuthorityConfig;
 import dev.kvorum.core.authority.AuthorityEffect;
 import dev.kvorum.core.authority.AuthorityInput;
 import dev.kvorum.core.authority.AuthorityTrace;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -76,7 +76,7 @@ public final class AuthorityShell {
         void onEmptied();
 
         /** Called with the answer to a command that was submitted here. */
-        default void onAnswered(long ticket, long index, Answer answer) {}
+        default void onAnswered(long ticket, long index, CommandResult answer) {}
 
         void tell(Supplier<String> line);
     }

@@ -2,9 +2,9 @@ package dev.kvorum.sim.authority;
 
 import static dev.kvorum.sim.authority.AuthorityChecker.law;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
@@ -57,7 +57,7 @@ final class StateLaws {
         long asked = agreed.entry().session();
         boolean acts = !agreed.isRefused() && !isRepeated;
         law(!acts || asked == 0 || asked == session, "session %s acted while %s is open", asked, session);
-        if (agreed.answer() instanceof Answer.SessionOpened(long number) && !isRepeated) {
+        if (agreed.answer() instanceof CommandResult.SessionOpened(long number) && !isRepeated) {
             law(number > session, "session %s was opened after %s", number, session);
             law(sessions.add(number), "session %s was opened twice", number);
         }

@@ -2,8 +2,8 @@ package dev.kvorum.sim.authority;
 
 import static dev.kvorum.sim.authority.AuthorityChecker.law;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.Proof;
 import dev.kvorum.core.authority.command.ShardEpoch;
@@ -71,7 +71,7 @@ final class VolumeLaws {
     // ---- starts
 
     private void checkStart(Agreed agreed) {
-        if (!(agreed.answer() instanceof Answer.Registered registered)) {
+        if (!(agreed.answer() instanceof CommandResult.Registered registered)) {
             return;
         }
         Start start = Objects.requireNonNull(startOf(agreed.entry().command()));

@@ -1,8 +1,8 @@
 package dev.kvorum.sim.authority;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -32,8 +32,8 @@ final class Wishes {
         this.dice = dice;
     }
 
-    void onAnswer(Answer answer) {
-        if (answer instanceof Answer.SessionOpened(long number)) {
+    void onAnswer(CommandResult answer) {
+        if (answer instanceof CommandResult.SessionOpened(long number)) {
             session = Math.max(session, number);
         }
     }

@@ -27,7 +27,7 @@ public final class ScanChecker {
     private static final long CLOCKS_MS = 1_000;
 
     /** Later promises nearly always include the earlier ones. */
-    private static final int PROMISES_MOST = 4;
+    private static final int MAX_PROMISES = 4;
 
     /**
      * A page as its client got it.
@@ -111,7 +111,7 @@ public final class ScanChecker {
         List<State> seen = Objects.requireNonNull(states.get(key)).reversed();
         Violation.unless(seen.stream().anyMatch(explains), "scan: a page %s %s, which no replica explains", verb, key);
         dots.owedTo(key, page.askedUs(), page.read())
-                .limit(PROMISES_MOST)
+                .limit(MAX_PROMISES)
                 .forEach(promise -> Violation.unless(
                         seen.stream()
                                 .anyMatch(state ->

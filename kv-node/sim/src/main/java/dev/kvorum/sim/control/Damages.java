@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  */
 final class Damages {
 
-    private static final int DAMAGES_MOST = 4;
+    private static final int MAX_DAMAGES = 4;
 
     private final World world;
     private final LostVolumes volumes;
@@ -50,7 +50,7 @@ final class Damages {
     }
 
     private void strike() {
-        for (int count = dice.between(1, 3); count > 0 && damaged.size() < DAMAGES_MOST; count--) {
+        for (int count = dice.between(1, 3); count > 0 && damaged.size() < MAX_DAMAGES; count--) {
             Node node = dice.pick(world.nodes());
             world.tellClient(() -> "---- the volume of " + node + " is damaged");
             damaged.add(volumeOf(node));

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 public final class Network {
 
     private static final int RETRANSMIT_LEAST_US = 200_000;
-    private static final int RETRANSMIT_MOST_US = 1_200_000;
+    private static final int MAX_RETRANSMIT_US = 1_200_000;
 
     private NetworkSettings settings;
     private final Dice dice;
@@ -78,7 +78,7 @@ public final class Network {
     /** The delay of a frame on a connection. A lost frame is sent again, and all frames behind it wait for it. */
     public long streamDelayUs() {
         return !calm && dice.chance(settings.lossPerMille())
-                ? delayUs() + dice.between((long) RETRANSMIT_LEAST_US, RETRANSMIT_MOST_US)
+                ? delayUs() + dice.between((long) RETRANSMIT_LEAST_US, MAX_RETRANSMIT_US)
                 : delayUs();
     }
 

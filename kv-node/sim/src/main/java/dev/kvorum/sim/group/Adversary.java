@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class Adversary {
 
-    private static final int MOST_HAND_OVERS = 20;
+    private static final int MAX_HAND_OVERS = 20;
 
     private final GroupWorld world;
     private final Steward steward;
@@ -79,12 +79,12 @@ final class Adversary {
             side[dice.below(side.length)] = true;
         }
         cuts.apart(side);
-        handOverTo(leader, MOST_HAND_OVERS);
+        handOverTo(leader, MAX_HAND_OVERS);
     }
 
     private void handOverTo(GroupNode wanted, int tries) {
         blows.after(dice.between(200, 1_000), () -> {
-            if (tries == 0 || (tries < MOST_HAND_OVERS && wanted.leads())) {
+            if (tries == 0 || (tries < MAX_HAND_OVERS && wanted.leads())) {
                 return;
             }
             ReplicaId to = wanted.id();

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  */
 final class Mail {
 
-    private static final int MOST_KEPT = 64;
+    private static final int MAX_KEPT = 64;
 
     private final GroupWorld world;
     private final boolean replays;
@@ -36,7 +36,7 @@ final class Mail {
 
     private void keep(int to, byte[] bytes) {
         ArrayDeque<byte[]> packets = kept.computeIfAbsent(to, ignored -> new ArrayDeque<>());
-        if (packets.size() == MOST_KEPT) {
+        if (packets.size() == MAX_KEPT) {
             packets.removeFirst();
         }
         packets.addLast(bytes);

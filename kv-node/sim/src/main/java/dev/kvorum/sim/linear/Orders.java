@@ -17,7 +17,7 @@ import java.util.Optional;
  * they can continue in every way in which the others can.
  */
 final class Orders {
-    private static final int MOST_RESULTS = 1_000_000;
+    private static final int MAX_RESULTS = 1_000_000;
 
     /** An answered call that has begun and not ended, with its bit in {@link Result#placed}. */
     private record Open(Call call, int bit, boolean onlyReads) {}
@@ -78,7 +78,7 @@ final class Orders {
                 extendByOpen(order, queue);
                 extendByUnanswered(order, queue);
             }
-            if (tried.size() > MOST_RESULTS) {
+            if (tried.size() > MAX_RESULTS) {
                 throw new IllegalStateException("too many writes are open at once to judge " + ending.call());
             }
         }

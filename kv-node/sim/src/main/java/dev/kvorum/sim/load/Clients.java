@@ -37,7 +37,7 @@ public final class Clients {
      */
     private static final int BURSTS_PER_MILLE = 80;
 
-    private static final int BURST_MOST = 12;
+    private static final int MAX_BURST = 12;
 
     /**
      * Virtual time by which every node has finished its first start. In runs in which requests must succeed, only those
@@ -58,7 +58,7 @@ public final class Clients {
                 return;
             }
             Key key = requests.anyKey();
-            for (int more = dice.chance(BURSTS_PER_MILLE) ? dice.between(1, BURST_MOST) : 0; more > 0; more--) {
+            for (int more = dice.chance(BURSTS_PER_MILLE) ? dice.between(1, MAX_BURST) : 0; more > 0; more--) {
                 ask(key, () -> {});
             }
             ask(key, this::askLater);

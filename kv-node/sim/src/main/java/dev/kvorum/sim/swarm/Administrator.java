@@ -1,7 +1,7 @@
 package dev.kvorum.sim.swarm;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.ring.BucketSettings;
@@ -187,7 +187,7 @@ final class Administrator {
         if (agreed.after().shards().size() > shards) {
             new TreeMap<>(excusedUs).forEach((shard, untilUs) -> excusedUs.put(shard + shards, untilUs));
         }
-        if (agreed.answer() instanceof Answer.LossAccepted accepted) {
+        if (agreed.answer() instanceof CommandResult.LossAccepted accepted) {
             excusedUs.put(accepted.shard(), Long.MAX_VALUE);
         }
         excusedUs.replaceAll((shard, untilUs) ->

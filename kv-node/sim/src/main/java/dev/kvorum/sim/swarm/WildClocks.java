@@ -1,7 +1,7 @@
 package dev.kvorum.sim.swarm;
 
+import dev.kvorum.core.lane.state.Clocks;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.shard.Clocks;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.ClockChecker;
 import dev.kvorum.sim.course.Blows;

@@ -11,7 +11,7 @@ import dev.kvorum.core.membership.packet.MembershipPacket;
 import dev.kvorum.core.membership.packet.Profile;
 import dev.kvorum.core.membership.packet.Seed;
 import dev.kvorum.core.membership.packet.Transport;
-import dev.kvorum.core.node.data.MemberWatch;
+import dev.kvorum.core.node.lane.MemberWatch;
 import dev.kvorum.core.node.link.ControlMessage;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;

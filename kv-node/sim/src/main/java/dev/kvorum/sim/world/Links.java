@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Links {
 
     private static final long LEAST_PAUSE_US = 50_000;
-    private static final long MOST_PAUSE_US = 1_000_000;
+    private static final long MAX_PAUSE_US = 1_000_000;
     private static final long SILENT_US = 10_000_000;
     private static final long SWEEP_US = 500_000;
 
@@ -52,7 +52,7 @@ final class Links {
             connection.accepter.shown = node.control().greetings().greeting(expected, null);
             other.later(2 * world.network().delayUs(), () -> other.links().accept(connection));
         }
-        long nextUs = Math.min(MOST_PAUSE_US, 2 * pauseUs);
+        long nextUs = Math.min(MAX_PAUSE_US, 2 * pauseUs);
         node.later(pauseUs, () -> dial(peer, nextUs));
     }
 

@@ -12,10 +12,10 @@ import dev.kvorum.core.lane.StreamEffect;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.NodeInput;
-import dev.kvorum.core.node.data.LaneLoop;
-import dev.kvorum.core.node.data.Lanes;
-import dev.kvorum.core.node.data.LoopInput;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.lane.LaneLoop;
+import dev.kvorum.core.node.lane.LaneMachine;
+import dev.kvorum.core.node.lane.Lanes;
+import dev.kvorum.core.node.lane.LoopInput;
 import dev.kvorum.core.node.link.FrameReader;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.overload.BackgroundScheduler;
@@ -62,7 +62,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     private Decided known;
     private long lastHandedUs;
 
-    Loop(Node node, int number, Lanes lanes, IntFunction<Replication> machines, BackgroundScheduler background) {
+    Loop(Node node, int number, Lanes lanes, IntFunction<LaneMachine> machines, BackgroundScheduler background) {
         this.node = node;
         this.world = node.world();
         this.background = background;
@@ -87,7 +87,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     /** The lanes that run on this event loop. */
-    public List<Replication> machines() {
+    public List<LaneMachine> machines() {
         return data.machines();
     }
 
@@ -175,7 +175,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     private void showDoubts() {
-        for (Replication machine : data.machines()) {
+        for (LaneMachine machine : data.machines()) {
             if (!machine.clocks().isSure()) {
                 world.witness().onUnsure(machine.clocks().clusterMs(node.nowMs()), node.nowMs() - begunMs);
             }

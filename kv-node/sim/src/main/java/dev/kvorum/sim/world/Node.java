@@ -6,8 +6,8 @@ import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.membership.Membership;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeStanding;
-import dev.kvorum.core.node.data.Lanes;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.lane.LaneMachine;
+import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.overload.BackgroundScheduler;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -142,7 +142,7 @@ public final class Node implements Victim {
     }
 
     /** The lanes of the running process. */
-    public List<Replication> machines() {
+    public List<LaneMachine> machines() {
         return loops.stream().flatMap(loop -> loop.machines().stream()).toList();
     }
 
@@ -332,10 +332,10 @@ public final class Node implements Victim {
         }
     }
 
-    private Replication machine(int lane) {
+    private LaneMachine machine(int lane) {
         SplittableRandom luck =
                 has(ShellFlaw.ACTOR_SURVIVES_RESTART) ? new SplittableRandom(firstLuck + lane) : dice.splitSource();
-        var machine = new Replication(id(), world.replicationConfig(), new Lane(lane, lanes.count()), luck);
+        var machine = new LaneMachine(id(), world.replicationConfig(), new Lane(lane, lanes.count()), luck);
         machine.restore(disk.notes.restored());
         return machine;
     }

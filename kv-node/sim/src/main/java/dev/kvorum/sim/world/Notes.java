@@ -7,7 +7,7 @@ import dev.kvorum.core.lane.ReplicationInput.NotesRead;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Room;
-import dev.kvorum.core.shard.Horizons;
+import dev.kvorum.core.lane.state.Horizons;
 import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -7,7 +7,7 @@ import dev.kvorum.core.consensus.ConsensusConfig;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationConfig.SlowStartLimits;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
-import dev.kvorum.core.node.data.Replication;
+import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Bootstrap;
@@ -117,7 +117,7 @@ public final class World {
     }
 
     private static List<NodeId> voters(List<RingNode> nodes) {
-        int most = Math.min(VoterChoice.MOST, nodes.size());
+        int most = Math.min(VoterChoice.MAX, nodes.size());
         return nodes.stream()
                 .limit(most % 2 == 0 ? most - 1 : most)
                 .map(RingNode::id)
@@ -151,7 +151,7 @@ public final class World {
         return switch (healing.leaderBucket()) {
             case NONE, DECLARED -> List.of(first);
             case FOUNDED -> List.of(first, led);
-            case PAGED -> List.of(first, led.with(new BucketTraits(false, false, BucketTraits.PAIR_MOST_BYTES, false)));
+            case PAGED -> List.of(first, led.with(new BucketTraits(false, false, BucketTraits.MAX_PAIR_BYTES, false)));
         };
     }
 
@@ -211,7 +211,7 @@ public final class World {
         return mayLackHints || count(Event.HINT_DROPPED) > 0 || count(Event.ACTOR_RENEWED) > 0;
     }
 
-    void onEnded(List<Replication> machines) {
+    void onEnded(List<LaneMachine> machines) {
         mayLackHints |= machines.stream()
                 .anyMatch(machine -> machine.operationsInFlight() > 0
                         || machine.pendingStores() > 0

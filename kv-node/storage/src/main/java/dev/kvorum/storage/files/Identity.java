@@ -18,7 +18,7 @@ import java.util.HexFormat;
 public record Identity(NodeId nodeId, String volumeId, String name, int adoptions) {
 
     /** The longest node name, in bytes of UTF-8, that fits into the single 512-byte sector of {@link IdentityFile}. */
-    static final int NAME_MOST_BYTES = 454;
+    static final int MAX_NAME_BYTES = 454;
 
     private static final int VOLUME_ID_BYTES = 16;
 
@@ -34,9 +34,9 @@ public record Identity(NodeId nodeId, String volumeId, String name, int adoption
      */
     public static Identity mint(String name, NodeId nodeId) {
         int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;
-        if (nameBytes > NAME_MOST_BYTES) {
+        if (nameBytes > MAX_NAME_BYTES) {
             throw new IllegalArgumentException("the name of the node has " + nameBytes
-                    + " bytes in UTF-8; a new volume has room for " + NAME_MOST_BYTES);
+                    + " bytes in UTF-8; a new volume has room for " + MAX_NAME_BYTES);
         }
         byte[] volume = new byte[VOLUME_ID_BYTES];
         new SecureRandom().nextBytes(volume);

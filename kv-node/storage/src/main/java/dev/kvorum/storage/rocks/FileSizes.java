@@ -26,7 +26,7 @@ public record FileSizes(long flushBytes, long fileBytes, long levelBytes, int le
     private static final long OTHER_MEMTABLES_BYTES = 32 * MIB;
 
     /** More would not fit twice into the logs, which must stay short, because every start replays them. */
-    private static final long MOST_FLUSH_BYTES = 64 * MIB;
+    private static final long MAX_FLUSH_BYTES = 64 * MIB;
 
     private static final int LEAST_LEVEL_ZERO_FILES = 5;
     private static final int FILES_PER_PIECE = 12;
@@ -36,7 +36,7 @@ public record FileSizes(long flushBytes, long fileBytes, long levelBytes, int le
      * fewer files for a look-up to ask, and its compactions rewrite level 1 less often.
      */
     static FileSizes flushing(long memtableBytes) {
-        long flushBytes = Math.clamp((memtableBytes - OTHER_MEMTABLES_BYTES) / 2, LARGEST.flushBytes, MOST_FLUSH_BYTES);
+        long flushBytes = Math.clamp((memtableBytes - OTHER_MEMTABLES_BYTES) / 2, LARGEST.flushBytes, MAX_FLUSH_BYTES);
         int files = Math.clamp(
                 LARGEST.levelZeroFiles * LARGEST.flushBytes / flushBytes,
                 LARGEST.levelZeroFiles / 2,

@@ -45,7 +45,7 @@ public final class RocksStore implements AutoCloseable {
     private static final String LIVE_TABLES = "rocksdb.live-sst-files-size";
 
     /** Bounds the time for which {@link #isEmpty} holds up the committer, to some tens of milliseconds. */
-    private static final int MOST_SKIPPED_KEYS = 200_000;
+    private static final int MAX_SKIPPED_KEYS = 200_000;
 
     private final NativeHandles handles = new NativeHandles();
     private final NativeHandles databaseHandles = new NativeHandles();
@@ -330,7 +330,7 @@ public final class RocksStore implements AutoCloseable {
                 ReadOptions range = new ReadOptions();
                 RocksIterator at = database.newIterator(
                         family(Family.DATA),
-                        range.setIterateUpperBound(end).setMaxSkippableInternalKeys(MOST_SKIPPED_KEYS))) {
+                        range.setIterateUpperBound(end).setMaxSkippableInternalKeys(MAX_SKIPPED_KEYS))) {
             at.seek(StoredKey.firstOf(slots.first()));
             at.status();
             return !at.isValid();

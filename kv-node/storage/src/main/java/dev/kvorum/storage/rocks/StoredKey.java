@@ -20,7 +20,7 @@ public final class StoredKey {
     public static final int PREFIX_BYTES = KEY_AT;
 
     public static final int LEAST_BYTES = KEY_AT + Limits.KEY_LEAST_BYTES;
-    public static final int MOST_BYTES = KEY_AT + Limits.KEY_MOST_BYTES;
+    public static final int MAX_BYTES = KEY_AT + Limits.MAX_KEY_BYTES;
 
     private StoredKey() {}
 

@@ -64,7 +64,7 @@ public final class PieceReader implements AutoCloseable {
     }
 
     private static Key keyOf(byte[] stored) {
-        if (stored.length < StoredKey.LEAST_BYTES || stored.length > StoredKey.MOST_BYTES) {
+        if (stored.length < StoredKey.LEAST_BYTES || stored.length > StoredKey.MAX_BYTES) {
             throw new MalformedException("a stored key of " + stored.length + " bytes");
         }
         return new Key(StoredKey.bucket(stored), StoredKey.key(stored));

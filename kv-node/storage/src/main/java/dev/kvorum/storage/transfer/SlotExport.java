@@ -32,7 +32,7 @@ public final class SlotExport implements AutoCloseable {
     private final StoreParts parts;
     private final Consumer<SlotExport> onClosed;
     private final NativeHandles handles = new NativeHandles();
-    private final byte[] key = new byte[StoredKey.MOST_BYTES];
+    private final byte[] key = new byte[StoredKey.MAX_BYTES];
     private final CRC32C keysChecksum = new CRC32C();
 
     /** What is left of the record that is being copied into chunks. */

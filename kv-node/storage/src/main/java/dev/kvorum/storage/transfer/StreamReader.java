@@ -12,7 +12,7 @@ import org.rocksdb.RocksDBException;
 final class StreamReader {
 
     /** Merges can make an object larger than its limit. This only keeps a wrong length from exhausting the heap. */
-    private static final int OBJECT_MOST_BYTES = 32 * Limits.OBJECT_MOST_BYTES;
+    private static final int MAX_OBJECT_BYTES = 32 * Limits.MAX_OBJECT_BYTES;
 
     /** Each copy out of a direct buffer is dear until the JIT has optimised it, so chunks pass through an array. */
     private final byte[] window = new byte[16 << 10];
@@ -103,9 +103,9 @@ final class StreamReader {
     private void onHeader(short keyBytes, int objectBytes) {
         if (keyBytes == StreamForm.END) {
             onEnd(objectBytes);
-        } else if (keyBytes < StoredKey.LEAST_BYTES || keyBytes > StoredKey.MOST_BYTES) {
+        } else if (keyBytes < StoredKey.LEAST_BYTES || keyBytes > StoredKey.MAX_BYTES) {
             throw new MalformedException("a stored key of " + keyBytes + " bytes");
-        } else if (objectBytes <= 0 || objectBytes > OBJECT_MOST_BYTES) {
+        } else if (objectBytes <= 0 || objectBytes > MAX_OBJECT_BYTES) {
             throw new MalformedException("an object of " + objectBytes + " bytes");
         } else {
             await(Part.KEY, new byte[keyBytes]);

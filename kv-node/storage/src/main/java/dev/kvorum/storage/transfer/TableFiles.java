@@ -26,7 +26,7 @@ import org.rocksdb.SstFileWriter;
  */
 final class TableFiles implements AutoCloseable {
 
-    private static final long MOST_BYTES = 64 << 20;
+    private static final long MAX_BYTES = 64 << 20;
 
     /** One sync of a whole file would hold up the syncs of the write-ahead log. */
     private static final long SYNC_EVERY_BYTES = 1 << 20;
@@ -104,7 +104,7 @@ final class TableFiles implements AutoCloseable {
         compression = compressing.next();
         family.setCompressionType(compression);
         givenBytes = 0;
-        mostBytes = Math.min(MOST_BYTES, family.targetFileSizeBase()) << (doubles ? paths.size() : 0);
+        mostBytes = Math.min(MAX_BYTES, family.targetFileSizeBase()) << (doubles ? paths.size() : 0);
         Options options = handles.own(new Options(handles.own(new DBOptions()), family));
         paths.add(Files.createDirectories(directory)
                 .resolve(paths.size() + ".sst")

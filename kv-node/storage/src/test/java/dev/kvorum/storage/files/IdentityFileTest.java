@@ -45,10 +45,10 @@ class IdentityFileTest {
     @Test
     void theLongestNameFitsAndALongerOneIsRefused() throws IOException {
         Path file = directory.resolve("identity");
-        Identity longest = Identity.mint("ж".repeat(Identity.NAME_MOST_BYTES / 2));
+        Identity longest = Identity.mint("ж".repeat(Identity.MAX_NAME_BYTES / 2));
         IdentityFile.write(file, longest);
         assertThat(IdentityFile.read(file)).contains(longest);
-        assertThatThrownBy(() -> Identity.mint("ж".repeat(Identity.NAME_MOST_BYTES / 2 + 1)))
+        assertThatThrownBy(() -> Identity.mint("ж".repeat(Identity.MAX_NAME_BYTES / 2 + 1)))
                 .hasMessageContaining("has 456 bytes in UTF-8");
     }
 

@@ -5,9 +5,9 @@ import dev.kvorum.operator.node.jobs.JobOrder;
 import dev.kvorum.operator.node.jobs.JobReport;
 import dev.kvorum.operator.node.jobs.JobsReport;
 import dev.kvorum.operator.observe.Observed;
-import dev.kvorum.operator.plan.backup.Stores;
 import dev.kvorum.operator.plan.spec.Identity;
 import dev.kvorum.operator.plan.step.Reason;
+import dev.kvorum.operator.plan.store.Stores;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -62,15 +62,15 @@ public record JobsSeen(Optional<JobsReport> report, Optional<Remark> obstacle, W
     }
 
     /** The status that an open wish is to have. Empty if its job is to be asked for now. */
-    public Optional<JobStatus> statusOf(Wish wish) {
-        return report.flatMap(jobs -> jobs.named(Wish.jobName(wish.resource())))
+    public Optional<JobStatus> statusOf(JobRequest wish) {
+        return report.flatMap(jobs -> jobs.named(JobRequest.jobName(wish.resource())))
                 .map(job -> wish.showing(job, now))
                 .or(() -> obstacle.map(why -> wish.heldUp(why, now)))
                 .or(() -> wish.isAccepted() ? Optional.of(unknown(wish)) : Optional.empty());
     }
 
     /** A leader that has just lost or won its office may lack the newest job, so one look is not enough. */
-    private JobStatus unknown(Wish wish) {
+    private JobStatus unknown(JobRequest wish) {
         JobStatus doubted = wish.heldUp(LOST, now);
         return wish.status().equals(Optional.of(doubted)) ? wish.in(JobStatus.Phase.FAILED, LOST, now) : doubted;
     }
@@ -84,11 +84,11 @@ public record JobsSeen(Optional<JobsReport> report, Optional<Remark> obstacle, W
     }
 
     private boolean isAbandoned(String name) {
-        return name.startsWith(Wish.OF_RESTORES)
+        return name.startsWith(JobRequest.OF_RESTORES)
                 && wishes.restores()
                         .filter(all -> all.stream()
-                                .map(Wish::resource)
-                                .map(Wish::jobName)
+                                .map(JobRequest::resource)
+                                .map(JobRequest::jobName)
                                 .noneMatch(name::equals))
                         .isPresent();
     }

@@ -9,7 +9,7 @@ import java.util.List;
 /** The reason and the message of a condition. */
 public record Remark(Reason reason, String message) {
 
-    private static final int MOST_CHARS = 1024;
+    private static final int MAX_CHARS = 1024;
 
     /** The reasons that are spelled like a code of the nodes. */
     private static final List<Reason> CODES = List.of(
@@ -26,7 +26,7 @@ public record Remark(Reason reason, String message) {
             Reason.NODES_TOO_OLD);
 
     public Remark {
-        message = message.substring(0, Math.min(message.length(), MOST_CHARS));
+        message = message.substring(0, Math.min(message.length(), MAX_CHARS));
     }
 
     public static Remark of(NodeAdminException e) {

@@ -58,7 +58,7 @@ public final class Timetable {
     public Optional<KVBackup> backup() {
         if (!isDue(backups, former.scheduledUntil())
                 || jobs.wishes().backups().isEmpty()
-                || !scheduled().allMatch(Wish::hasEnded)) {
+                || !scheduled().allMatch(JobRequest::hasEnded)) {
             return Optional.empty();
         }
         var backup = new KVBackup();
@@ -79,7 +79,7 @@ public final class Timetable {
     }
 
     /** The schedule's KVBackups that have ended, except for those that were made nearest to now. */
-    public List<Wish> outdated() {
+    public List<JobRequest> outdated() {
         return scheduled()
                 .filter(wish -> wish.hasEnded() && jobs.obstacle().isEmpty())
                 .sorted(Comparator.comparing(
@@ -100,7 +100,7 @@ public final class Timetable {
                 && schedule.filter(times -> times.isDue(until, now)).isPresent();
     }
 
-    private Stream<Wish> scheduled() {
+    private Stream<JobRequest> scheduled() {
         return jobs.wishes().backups().stream()
                 .flatMap(List::stream)
                 .filter(wish -> wish.resource().getMetadata().getLabels().containsKey(SCHEDULED));

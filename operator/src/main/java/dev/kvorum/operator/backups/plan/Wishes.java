@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The KVBackups and KVRestores of one cluster. A kind is empty while it is not known, which differs from none. */
-public record Wishes(Optional<List<Wish>> backups, Optional<List<Wish>> restores) {
+public record Wishes(Optional<List<JobRequest>> backups, Optional<List<JobRequest>> restores) {
 
     /** Those that have not ended. Restores come first, so that {@code latest} is not a backup of the mistake. */
-    public List<Wish> open() {
+    public List<JobRequest> open() {
         return Stream.concat(restores.stream(), backups.stream())
-                .flatMap(
-                        kind -> kind.stream().filter(wish -> !wish.hasEnded()).sorted(Comparator.comparing(Wish::made)))
+                .flatMap(kind ->
+                        kind.stream().filter(wish -> !wish.hasEnded()).sorted(Comparator.comparing(JobRequest::made)))
                 .toList();
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class Links {
 
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
     private Links() {}
 
@@ -70,8 +70,8 @@ public final class Links {
                 : "they are running, but cannot connect; check the nodes' logs,"
                         + " and the NetworkPolicies for the peer port";
         return named(pod) + " cannot replicate with "
-                + others.stream().limit(MOST_NAMED).map(Links::named).collect(Collectors.joining(", "))
-                + (others.size() > MOST_NAMED ? " and " + (others.size() - MOST_NAMED) + " more" : "")
+                + others.stream().limit(MAX_NAMED).map(Links::named).collect(Collectors.joining(", "))
+                + (others.size() > MAX_NAMED ? " and " + (others.size() - MAX_NAMED) + " more" : "")
                 + ": " + remedy;
     }
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class UserSecrets {
 
     /** Four such files leave room for the other keys in a Secret, which holds 1 MiB. */
-    private static final int MOST_BYTES = 128 * 1024;
+    private static final int MAX_BYTES = 128 * 1024;
 
     private static final Integer DNS_NAME = 2;
     private static final String SERVER_USE = "1.3.6.1.5.5.7.3.1";
@@ -95,8 +95,8 @@ final class UserSecrets {
         if (content == null) {
             throw new InvalidKeys("it has no " + name);
         }
-        if (content.length > MOST_BYTES) {
-            throw new InvalidKeys(name + " is larger than " + MOST_BYTES / 1024 + " KiB");
+        if (content.length > MAX_BYTES) {
+            throw new InvalidKeys(name + " is larger than " + MAX_BYTES / 1024 + " KiB");
         }
         return content;
     }

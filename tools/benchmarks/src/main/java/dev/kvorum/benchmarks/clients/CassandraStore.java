@@ -29,7 +29,7 @@ final class CassandraStore implements Store {
     /** New nodes answer slowly while they compile their code, and that should not count as an error. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final int MOST_STREAMS = 32_767;
+    private static final int MAX_STREAMS = 32_767;
 
     private final Context loop;
     private final CqlSession session;
@@ -66,7 +66,7 @@ final class CassandraStore implements Store {
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, TIMEOUT)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_TIMEOUT, TIMEOUT)
                 .withDuration(DefaultDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, TIMEOUT)
-                .withInt(DefaultDriverOption.CONNECTION_MAX_REQUESTS, MOST_STREAMS)
+                .withInt(DefaultDriverOption.CONNECTION_MAX_REQUESTS, MAX_STREAMS)
                 .withInt(DefaultDriverOption.NETTY_IO_SIZE, 1)
                 .build();
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class HttpStore implements Store {
 
     private static final int PORT = 8080;
-    private static final int MOST_CONNECTIONS = 4_096;
+    private static final int MAX_CONNECTIONS = 4_096;
     private static final int NOT_FOUND = 404;
     private static final int LEAST_ERROR = 400;
 
@@ -62,8 +62,8 @@ final class HttpStore implements Store {
         Connection connection = idle.poll();
         if (connection != null) {
             connection.send(request, answer);
-        } else if (open == MOST_CONNECTIONS) {
-            answer.fail("all " + MOST_CONNECTIONS + " connections wait for answers");
+        } else if (open == MAX_CONNECTIONS) {
+            answer.fail("all " + MAX_CONNECTIONS + " connections wait for answers");
         } else {
             open++;
             client.connect(PORT, nodes.get(turn++ % nodes.size()).host())

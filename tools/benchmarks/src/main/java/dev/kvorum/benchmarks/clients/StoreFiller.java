@@ -13,7 +13,7 @@ final class StoreFiller {
     private static final int OUTSTANDING = 256;
 
     /** How many times a key is sent at most. On a busy machine writes can time out. */
-    private static final int MOST_TRIES = 30;
+    private static final int MAX_TRIES = 30;
 
     private static final int PAUSE_MS = 200;
 
@@ -54,7 +54,7 @@ final class StoreFiller {
             if (failure == null) {
                 written++;
                 next();
-            } else if (tries < MOST_TRIES) {
+            } else if (tries < MAX_TRIES) {
                 vertx.setTimer(PAUSE_MS, due -> send(key, tries + 1));
             } else {
                 done.tryFail("a key could not be written: " + failure.getMessage());

@@ -16,13 +16,13 @@ import java.util.List;
 record VertxRedisStore(Redis redis, RedisConnection connection) implements Store {
 
     /** The limit of queued requests. It is high, because a load at a fixed rate may fall some seconds behind. */
-    private static final int MOST_WAITING = 1_000_000;
+    private static final int MAX_WAITING = 1_000_000;
 
     static Future<Store> connect(Vertx vertx, List<SocketAddress> servers) {
         RedisOptions options =
-                new RedisOptions().setType(RedisClientType.CLUSTER).setMaxWaitingHandlers(MOST_WAITING);
+                new RedisOptions().setType(RedisClientType.CLUSTER).setMaxWaitingHandlers(MAX_WAITING);
         // If slots move to a node that has no connection yet, all its requests queue in the pool until one opens.
-        options.setMaxPoolWaiting(MOST_WAITING);
+        options.setMaxPoolWaiting(MAX_WAITING);
         servers.forEach(server -> options.addConnectionString("redis://" + server.host() + ':' + server.port()));
         Redis redis = Redis.createClient(vertx, options);
         return redis.connect().map(connection -> new VertxRedisStore(redis, connection));

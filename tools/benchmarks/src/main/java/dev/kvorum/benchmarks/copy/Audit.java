@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 record Audit(KvorumCluster cluster, Ledger ledger) {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final int MOST_REREADS = 15;
+    private static final int MAX_REREADS = 15;
 
     /** Reads the acknowledged writes from a quorum. This is for a copy that has not ended. */
     long lostByQuorum() {
@@ -37,7 +37,7 @@ record Audit(KvorumCluster cluster, Ledger ledger) {
         int wrongAtFirst = late.size();
         late.removeIf(key -> !ledger.isAcknowledged(key));
         int lostOfFill = wrongAtFirst - late.size();
-        for (int round = 0; round < MOST_REREADS && !late.isEmpty(); round++) {
+        for (int round = 0; round < MAX_REREADS && !late.isEmpty(); round++) {
             Pause.of(PAUSE);
             late = wrong(late.stream().mapToInt(key -> key), readers);
         }

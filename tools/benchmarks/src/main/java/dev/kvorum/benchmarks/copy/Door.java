@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /** A client's pool of connections to one node. Each carries one request at a time. Thread-safe. */
 final class Door implements AutoCloseable {
 
-    private static final int MOST_LINKS = 128;
+    private static final int MAX_LINKS = 128;
     private static final int PATIENCE_SECONDS = 2;
 
     private final SocketAddress address;
-    private final Semaphore free = new Semaphore(MOST_LINKS, true);
+    private final Semaphore free = new Semaphore(MAX_LINKS, true);
     private final Deque<RedisTalk> idle = new ConcurrentLinkedDeque<>();
 
     Door(SocketAddress address) {
@@ -27,7 +27,7 @@ final class Door implements AutoCloseable {
     /** Sends the command, and returns the value of its reply. */
     byte @Nullable [] call(byte[][] command) throws IOException, InterruptedException {
         if (!free.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-            throw new IOException("all " + MOST_LINKS + " connections wait for answers");
+            throw new IOException("all " + MAX_LINKS + " connections wait for answers");
         }
         try {
             RedisTalk link = idle.poll();

@@ -30,7 +30,7 @@ public final class Traffic implements AutoCloseable {
     public record Counts(long requests, long retried, long failed, long wrong) {}
 
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
-    private static final int MOST_FAILURES_SHOWN = 3;
+    private static final int MAX_FAILURES_SHOWN = 3;
 
     private final List<Door> doors;
     private final Ledger ledger;
@@ -113,7 +113,7 @@ public final class Traffic implements AutoCloseable {
         try {
             onReply.accept(callTwice(door, command));
         } catch (IOException | InterruptedException failure) {
-            if (failed.incrementAndGet() <= MOST_FAILURES_SHOWN) {
+            if (failed.incrementAndGet() <= MAX_FAILURES_SHOWN) {
                 System.out.println("  a request failed twice: " + failure.getMessage());
             }
         }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 public final class Filling {
 
     private static final Duration LOOK = Duration.ofSeconds(2);
-    private static final int MOST_LOOKS = 45;
+    private static final int MAX_LOOKS = 45;
 
     /** A node that uses less of a core is neither compacting nor repairing. */
     private static final long QUIET_PERCENT = 8;
@@ -59,7 +59,7 @@ public final class Filling {
     /** Waits until the nodes have delivered their hints and are nearly idle, but not for ever. */
     public static void awaitRest(KvorumCluster cluster) {
         int nodes = cluster.pids().size();
-        for (int look = 0; look < MOST_LOOKS; look++) {
+        for (int look = 0; look < MAX_LOOKS; look++) {
             cluster.requireAlive();
             long beforeMs = ProcessUsage.cpuMs(cluster.pids());
             Pause.of(LOOK);

@@ -21,7 +21,7 @@ public final class Overload {
     private static final int ROW_SECONDS = 5;
     private static final int RECOVERY_SECONDS = 10;
     private static final int LEAST_GOODPUT_PERCENT = 80;
-    private static final int MOST_REFUSAL_MS = 5;
+    private static final int MAX_REFUSAL_MS = 5;
 
     /** The peak rate is the best of several runs, one with each of these numbers of keys in flight. */
     private static final List<Integer> WIDTHS = List.of(256, 1_024, 4_096);
@@ -115,7 +115,7 @@ public final class Overload {
                 percent,
                 refusalMs,
                 recoverySeconds <= RECOVERY_SECONDS ? "normal after " + recoverySeconds + " s" : "not normal in time");
-        return percent >= LEAST_GOODPUT_PERCENT && refusalMs <= MOST_REFUSAL_MS && recoverySeconds <= RECOVERY_SECONDS;
+        return percent >= LEAST_GOODPUT_PERCENT && refusalMs <= MAX_REFUSAL_MS && recoverySeconds <= RECOVERY_SECONDS;
     }
 
     private Period print(String phase, Period period) {

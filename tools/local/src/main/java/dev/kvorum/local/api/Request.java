@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
  */
 record Request(String method, List<String> path, Map<String, String> query, Headers headers, String body) {
 
-    private static final int MOST_BYTES = 3 << 20;
+    private static final int MAX_BYTES = 3 << 20;
 
     static Request read(HttpExchange exchange) throws IOException {
-        byte[] body = exchange.getRequestBody().readNBytes(MOST_BYTES + 1);
-        if (body.length > MOST_BYTES) {
-            throw ApiProblem.of(413, "RequestEntityTooLarge", "the body is larger than " + MOST_BYTES + " bytes");
+        byte[] body = exchange.getRequestBody().readNBytes(MAX_BYTES + 1);
+        if (body.length > MAX_BYTES) {
+            throw ApiProblem.of(413, "RequestEntityTooLarge", "the body is larger than " + MAX_BYTES + " bytes");
         }
         List<String> path = List.of(
                 exchange.getRequestURI().getPath().replaceAll("^/+|/+$", "").split("/+", -1));

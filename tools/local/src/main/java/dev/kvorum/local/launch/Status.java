@@ -3,7 +3,7 @@ package dev.kvorum.local.launch;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.kvorum.cli.looking.Overview;
+import dev.kvorum.cli.inspect.Overview;
 import dev.kvorum.cli.output.Terminal;
 import dev.kvorum.local.json.Json;
 import dev.kvorum.local.kubelet.Children.Child;

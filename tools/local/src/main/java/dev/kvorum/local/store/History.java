@@ -14,8 +14,8 @@ import java.util.List;
  */
 final class History {
 
-    static final int MOST_CHANGES = 5_000;
-    static final int MOST_VALUES = 150_000;
+    static final int MAX_CHANGES = 5_000;
+    static final int MAX_VALUES = 150_000;
 
     private record Remembered(Change change, int values) {}
 
@@ -36,7 +36,7 @@ final class History {
         Remembered added = new Remembered(change, valuesOf(change.object()));
         latest.addLast(added);
         values += added.values;
-        while (latest.size() > 1 && (latest.size() > MOST_CHANGES || values > MOST_VALUES)) {
+        while (latest.size() > 1 && (latest.size() > MAX_CHANGES || values > MAX_VALUES)) {
             Remembered first = latest.removeFirst();
             values -= first.values;
             forgotten = first.change.revision();

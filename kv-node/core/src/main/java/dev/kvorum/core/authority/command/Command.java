@@ -180,10 +180,10 @@ public sealed interface Command {
     record PutUser(User user, long askedAtMs, OptionalLong overlapMs) implements Command {
 
         /** Ten years. */
-        public static final long MOST_OVERLAP_MS = 3_650 * 86_400_000L;
+        public static final long MAX_OVERLAP_MS = 3_650 * 86_400_000L;
 
         public PutUser {
-            Checks.requireRange("overlapMs", overlapMs.orElse(0), 0, MOST_OVERLAP_MS);
+            Checks.requireRange("overlapMs", overlapMs.orElse(0), 0, MAX_OVERLAP_MS);
         }
     }
 

@@ -157,7 +157,7 @@ final class CommandCodec {
             case DECLARE_LOST -> new DeclareLost(NodeId.read(in), VolumeId.read(in), in.getEnum(Cause.values()));
             case ACCEPT_LOSS -> new AcceptLoss(Texts.smallNumber(in), in.getVar());
             case RETIRE -> new Retire(NodeId.read(in), VolumeId.read(in));
-            case OPEN_SESSION -> new OpenSession(Texts.read(in, Texts.MOST_NAME_BYTES));
+            case OPEN_SESSION -> new OpenSession(Texts.read(in, Texts.MAX_NAME_BYTES));
             case DECLARE_BUCKET -> new DeclareBucket(BucketSettings.read(in));
             case ALTER_BUCKET -> new AlterBucket(BucketSettings.read(in));
             case DELETE_BUCKET -> new DeleteBucket(in.getText());

@@ -32,7 +32,7 @@ public record Start(String clusterId, long generation, RingNode node, VolumeStar
 
     static Start read(WireReader in) {
         return new Start(
-                Texts.read(in, Texts.MOST_NAME_BYTES),
+                Texts.read(in, Texts.MAX_NAME_BYTES),
                 in.getVar(),
                 RingNode.read(in),
                 VolumeStart.read(in),

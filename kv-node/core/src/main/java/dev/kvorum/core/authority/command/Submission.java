@@ -19,7 +19,7 @@ public record Submission(CommandId id, long basis, long session, Command command
     public static final int VERSION = 1;
 
     /** The longest log entry, in bytes; a longer one is refused before it is proposed. */
-    public static final int MOST_BYTES = 1 << 20;
+    public static final int MAX_BYTES = 1 << 20;
 
     /** The binary form of this log entry: equal submissions have equal bytes. */
     public byte[] encode() {
@@ -39,7 +39,7 @@ public record Submission(CommandId id, long basis, long session, Command command
     public static Submission decode(byte[] bytes) {
         int end = bytes.length - Integer.BYTES;
         if (end < 1
-                || bytes.length > MOST_BYTES
+                || bytes.length > MAX_BYTES
                 || new WireReader(bytes, end, Integer.BYTES).getInt() != checksum(bytes, end)) {
             throw new MalformedException("a command of " + bytes.length + " bytes with a wrong checksum or length");
         }

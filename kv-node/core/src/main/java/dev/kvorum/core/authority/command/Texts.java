@@ -12,8 +12,8 @@ import java.util.function.Function;
 /** Reads texts, small numbers and lists. A text that is too long or not UTF-8 is rejected as malformed. */
 public final class Texts {
 
-    public static final int MOST_NAME_BYTES = 253;
-    static final int MOST_DETAIL_BYTES = 1_024;
+    public static final int MAX_NAME_BYTES = 253;
+    static final int MAX_DETAIL_BYTES = 1_024;
 
     private Texts() {}
 
@@ -50,12 +50,12 @@ public final class Texts {
     }
 
     /**
-     * Shortens a text to {@link #MOST_DETAIL_BYTES} bytes of UTF-8. The text may contain names that are not ASCII, so
+     * Shortens a text to {@link #MAX_DETAIL_BYTES} bytes of UTF-8. The text may contain names that are not ASCII, so
      * its length in characters says too little.
      */
     static String cut(String detail) {
         String kept = detail;
-        while (kept.getBytes(StandardCharsets.UTF_8).length > MOST_DETAIL_BYTES) {
+        while (kept.getBytes(StandardCharsets.UTF_8).length > MAX_DETAIL_BYTES) {
             kept = kept.substring(0, kept.length() - 1 - kept.length() / 16);
         }
         return kept;

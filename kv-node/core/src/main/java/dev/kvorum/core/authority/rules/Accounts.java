@@ -6,11 +6,11 @@ import dev.kvorum.core.access.Login;
 import dev.kvorum.core.access.PasswordHash;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.access.Users;
-import dev.kvorum.core.authority.command.Answer;
-import dev.kvorum.core.authority.command.Answer.Refused;
 import dev.kvorum.core.authority.command.Command.PutUser;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.command.CommandResult.Refused;
 import dev.kvorum.core.authority.command.RefusalCode;
-import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class Accounts {
 
     private Accounts() {}
 
-    static Answer put(Draft draft, PutUser put) {
+    static CommandResult put(StateDraft draft, PutUser put) {
         if (draft.featureLevel < Feature.SECURITY.level()) {
             return new Refused(
                     RefusalCode.BUILD_TOO_OLD,
@@ -32,13 +32,13 @@ final class Accounts {
         Account before = draft.users.account(put.user().name());
         List<FormerPassword> former = before == null ? List.of() : formerAfter(before, put);
         if (before != null && before.user().equals(put.user()) && former.equals(counting(before.former(), put))) {
-            return new Answer.UserKept(before.revision());
+            return new CommandResult.UserKept(before.revision());
         }
         Refused taken = taken(draft.users, put);
         return taken != null ? taken : keep(draft, new Account(put.user(), draft.users.revision() + 1, former));
     }
 
-    static Answer delete(Draft draft, String name) {
+    static CommandResult delete(StateDraft draft, String name) {
         if (draft.users.account(name) != null) {
             draft.users = new Users(draft.charter.salt(), draft.users.revision() + 1, others(draft.users, name));
         }
@@ -59,7 +59,7 @@ final class Accounts {
         }
         former.removeIf(each -> each.hash().equals(put.user().password()));
         List<FormerPassword> left = counting(former, put);
-        return left.subList(Math.max(0, left.size() - Account.MOST_FORMER), left.size());
+        return left.subList(Math.max(0, left.size() - Account.MAX_FORMER), left.size());
     }
 
     private static List<FormerPassword> counting(List<FormerPassword> former, PutUser put) {
@@ -82,20 +82,20 @@ final class Accounts {
         return login != null && !login.name().equals(user.name());
     }
 
-    private static Answer keep(Draft draft, Account account) {
+    private static CommandResult keep(StateDraft draft, Account account) {
         List<Account> accounts = others(draft.users, account.user().name());
         accounts.add(account);
         // Former passwords are not counted, so that a cluster at its limit can still rotate.
         WireWriter declared = new WireWriter();
         accounts.forEach(each -> each.user().write(declared));
-        if (accounts.size() > Users.MOST || declared.size() > Users.MOST_BYTES) {
+        if (accounts.size() > Users.MAX || declared.size() > Users.MAX_BYTES) {
             return new Refused(
                     RefusalCode.TOO_MANY_USERS,
-                    "a cluster has at most " + Users.MOST + " users, which take at most " + Users.MOST_BYTES
+                    "a cluster has at most " + Users.MAX + " users, which take at most " + Users.MAX_BYTES
                             + " bytes with their rights; delete some");
         }
         draft.users = new Users(draft.charter.salt(), account.revision(), accounts);
-        return new Answer.UserKept(account.revision());
+        return new CommandResult.UserKept(account.revision());
     }
 
     private static List<Account> others(Users users, String name) {

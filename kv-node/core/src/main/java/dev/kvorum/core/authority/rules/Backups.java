@@ -1,9 +1,9 @@
 package dev.kvorum.core.authority.rules;
 
-import dev.kvorum.core.authority.command.Answer;
-import dev.kvorum.core.authority.command.Answer.Refused;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.command.CommandResult.Refused;
 import dev.kvorum.core.authority.command.RefusalCode;
-import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 final class Backups {
     private Backups() {}
 
-    static Answer change(Draft draft, JobChange change) {
+    static CommandResult change(StateDraft draft, JobChange change) {
         if (draft.featureLevel < Feature.BACKUPS.level()) {
             return new Refused(RefusalCode.BUILD_TOO_OLD, "backups need feature level " + Feature.BACKUPS.level());
         }
-        Answer refusal = change instanceof JobChange.Ask ask ? refusal(draft, ask) : null;
+        CommandResult refusal = change instanceof JobChange.Ask ask ? refusal(draft, ask) : null;
         if (refusal != null) {
             return refusal;
         }
@@ -31,7 +31,7 @@ final class Backups {
         return draft.done();
     }
 
-    private static @Nullable Answer refusal(Draft draft, JobChange.Ask ask) {
+    private static @Nullable CommandResult refusal(StateDraft draft, JobChange.Ask ask) {
         if (draft.jobs.find(ask.order()).isPresent()) {
             return null;
         }
@@ -45,14 +45,14 @@ final class Backups {
                                 bucket -> !bucket.isDeleted() && bucket.name().equals(keys.into()))) {
             return new Refused(RefusalCode.BUCKET_UNKNOWN, "there is no bucket " + keys.into() + "; declare it");
         }
-        return draft.jobs.unended().size() < Jobs.MOST_UNENDED
+        return draft.jobs.unended().size() < Jobs.MAX_UNENDED
                 ? null
                 : new Refused(
-                        RefusalCode.TOO_MANY_JOBS, Jobs.MOST_UNENDED + " jobs have not ended; wait, or cancel one");
+                        RefusalCode.TOO_MANY_JOBS, Jobs.MAX_UNENDED + " jobs have not ended; wait, or cancel one");
     }
 
     /** A backup gets the ranges that the shards have now, because a split may have overtaken the command. */
-    private static JobChange withRanges(Draft draft, JobChange.Open open) {
+    private static JobChange withRanges(StateDraft draft, JobChange.Open open) {
         if (draft.jobs
                 .find(open.id())
                 .filter(job -> job.kind() == JobOrder.Kind.BACKUP)
@@ -67,7 +67,7 @@ final class Backups {
     }
 
     /** Splits the shards, unless a backup relies on their ranges. */
-    static Answer split(Draft draft, int wanted) {
+    static CommandResult split(StateDraft draft, int wanted) {
         Job backup = draft.jobs.runningBackup().orElse(null);
         return backup == null || wanted != 2 * draft.shards.size()
                 ? RingChanges.split(draft, wanted)

@@ -1,10 +1,10 @@
 package dev.kvorum.core.authority.rules;
 
-import dev.kvorum.core.authority.command.Answer;
-import dev.kvorum.core.authority.command.Answer.Refused;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.command.CommandResult.Refused;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
-import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.ring.Bootstrap;
@@ -28,7 +28,7 @@ final class Buckets {
                 .orElse(factor);
     }
 
-    Answer declare(Draft draft, BucketSettings settings) {
+    CommandResult declare(StateDraft draft, BucketSettings settings) {
         int known = find(draft, settings.name());
         if (known >= 0) {
             return draft.buckets.get(known).equals(settings)
@@ -38,10 +38,10 @@ final class Buckets {
                             "bucket " + settings.name() + " is " + shown(draft.buckets.get(known))
                                     + "; alter it, or use another name");
         }
-        if (draft.buckets.stream().filter(bucket -> !bucket.isDeleted()).count() >= AuthorityState.MOST_BUCKETS) {
+        if (draft.buckets.stream().filter(bucket -> !bucket.isDeleted()).count() >= AuthorityState.MAX_BUCKETS) {
             return refuse(
                     RefusalCode.BAD_REQUEST,
-                    "there are " + AuthorityState.MOST_BUCKETS + " buckets already; reuse or delete one");
+                    "there are " + AuthorityState.MAX_BUCKETS + " buckets already; reuse or delete one");
         }
         if (draft.buckets.size() >= AuthorityState.MAX_BUCKET_NUMBERS) {
             return refuse(
@@ -52,7 +52,7 @@ final class Buckets {
         return keep(draft, draft.buckets.size(), settings);
     }
 
-    Answer alter(Draft draft, BucketSettings settings) {
+    CommandResult alter(StateDraft draft, BucketSettings settings) {
         int known = find(draft, settings.name());
         if (known < 0) {
             return refuse(RefusalCode.BUCKET_UNKNOWN, "there is no bucket " + settings.name() + "; declare it");
@@ -75,7 +75,7 @@ final class Buckets {
         return fixed == null ? keep(draft, known, settings) : refuse(RefusalCode.BUCKET_FIXED, fixed);
     }
 
-    Answer delete(Draft draft, String id) {
+    CommandResult delete(StateDraft draft, String id) {
         int level = Feature.BUCKET_DELETION.level();
         if (draft.featureLevel < level) {
             return refuse(
@@ -92,7 +92,7 @@ final class Buckets {
                 "no bucket has the id " + id + "; use one of bucketIds in GET /admin/v1/node");
     }
 
-    private Answer delete(Draft draft, int number) {
+    private CommandResult delete(StateDraft draft, int number) {
         BucketSettings bucket = draft.buckets.get(number);
         if (bucket.isDeleted()) {
             return draft.done();
@@ -130,7 +130,7 @@ final class Buckets {
                 : null;
     }
 
-    private static @Nullable Answer refusal(Draft draft, BucketSettings settings) {
+    private static @Nullable CommandResult refusal(StateDraft draft, BucketSettings settings) {
         try {
             BucketSettings.requireName(settings.name());
             settings.requireWithin(draft.charter.factor());
@@ -154,8 +154,8 @@ final class Buckets {
         return null;
     }
 
-    private Answer keep(Draft draft, int number, BucketSettings settings) {
-        Answer refusal = refusal(draft, settings);
+    private CommandResult keep(StateDraft draft, int number, BucketSettings settings) {
+        CommandResult refusal = refusal(draft, settings);
         if (refusal != null) {
             return refusal;
         }
@@ -173,7 +173,7 @@ final class Buckets {
         return draft.done();
     }
 
-    private static int find(Draft draft, String name) {
+    private static int find(StateDraft draft, String name) {
         for (int number = 0; number < draft.buckets.size(); number++) {
             if (draft.buckets.get(number).name().equals(name)) {
                 return number;
@@ -196,7 +196,7 @@ final class Buckets {
                 + (bucket.scripts() ? ", scripts" : "");
     }
 
-    private static Answer refuse(RefusalCode code, String detail) {
+    private static CommandResult refuse(RefusalCode code, String detail) {
         return new Refused(code, detail);
     }
 }

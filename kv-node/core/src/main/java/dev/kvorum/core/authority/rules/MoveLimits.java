@@ -20,7 +20,7 @@ public record MoveLimits(long mostCopying, long bytesPerSecond) {
     private static final int MOVES_PER_STREAM = 24;
 
     /** The highest value of the setting, so that every stream that it allows has a move. */
-    private static final int MOST_COPYING = 64;
+    private static final int MAX_COPYING = 64;
 
     /** Clients notice what part of the shards changes, not their number. So one in so many may always be copying. */
     private static final int HARMLESS_SHARE = 32;
@@ -29,7 +29,7 @@ public record MoveLimits(long mostCopying, long bytesPerSecond) {
         long atOnce = settings.applyAsLong(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE);
         long rate = settings.applyAsLong(ClusterSetting.BYTES_PER_SECOND_PER_NODE);
         return featureLevel >= Feature.STREAMS.level()
-                ? new MoveLimits(Math.min(MOST_COPYING, MOVES_PER_STREAM * atOnce), rate)
+                ? new MoveLimits(Math.min(MAX_COPYING, MOVES_PER_STREAM * atOnce), rate)
                 : new MoveLimits(atOnce, rate / atOnce);
     }
 

@@ -2,9 +2,9 @@ package dev.kvorum.core.authority.rules;
 
 import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.NodeState;
-import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Loss;
@@ -29,7 +29,7 @@ import java.util.TreeMap;
  */
 final class Moves {
 
-    private final Draft draft;
+    private final StateDraft draft;
     private final RingTarget target;
     private final MoveLimits limits;
     private final long mostCopying;
@@ -37,7 +37,7 @@ final class Moves {
     /** For each node, how many of its moves are in the stage {@code copying}. */
     private final TreeMap<NodeId, Integer> busy = new TreeMap<>();
 
-    private Moves(Draft draft) {
+    private Moves(StateDraft draft) {
         this.draft = draft;
         this.target = draft.history.target();
         this.limits = MoveLimits.of(draft.featureLevel, draft::setting);
@@ -51,7 +51,7 @@ final class Moves {
         this.mostIfUnknown = limits.mostCopying(MovePace.SIXTH, draft.shards.size(), doneByEach);
     }
 
-    static void advance(Draft draft) {
+    static void advance(StateDraft draft) {
         if (draft.history.running() != null) {
             new Moves(draft).advance();
         }

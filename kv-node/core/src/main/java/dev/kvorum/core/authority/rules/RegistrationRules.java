@@ -1,8 +1,8 @@
 package dev.kvorum.core.authority.rules;
 
-import dev.kvorum.core.authority.command.Answer;
-import dev.kvorum.core.authority.command.Answer.Refused;
-import dev.kvorum.core.authority.command.Answer.Registered;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.command.CommandResult.Refused;
+import dev.kvorum.core.authority.command.CommandResult.Registered;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.Proof;
 import dev.kvorum.core.authority.command.RefusalCode;
@@ -11,8 +11,8 @@ import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.Charter;
-import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.RingNode;
 import java.util.List;
@@ -37,8 +37,8 @@ final class RegistrationRules {
 
     // ---- a node whose volume has its content
 
-    Answer register(Draft draft, Start start) {
-        Answer foreign = foreign(draft, start);
+    CommandResult register(StateDraft draft, Start start) {
+        CommandResult foreign = foreign(draft, start);
         if (foreign != null) {
             return foreign;
         }
@@ -50,22 +50,22 @@ final class RegistrationRules {
     }
 
     /** A wiped node may be retired before it hears its former id. It then still asks under the id that it made up. */
-    private static boolean isOnRetiredVolume(Draft draft, Start start) {
+    private static boolean isOnRetiredVolume(StateDraft draft, Start start) {
         NodeEntry holder = draft.holderOf(start.volume().volume());
         return holder != null
                 && holder.state() == NodeState.RETIRED
                 && holder.node().name().equals(start.node().name());
     }
 
-    private Answer again(Draft draft, NodeEntry node, Start start) {
-        Answer wrong = wrongVolume(draft, node, start);
+    private CommandResult again(StateDraft draft, NodeEntry node, Start start) {
+        CommandResult wrong = wrongVolume(draft, node, start);
         if (wrong == null) {
             wrong = wrongPlace(node, start);
         }
         return wrong != null ? wrong : begin(draft, node, start);
     }
 
-    private @Nullable Answer foreign(Draft draft, Start start) {
+    private @Nullable CommandResult foreign(StateDraft draft, Start start) {
         Charter charter = draft.charter;
         if (!start.clusterId().equals(charter.clusterId())) {
             return refuse(
@@ -88,7 +88,7 @@ final class RegistrationRules {
         return null;
     }
 
-    private Answer join(Draft draft, Start start) {
+    private CommandResult join(StateDraft draft, Start start) {
         NodeEntry namesake = draft.named(start.node().name());
         if (namesake != null) {
             return refuse(
@@ -96,14 +96,14 @@ final class RegistrationRules {
                     "the name of " + named(start) + " belongs to node " + namesake.id()
                             + "; start it on an empty volume to replace that node, or use another name");
         }
-        Answer taken = taken(draft, start);
+        CommandResult taken = taken(draft, start);
         if (taken != null) {
             return taken;
         }
         if (!makesRoom(draft)) {
             return refuse(
                     RefusalCode.BAD_REQUEST,
-                    "the cluster has reached its limit of " + AuthorityState.MOST_NODES + " nodes");
+                    "the cluster has reached its limit of " + AuthorityState.MAX_NODES + " nodes");
         }
         draft.nextEpoch();
         VolumeStart volume = start.volume();
@@ -116,17 +116,17 @@ final class RegistrationRules {
      * Returns whether one more node fits into the bounded list of nodes. If the list is full, first forgets a node that
      * has left the cluster. Otherwise a cluster that grows and shrinks every day would soon accept no new nodes.
      */
-    private static boolean makesRoom(Draft draft) {
-        if (draft.nodes.size() >= AuthorityState.MOST_NODES && draft.featureLevel >= Feature.RING_CHANGES.level()) {
+    private static boolean makesRoom(StateDraft draft) {
+        if (draft.nodes.size() >= AuthorityState.MAX_NODES && draft.featureLevel >= Feature.RING_CHANGES.level()) {
             draft.nodes.values().stream()
                     .filter(node -> node.state() == NodeState.RETIRED)
                     .findFirst()
                     .ifPresent(node -> draft.nodes.remove(node.id()));
         }
-        return draft.nodes.size() < AuthorityState.MOST_NODES;
+        return draft.nodes.size() < AuthorityState.MAX_NODES;
     }
 
-    private @Nullable Answer taken(Draft draft, Start start) {
+    private @Nullable CommandResult taken(StateDraft draft, Start start) {
         NodeEntry holder = draft.holderOf(start.volume().volume());
         return holder == null
                 ? null
@@ -136,7 +136,7 @@ final class RegistrationRules {
                                 + named(start) + " an empty one");
     }
 
-    private @Nullable Answer wrongVolume(Draft draft, NodeEntry node, Start start) {
+    private @Nullable CommandResult wrongVolume(StateDraft draft, NodeEntry node, Start start) {
         VolumeStart last = node.registered();
         if (node.state() == NodeState.RETIRED) {
             return retired(start);
@@ -159,18 +159,18 @@ final class RegistrationRules {
         return last.isSameProcess(start.volume()) ? null : copied(last, start);
     }
 
-    private static Answer retired(Start start) {
+    private static CommandResult retired(Start start) {
         return refuse(RefusalCode.NODE_RETIRED, named(start) + " was retired; give it an empty volume");
     }
 
-    private Answer givenUp(Start start) {
+    private CommandResult givenUp(Start start) {
         return refuse(
                 RefusalCode.VOLUME_LOST,
                 "volume " + start.volume().volume() + " of " + named(start)
                         + " was declared lost, so its data cannot be used; start with an empty volume");
     }
 
-    private @Nullable Answer copied(VolumeStart last, Start start) {
+    private @Nullable CommandResult copied(VolumeStart last, Start start) {
         VolumeStart now = start.volume();
         if (now.boot() < last.boot()) {
             return refuse(
@@ -193,7 +193,7 @@ final class RegistrationRules {
         return null;
     }
 
-    private static @Nullable Answer wrongPlace(NodeEntry node, Start start) {
+    private static @Nullable CommandResult wrongPlace(NodeEntry node, Start start) {
         RingNode known = node.node();
         boolean same = known.name().equals(start.node().name())
                 && known.zone().equals(start.node().zone());
@@ -206,7 +206,7 @@ final class RegistrationRules {
                                 + "; give it back its name and zone");
     }
 
-    private Answer begin(Draft draft, NodeEntry node, Start start) {
+    private CommandResult begin(StateDraft draft, NodeEntry node, Start start) {
         NodeEntry begun = node.started(start.volume(), start.featureLevel());
         boolean first = begun.state() == NodeState.EXPECTED || begun.state() == NodeState.LOST;
         draft.put(first ? begun.with(NodeState.ACTIVE) : begun);
@@ -218,7 +218,7 @@ final class RegistrationRules {
      * Records the address that a registering node reports. The weight that it reports is ignored, so that a node cannot
      * change its own share of the shards.
      */
-    private static void move(Draft draft, RingNode place) {
+    private static void move(StateDraft draft, RingNode place) {
         NodeEntry node = draft.node(place.id());
         RingNode known = node.node();
         RingNode moved =
@@ -229,15 +229,15 @@ final class RegistrationRules {
         }
     }
 
-    private static Answer registered(Draft draft, Start start) {
+    private static CommandResult registered(StateDraft draft, Start start) {
         NodeEntry node = draft.node(start.node().id());
         return new Registered(node.id(), start.volume().volume(), node.state(), draft.epoch);
     }
 
     // ---- a node on a new volume
 
-    Answer newVolume(Draft draft, Start asked, Proof proof) {
-        Answer foreign = foreign(draft, asked);
+    CommandResult newVolume(StateDraft draft, Start asked, Proof proof) {
+        CommandResult foreign = foreign(draft, asked);
         if (foreign != null) {
             return foreign;
         }
@@ -252,15 +252,15 @@ final class RegistrationRules {
         if (node.isOn(start.volume().volume())) {
             return again(draft, node, start);
         }
-        Answer wrong = wrongClaim(draft, node, start, proof);
+        CommandResult wrong = wrongClaim(draft, node, start, proof);
         return wrong != null ? wrong : beginAnew(draft, node, start);
     }
 
-    private @Nullable Answer wrongClaim(Draft draft, NodeEntry node, Start start, Proof proof) {
+    private @Nullable CommandResult wrongClaim(StateDraft draft, NodeEntry node, Start start, Proof proof) {
         if (node.state() == NodeState.RETIRED) {
             return refuse(RefusalCode.NODE_RETIRED, named(start) + " was retired; register a node of another id");
         }
-        Answer wrong = node.former().contains(start.volume().volume()) ? givenUp(start) : taken(draft, start);
+        CommandResult wrong = node.former().contains(start.volume().volume()) ? givenUp(start) : taken(draft, start);
         if (wrong == null) {
             wrong = wrongPlace(node, start);
         }
@@ -288,7 +288,7 @@ final class RegistrationRules {
         };
     }
 
-    private Answer beginAnew(Draft draft, NodeEntry node, Start start) {
+    private CommandResult beginAnew(StateDraft draft, NodeEntry node, Start start) {
         boolean rebuilds = !draft.shardsOf(node.id()).isEmpty();
         NodeEntry begun = node.withoutVolume()
                 .started(start.volume(), start.featureLevel())
@@ -318,7 +318,7 @@ final class RegistrationRules {
         return "node " + start.node().name() + " (" + start.node().id().shortName() + ")";
     }
 
-    private static Answer refuse(RefusalCode code, String detail) {
+    private static CommandResult refuse(RefusalCode code, String detail) {
         return new Refused(code, detail);
     }
 }

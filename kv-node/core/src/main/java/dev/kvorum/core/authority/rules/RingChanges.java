@@ -1,11 +1,11 @@
 package dev.kvorum.core.authority.rules;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
-import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.ShardLayout;
@@ -30,7 +30,7 @@ final class RingChanges {
      * Starts a ring change by recording the placement of shards that the command asks for. {@link Moves} then moves the
      * replicas there step by step.
      */
-    static Answer change(Draft draft, Command.ChangeRing asked) {
+    static CommandResult change(StateDraft draft, Command.ChangeRing asked) {
         RingChange running = draft.history.running();
         Weights to = asked.target().nodes();
         if (running != null && running.to().equals(to)) {
@@ -39,7 +39,7 @@ final class RingChanges {
         if (running != null && !running.id().equals(asked.supersedes())) {
             return busy(running, "name it in supersedes");
         }
-        Answer unfit = unfit(draft, asked.target());
+        CommandResult unfit = unfit(draft, asked.target());
         if (unfit != null) {
             return unfit;
         }
@@ -51,7 +51,7 @@ final class RingChanges {
         return begin(draft, asked, from);
     }
 
-    private static Answer begin(Draft draft, Command.ChangeRing asked, Weights from) {
+    private static CommandResult begin(StateDraft draft, Command.ChangeRing asked, Weights from) {
         Weights to = asked.target().nodes();
         int moves = asked.target().movesFrom(draft.toState().rows());
         var change = new RingChange(asked.id(), asked.askedAtMs(), from, to, moves, RingChange.State.RUNNING);
@@ -63,18 +63,19 @@ final class RingChanges {
         return draft.done();
     }
 
-    private static @Nullable Answer unfit(Draft draft, RingTarget target) {
+    private static @Nullable CommandResult unfit(StateDraft draft, RingTarget target) {
         for (NodeId id : target.nodes().byNode().keySet()) {
             NodeEntry node = draft.nodes.get(id);
             if (node == null || !node.isCurrent()) {
-                return new Answer.Refused(RefusalCode.BAD_REQUEST, unusable(id, node));
+                return new CommandResult.Refused(RefusalCode.BAD_REQUEST, unusable(id, node));
             }
         }
         boolean fits = target.table().size() == draft.shards.size()
                 && target.table().stream().allMatch(replicas -> replicas.size() == draft.charter.factor());
         return fits
                 ? null
-                : new Answer.Refused(RefusalCode.STALE, "the plan is for other shards than the ring has; ask again");
+                : new CommandResult.Refused(
+                        RefusalCode.STALE, "the plan is for other shards than the ring has; ask again");
     }
 
     static String unusable(NodeId id, @Nullable NodeEntry node) {
@@ -83,20 +84,20 @@ final class RingChanges {
                 : "node " + node.node().name() + " is " + node.state().word() + "; leave it out";
     }
 
-    static Answer noteSilent(Draft draft, List<NodeId> nodes) {
+    static CommandResult noteSilent(StateDraft draft, List<NodeId> nodes) {
         draft.history = draft.history.withSilent(nodes);
         return draft.done();
     }
 
     /** Splits each shard into two with the same replicas, so no data move. */
-    static Answer split(Draft draft, int wanted) {
+    static CommandResult split(StateDraft draft, int wanted) {
         int shards = draft.shards.size();
         RingChange running = draft.history.running();
         if (wanted == shards) {
             return draft.done();
         }
         if (wanted != 2 * shards || wanted > Slots.COUNT || shards < ShardLayout.LEAST_TO_SPLIT) {
-            return new Answer.Refused(
+            return new CommandResult.Refused(
                     RefusalCode.BAD_REQUEST,
                     "shards is " + wanted + " and the ring has " + shards
                             + "; their number can only double, from at least 8 to at most 16384");
@@ -117,14 +118,14 @@ final class RingChanges {
     }
 
     /** Refused during a ring change, which would put the replicas back into the order that it has planned. */
-    static Answer moveHome(Draft draft, Command.MoveHome move) {
+    static CommandResult moveHome(StateDraft draft, Command.MoveHome move) {
         RingChange running = draft.history.running();
         if (running != null) {
             return busy(running, "cancel it");
         }
         ShardState shard = move.shard() < draft.shards.size() ? draft.shards.get(move.shard()) : null;
         if (shard == null || !shard.row().isComplete(move.home())) {
-            return new Answer.Refused(
+            return new CommandResult.Refused(
                     RefusalCode.BAD_REQUEST,
                     "node " + move.home() + " is no complete replica of shard " + move.shard());
         }
@@ -133,21 +134,21 @@ final class RingChanges {
         }
         // A new epoch would restart a rebuild.
         if (shard.epoch() > move.epoch() || !shard.isSettled() || !shard.row().isWhole()) {
-            return new Answer.Refused(
+            return new CommandResult.Refused(
                     RefusalCode.STALE, "shard " + move.shard() + " has changed or is being rebuilt; look again");
         }
         draft.announce(shard.row().orderedBy(List.of(move.home())));
         return draft.done();
     }
 
-    private static Answer busy(RingChange running, String remedy) {
-        return new Answer.Refused(
+    private static CommandResult busy(RingChange running, String remedy) {
+        return new CommandResult.Refused(
                 RefusalCode.CHANGE_RUNNING,
                 "ring change " + running.id() + " is running; wait for its end, or " + remedy);
     }
 
     /** A report about an earlier change is ignored. One that comes out of order is corrected by its node. */
-    static Answer pace(Draft draft, Command.PaceMoves report) {
+    static CommandResult pace(StateDraft draft, Command.PaceMoves report) {
         RingChange running = draft.history.running();
         boolean isCurrent = draft.nodes.containsKey(report.node())
                 && draft.node(report.node()).isCurrent();

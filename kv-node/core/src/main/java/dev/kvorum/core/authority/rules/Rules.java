@@ -1,8 +1,5 @@
 package dev.kvorum.core.authority.rules;
 
-import dev.kvorum.core.authority.command.Answer;
-import dev.kvorum.core.authority.command.Answer.Refused;
-import dev.kvorum.core.authority.command.Answer.SessionOpened;
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command;
@@ -28,6 +25,9 @@ import dev.kvorum.core.authority.command.Command.Retire;
 import dev.kvorum.core.authority.command.Command.SetSetting;
 import dev.kvorum.core.authority.command.Command.SplitShards;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.command.CommandResult.Refused;
+import dev.kvorum.core.authority.command.CommandResult.SessionOpened;
 import dev.kvorum.core.authority.command.Proof;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Start;
@@ -35,11 +35,11 @@ import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.Charter;
-import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.state.OperatorSession;
 import dev.kvorum.core.authority.state.Recents;
 import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
@@ -82,7 +82,7 @@ public final class Rules {
      * @param index of the entry that the answer belongs to: the one that was applied, or an earlier copy of the same
      *     command
      */
-    public record Applied(AuthorityState state, long index, Answer answer) {}
+    public record Applied(AuthorityState state, long index, CommandResult answer) {}
 
     /**
      * Applies the entry at {@code index} of the log.
@@ -103,17 +103,17 @@ public final class Rules {
             return new Applied(state, index, tooLate(entry, state));
         }
         Applied applied = carryOut(state, index, entry);
-        Draft draft = new Draft(applied.state());
+        StateDraft draft = new StateDraft(applied.state());
         draft.recents = draft.recents.with(new Recents.Recent(entry.id(), index, entry.digest(), applied.answer()));
         return new Applied(draft.toState(), index, applied.answer());
     }
 
-    private static Answer otherCommand(Submission entry) {
+    private static CommandResult otherCommand(Submission entry) {
         return new Refused(
                 RefusalCode.BAD_REQUEST, "command " + entry.id() + " asked for something else before; use a new id");
     }
 
-    private static Answer tooLate(Submission entry, AuthorityState state) {
+    private static CommandResult tooLate(Submission entry, AuthorityState state) {
         return new Refused(
                 RefusalCode.TOO_LATE,
                 "command " + entry.id() + " was first sent at index " + entry.basis() + ", answers up to "
@@ -121,8 +121,8 @@ public final class Rules {
     }
 
     private Applied carryOut(AuthorityState state, long index, Submission entry) {
-        Draft draft = new Draft(state);
-        Answer answer = refusal(state, entry);
+        StateDraft draft = new StateDraft(state);
+        CommandResult answer = refusal(state, entry);
         if (answer == null) {
             answer = carryOut(draft, entry.command());
         }
@@ -133,7 +133,7 @@ public final class Rules {
         return new Applied(refused ? state : draft.toState(), index, answer);
     }
 
-    private @Nullable Answer refusal(AuthorityState state, Submission entry) {
+    private @Nullable CommandResult refusal(AuthorityState state, Submission entry) {
         if (!state.isFounded() && !(entry.command() instanceof Found)) {
             return new Refused(RefusalCode.NOT_FOUNDED, "the cluster is not bootstrapped yet; try again in a moment");
         }
@@ -153,7 +153,7 @@ public final class Rules {
                                 + "; open one");
     }
 
-    private Answer carryOut(Draft draft, Command command) {
+    private CommandResult carryOut(StateDraft draft, Command command) {
         return switch (command) {
             case Found(Bootstrap document) -> found(draft, document);
             case Register(Start start) -> registrations.register(draft, start);
@@ -182,14 +182,14 @@ public final class Rules {
         };
     }
 
-    private Answer lose(Draft draft, DeclareLost lost) {
-        Answer unsafe = lost.cause() == Cause.IF_SAFE ? SafeLoss.refusal(draft, lost) : null;
+    private CommandResult lose(StateDraft draft, DeclareLost lost) {
+        CommandResult unsafe = lost.cause() == Cause.IF_SAFE ? SafeLoss.refusal(draft, lost) : null;
         return unsafe != null ? unsafe : shards.lose(draft, lost.node(), lost.volume());
     }
 
     // ---- the cluster as a whole
 
-    private static Answer found(Draft draft, Bootstrap document) {
+    private static CommandResult found(StateDraft draft, Bootstrap document) {
         if (draft.epoch > 0) {
             return draft.charter.documentHash() == document.contentHash()
                     ? draft.done()
@@ -210,13 +210,13 @@ public final class Rules {
         return draft.done();
     }
 
-    private Answer open(Draft draft, String operator) {
+    private CommandResult open(StateDraft draft, String operator) {
         long number = draft.session.number() + 1;
         draft.session = new OperatorSession(number, operator);
         return new SessionOpened(draft.session.number());
     }
 
-    private static Answer set(Draft draft, ClusterSetting setting, long value) {
+    private static CommandResult set(StateDraft draft, ClusterSetting setting, long value) {
         if (!setting.allows(value)) {
             return new Refused(RefusalCode.BAD_REQUEST, setting.word() + " is " + value + "; use " + setting.range());
         }
@@ -224,7 +224,7 @@ public final class Rules {
         return draft.done();
     }
 
-    private static Answer raise(Draft draft, int level) {
+    private static CommandResult raise(StateDraft draft, int level) {
         for (NodeEntry node : draft.nodes.values()) {
             if (node.isCurrent() && node.featureLevel() < level) {
                 return new Refused(
@@ -240,7 +240,7 @@ public final class Rules {
 
     // ---- voters
 
-    private static Answer choose(Draft draft, List<NodeId> from, List<NodeId> voters) {
+    private static CommandResult choose(StateDraft draft, List<NodeId> from, List<NodeId> voters) {
         if (!from.equals(draft.voters)) {
             return new Refused(RefusalCode.STALE, "the voters are " + draft.voters + " by now; decide again");
         }
@@ -252,8 +252,8 @@ public final class Rules {
         return draft.done();
     }
 
-    private static @Nullable String wrongVoters(Draft draft, List<NodeId> voters) {
-        if (voters.size() % 2 == 0 || voters.size() > VoterChoice.MOST) {
+    private static @Nullable String wrongVoters(StateDraft draft, List<NodeId> voters) {
+        if (voters.size() % 2 == 0 || voters.size() > VoterChoice.MAX) {
             return "the number of voters is " + voters.size() + "; use 1, 3 or 5";
         }
         if (voters.stream().distinct().count() < voters.size()) {
@@ -274,7 +274,7 @@ public final class Rules {
      * contains, and unreachable nodes may still hold those decisions. So the epochs of the ring and of every shard, and
      * the session number, jump ahead. Otherwise such an old decision could pass for a newer one.
      */
-    private Answer recover(Draft draft, long generation, List<NodeId> voters) {
+    private CommandResult recover(StateDraft draft, long generation, List<NodeId> voters) {
         if (generation == draft.charter.generation() && voters.equals(draft.voters)) {
             return draft.done();
         }

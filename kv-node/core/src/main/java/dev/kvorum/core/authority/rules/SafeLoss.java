@@ -1,12 +1,12 @@
 package dev.kvorum.core.authority.rules;
 
-import dev.kvorum.core.authority.command.Answer;
-import dev.kvorum.core.authority.command.Answer.Refused;
 import dev.kvorum.core.authority.command.Command.DeclareLost;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.command.CommandResult.Refused;
 import dev.kvorum.core.authority.command.RefusalCode;
-import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Loss;
@@ -22,7 +22,7 @@ final class SafeLoss {
     private SafeLoss() {}
 
     /** Null if the volume may be declared lost, or is unknown, which {@link Shards#lose} refuses. */
-    static @Nullable Answer refusal(Draft draft, DeclareLost lost) {
+    static @Nullable CommandResult refusal(StateDraft draft, DeclareLost lost) {
         NodeEntry node = draft.nodes.get(lost.node());
         if (node == null) {
             return null;
@@ -36,7 +36,7 @@ final class SafeLoss {
         return risk == null ? null : new Refused(RefusalCode.NOT_SAFE, "node " + name + " keeps its volume: " + risk);
     }
 
-    private static @Nullable String risk(Draft draft, NodeId node) {
+    private static @Nullable String risk(StateDraft draft, NodeId node) {
         for (ShardState shard : draft.shards) {
             for (NodeId other : shard.incomplete()) {
                 if (!other.equals(node) && shard.isLackedBy(other)) {

@@ -1,17 +1,17 @@
 package dev.kvorum.core.authority.rules;
 
-import dev.kvorum.core.authority.command.Answer;
-import dev.kvorum.core.authority.command.Answer.LossAccepted;
-import dev.kvorum.core.authority.command.Answer.Refused;
 import dev.kvorum.core.authority.command.Command.BarrierPassed;
 import dev.kvorum.core.authority.command.Command.Rebuilt;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.command.CommandResult.LossAccepted;
+import dev.kvorum.core.authority.command.CommandResult.Refused;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.VolumeId;
-import dev.kvorum.core.authority.state.Draft;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Loss;
 import java.util.List;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Shards {
 
     /** Records that the node has come back on a new volume, and so is incomplete in all its shards. */
-    void rebuild(Draft draft, NodeId node) {
+    void rebuild(StateDraft draft, NodeId node) {
         for (ShardState shard : draft.shardsOf(node)) {
             ShardState without = withIncomplete(draft, shard, node);
             draft.put(renewed(draft, without, draft.nextEpoch()));
@@ -41,7 +41,7 @@ final class Shards {
      * Records that a node has finished copying these shards, so that it serves them again, or deleting them after they
      * moved away. The report is ignored for a shard that has changed since the node began; the node repeats its work.
      */
-    Answer rebuilt(Draft draft, Rebuilt rebuilt) {
+    CommandResult rebuilt(StateDraft draft, Rebuilt rebuilt) {
         NodeEntry node = draft.nodes.get(rebuilt.node());
         if (node == null) {
             return unknown(rebuilt.node());
@@ -61,7 +61,7 @@ final class Shards {
         return draft.done();
     }
 
-    private void onReported(Draft draft, ShardState shard, long epoch, NodeId node) {
+    private void onReported(StateDraft draft, ShardState shard, long epoch, NodeId node) {
         if (isCopied(shard, epoch, node)) {
             draft.announce(shard.row().rebuilt(node));
         } else if (shard.epoch() == epoch && shard.row().isLeftBy(node)) {
@@ -74,7 +74,7 @@ final class Shards {
         return isNow && shard.isSettled() && shard.incomplete().contains(node) && shard.loss() != Loss.POSSIBLE;
     }
 
-    Answer lose(Draft draft, NodeId id, VolumeId volume) {
+    CommandResult lose(StateDraft draft, NodeId id, VolumeId volume) {
         NodeEntry node = draft.nodes.get(id);
         if (node == null) {
             return unknown(id);
@@ -99,13 +99,13 @@ final class Shards {
      * Gives every shard a new epoch, whose barrier each replica must pass. This is needed after a recovery by force:
      * nodes may still act on entries that the new generation does not know.
      */
-    void renewAll(Draft draft) {
+    void renewAll(StateDraft draft) {
         for (ShardState shard : List.copyOf(draft.shards)) {
             draft.put(renewed(draft, shard, draft.nextEpoch()));
         }
     }
 
-    Answer passed(Draft draft, BarrierPassed passed) {
+    CommandResult passed(StateDraft draft, BarrierPassed passed) {
         NodeEntry node = draft.nodes.get(passed.node());
         if (node == null) {
             return unknown(passed.node());
@@ -127,7 +127,7 @@ final class Shards {
         return draft.done();
     }
 
-    private void pass(Draft draft, ShardState shard, long epoch, NodeId member) {
+    private void pass(StateDraft draft, ShardState shard, long epoch, NodeId member) {
         if (epoch != shard.epoch()) {
             return;
         }
@@ -136,7 +136,7 @@ final class Shards {
         draft.put(new ShardState(shard.row(), awaited, shard.isOfMove()));
     }
 
-    Answer accept(Draft draft, int number, long epoch) {
+    CommandResult accept(StateDraft draft, int number, long epoch) {
         if (number >= draft.shards.size()) {
             return new Refused(
                     RefusalCode.BAD_REQUEST,
@@ -155,7 +155,7 @@ final class Shards {
         return new LossAccepted(number, List.copyOf(shard.incomplete()));
     }
 
-    Answer retire(Draft draft, NodeId id, VolumeId volume) {
+    CommandResult retire(StateDraft draft, NodeId id, VolumeId volume) {
         NodeEntry node = draft.nodes.get(id);
         if (node == null) {
             return unknown(id);
@@ -181,7 +181,7 @@ final class Shards {
         return draft.done();
     }
 
-    private static @Nullable String held(Draft draft, NodeEntry node) {
+    private static @Nullable String held(StateDraft draft, NodeEntry node) {
         if (draft.history.target().nodes().has(node.id())) {
             return "the running ring change moves shards to node " + node.node().name() + "; cancel it first";
         }
@@ -195,19 +195,19 @@ final class Shards {
                         + held.getFirst().shard() + "; move them away first";
     }
 
-    private static ShardState withIncomplete(Draft draft, ShardState shard, NodeId node) {
+    private static ShardState withIncomplete(StateDraft draft, ShardState shard, NodeId node) {
         return shard.with(shard.row().without(node, draft.weakestWrite));
     }
 
-    private static ShardState renewed(Draft draft, ShardState shard, long epoch) {
+    private static ShardState renewed(StateDraft draft, ShardState shard, long epoch) {
         return shard.with(shard.row().at(epoch)).awaiting(draft.members(shard));
     }
 
-    private static Answer unknown(NodeId node) {
+    private static CommandResult unknown(NodeId node) {
         return new Refused(RefusalCode.NODE_UNKNOWN, "there is no node " + node + "; name one of the members");
     }
 
-    private static Answer otherVolume(NodeEntry node, VolumeId volume) {
+    private static CommandResult otherVolume(NodeEntry node, VolumeId volume) {
         String present = node.registered() == null
                 ? "has not registered any"
                 : "lives on volume " + node.registered().volume() + " and is "

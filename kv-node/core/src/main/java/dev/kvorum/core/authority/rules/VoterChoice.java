@@ -25,7 +25,7 @@ import java.util.TreeMap;
 public final class VoterChoice {
 
     /** The largest number of Raft voters. More would make commits slower and the group hardly safer. */
-    public static final int MOST = 5;
+    public static final int MAX = 5;
 
     private final AuthorityState state;
     private final SortedSet<NodeId> alive;
@@ -86,7 +86,7 @@ public final class VoterChoice {
     }
 
     private static int wanted(int candidates) {
-        int most = Math.min(MOST, candidates);
+        int most = Math.min(MAX, candidates);
         return most % 2 == 1 ? most : Math.max(0, most - 1);
     }
 

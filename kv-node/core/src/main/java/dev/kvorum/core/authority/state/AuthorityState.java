@@ -71,8 +71,8 @@ public record AuthorityState(
             Users.NONE,
             Jobs.NONE);
 
-    public static final int MOST_NODES = 1_024;
-    public static final int MOST_BUCKETS = 1_024;
+    public static final int MAX_NODES = 1_024;
+    public static final int MAX_BUCKETS = 1_024;
 
     /** How many buckets a cluster can declare in its life, including the deleted ones. */
     public static final int MAX_BUCKET_NUMBERS = 4_096;

@@ -47,7 +47,7 @@ public record Charter(
 
     static Charter read(WireReader in) {
         return new Charter(
-                Texts.read(in, Texts.MOST_NAME_BYTES),
+                Texts.read(in, Texts.MAX_NAME_BYTES),
                 in.getVar(),
                 Texts.smallNumber(in),
                 Level.parse(Texts.read(in, 16)),

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param registered the latest process start that the node has registered; null before the first
  * @param featureLevel the highest level that the node's build supported at its latest start; 0 before the first
  * @param seat the volume id in the node's {@link Seat}; null while it has none
- * @param former the last {@value #MOST_FORMER} volumes that the node used before; they are never accepted again
+ * @param former the last {@value #MAX_FORMER} volumes that the node used before; they are never accepted again
  */
 public record NodeEntry(
         RingNode node,
@@ -29,7 +29,7 @@ public record NodeEntry(
         int featureLevel,
         List<VolumeId> former) {
 
-    static final int MOST_FORMER = 256;
+    static final int MAX_FORMER = 256;
 
     public NodeEntry {
         former = List.copyOf(former);
@@ -78,7 +78,7 @@ public record NodeEntry(
         }
         List<VolumeId> gone = new ArrayList<>(former);
         gone.add(registered.volume());
-        List<VolumeId> latest = gone.subList(Math.max(0, gone.size() - MOST_FORMER), gone.size());
+        List<VolumeId> latest = gone.subList(Math.max(0, gone.size() - MAX_FORMER), gone.size());
         return new NodeEntry(node, state, null, null, featureLevel, latest);
     }
 
@@ -89,7 +89,7 @@ public record NodeEntry(
         VolumeId seat = in.getByte() == 0 ? null : VolumeId.read(in);
         int featureLevel = Texts.smallNumber(in);
         List<VolumeId> former = Texts.list(in, VolumeId.BYTES, VolumeId::read);
-        if (former.size() > MOST_FORMER) {
+        if (former.size() > MAX_FORMER) {
             throw new MalformedException("node " + node.name() + " has " + former.size() + " former volumes");
         }
         return new NodeEntry(node, state, registered, seat, featureLevel, former);

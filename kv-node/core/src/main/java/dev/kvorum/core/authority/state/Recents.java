@@ -1,7 +1,7 @@
 package dev.kvorum.core.authority.state;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.Texts;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Recents(long floor, List<Recent> latest) {
 
-    public static final int MOST = 1_024;
+    public static final int MAX = 1_024;
     static final Recents NONE = new Recents(0, List.of());
 
     /**
@@ -27,7 +27,7 @@ public record Recents(long floor, List<Recent> latest) {
      * @param index of the log entry with which the command took effect
      * @param digest a hash of the command, to notice when its id is reused for a different one
      */
-    public record Recent(CommandId id, long index, long digest, Answer answer) {}
+    public record Recent(CommandId id, long index, long digest, CommandResult answer) {}
 
     public Recents {
         latest = List.copyOf(latest);
@@ -46,7 +46,7 @@ public record Recents(long floor, List<Recent> latest) {
         List<Recent> more = new ArrayList<>(latest);
         more.add(next);
         long forgotten = floor;
-        if (more.size() > MOST) {
+        if (more.size() > MAX) {
             forgotten = more.removeFirst().index();
         }
         return new Recents(forgotten, more);
@@ -57,9 +57,9 @@ public record Recents(long floor, List<Recent> latest) {
         List<Recent> latest = Texts.list(
                 in,
                 CommandId.BYTES + 11,
-                wire -> new Recent(CommandId.read(wire), wire.getVar(), wire.getLong(), Answer.read(wire)));
-        if (latest.size() > MOST) {
-            throw new MalformedException(latest.size() + " remembered commands, at most " + MOST);
+                wire -> new Recent(CommandId.read(wire), wire.getVar(), wire.getLong(), CommandResult.read(wire)));
+        if (latest.size() > MAX) {
+            throw new MalformedException(latest.size() + " remembered commands, at most " + MAX);
         }
         return new Recents(floor, latest);
     }

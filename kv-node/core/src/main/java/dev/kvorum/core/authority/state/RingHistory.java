@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ring changes and shard splits that a cluster has gone through.
  *
- * @param changes the latest {@value #MOST_KEPT} ring changes, oldest first; only the last one can be running
+ * @param changes the latest {@value #MAX_KEPT} ring changes, oldest first; only the last one can be running
  * @param target the placement of shards that the running ring change shall reach
  * @param splits how often the number of shards has doubled
  * @param paces what the nodes have reported about the running ring change
@@ -31,7 +31,7 @@ public record RingHistory(
         List<NodeId> silent) {
 
     static final RingHistory NONE = new RingHistory(List.of(), RingTarget.NONE, 0, new TreeMap<>(), List.of());
-    static final int MOST_KEPT = 20;
+    static final int MAX_KEPT = 20;
 
     /** A flag in the byte of {@link #splits}: the silent nodes follow. It is never set below feature level 12. */
     private static final int HAS_SILENT = 64;
@@ -50,7 +50,7 @@ public record RingHistory(
     }
 
     public RingHistory begun(RingChange change, RingTarget next) {
-        List<RingChange> more = new ArrayList<>(changes.subList(changes.size() < MOST_KEPT ? 0 : 1, changes.size()));
+        List<RingChange> more = new ArrayList<>(changes.subList(changes.size() < MAX_KEPT ? 0 : 1, changes.size()));
         more.add(change);
         return new RingHistory(more, next, splits, new TreeMap<>(), silent);
     }

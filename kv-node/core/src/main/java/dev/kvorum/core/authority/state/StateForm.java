@@ -42,7 +42,7 @@ public final class StateForm {
     public static final int VERSION = 1;
 
     /** The longest snapshot that is read, in bytes: 1,024 nodes and 16,384 shards of nine replicas take less. */
-    public static final int MOST_BYTES = 16 << 20;
+    public static final int MAX_BYTES = 16 << 20;
 
     private static final int HEAD = 0;
     private static final int RECENTS = 1;
@@ -53,7 +53,7 @@ public final class StateForm {
     private static final int JOBS = 6;
     private static final int FIRST_SHARDS = 16;
     private static final int SHARDS_EACH = 64;
-    private static final int MOST_SHARDS = 16_384;
+    private static final int MAX_SHARDS = 16_384;
 
     private StateForm() {}
 
@@ -112,7 +112,7 @@ public final class StateForm {
      */
     static StoreBatch readBatch(byte[] bytes) {
         int end = bytes.length - Integer.BYTES;
-        if (end < 1 || bytes.length > MOST_BYTES) {
+        if (end < 1 || bytes.length > MAX_BYTES) {
             throw new MalformedException("an authority state of " + bytes.length + " bytes");
         }
         CRC32C crc = new CRC32C();
@@ -211,7 +211,7 @@ public final class StateForm {
     static AuthorityState read(SortedMap<Integer, byte[]> sections) {
         try {
             TreeMap<Integer, byte[]> left = new TreeMap<>(sections);
-            Draft draft = new Draft(AuthorityState.EMPTY);
+            StateDraft draft = new StateDraft(AuthorityState.EMPTY);
             int shards = readHead(draft, take(left, HEAD));
             draft.recents = whole(take(left, RECENTS), Recents::read);
             draft.buckets.addAll(whole(take(left, BUCKETS), in -> Texts.list(in, 5, BucketSettings::read)));
@@ -234,14 +234,14 @@ public final class StateForm {
         }
     }
 
-    private static int readHead(Draft draft, WireReader in) {
+    private static int readHead(StateDraft draft, WireReader in) {
         draft.epoch = in.getVar();
         if (draft.epoch < 0) {
             throw new MalformedException("an authority state of epoch " + draft.epoch);
         }
         draft.charter = draft.epoch > 0 ? Charter.read(in) : Charter.NONE;
         draft.voters = Texts.list(in, NodeId.BYTES, NodeId::read);
-        draft.session = new OperatorSession(in.getVar(), Texts.read(in, Texts.MOST_NAME_BYTES));
+        draft.session = new OperatorSession(in.getVar(), Texts.read(in, Texts.MAX_NAME_BYTES));
         draft.weakestWrite = Texts.smallNumber(in);
         draft.featureLevel = Texts.smallNumber(in);
         for (int left = in.getCount(2); left > 0; left--) {
@@ -249,20 +249,20 @@ public final class StateForm {
         }
         int shards = Texts.smallNumber(in);
         in.end();
-        if (shards > MOST_SHARDS) {
-            throw new MalformedException("an authority state of " + shards + " shards, at most " + MOST_SHARDS);
+        if (shards > MAX_SHARDS) {
+            throw new MalformedException("an authority state of " + shards + " shards, at most " + MAX_SHARDS);
         }
         return shards;
     }
 
-    private static void readShards(Draft draft, int end, WireReader in) {
+    private static void readShards(StateDraft draft, int end, WireReader in) {
         while (draft.shards.size() < end) {
             draft.shards.add(ShardState.read(draft.shards.size(), in));
         }
         in.end();
     }
 
-    private static void requireConsistent(Draft draft) {
+    private static void requireConsistent(StateDraft draft) {
         List<NodeId> unknown = new ArrayList<>(draft.voters);
         draft.shards.forEach(shard -> unknown.addAll(shard.entry().replicas()));
         unknown.removeIf(draft.nodes::containsKey);

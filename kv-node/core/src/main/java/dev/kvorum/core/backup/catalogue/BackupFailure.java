@@ -6,7 +6,7 @@ import java.util.Locale;
 public final class BackupFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;
-    private static final int MOST_CHARS = 900;
+    private static final int MAX_CHARS = 900;
 
     /** The cause, as a stable code. */
     public enum Code {
@@ -48,7 +48,7 @@ public final class BackupFailure extends RuntimeException {
     private final Code code;
 
     public BackupFailure(Code code, String message) {
-        super(message.substring(0, Math.min(message.length(), MOST_CHARS)).replaceAll("[\\p{Cntrl}\\v]+", " "));
+        super(message.substring(0, Math.min(message.length(), MAX_CHARS)).replaceAll("[\\p{Cntrl}\\v]+", " "));
         this.code = code;
     }
 

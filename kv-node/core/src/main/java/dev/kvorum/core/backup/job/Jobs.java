@@ -35,10 +35,10 @@ public record Jobs(
         long ended) {
     public static final Jobs NONE = new Jobs(List.of(), List.of(), new TreeMap<>(), List.of(), false, 0);
 
-    public static final int MOST_UNENDED = 16;
+    public static final int MAX_UNENDED = 16;
 
     /** What does not fit is found again after a later backup. */
-    public static final int MOST_CONDEMNED = 4_096;
+    public static final int MAX_CONDEMNED = 4_096;
 
     public Jobs {
         all = List.copyOf(all);

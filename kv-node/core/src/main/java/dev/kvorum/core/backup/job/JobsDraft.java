@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** A working copy of {@link Jobs}, to which one change is applied. */
 final class JobsDraft {
-    private static final int MOST_ENDED = 32;
+    private static final int MAX_ENDED = 32;
 
     private final Jobs before;
     private final List<Job> all;
@@ -63,7 +63,7 @@ final class JobsDraft {
         }
         List<Job> old = new ArrayList<>(all);
         old.removeIf(job -> !job.hasEnded());
-        old.subList(Math.max(0, old.size() - MOST_ENDED), old.size()).clear();
+        old.subList(Math.max(0, old.size() - MAX_ENDED), old.size()).clear();
         before.lastCompleted().ifPresent(old::remove);
         before.lastRehearsal().ifPresent(old::remove);
         before.lastRehearsed().ifPresent(old::remove);
@@ -149,7 +149,7 @@ final class JobsDraft {
     }
 
     private void condemn(String id) {
-        if (condemned.size() < Jobs.MOST_CONDEMNED) {
+        if (condemned.size() < Jobs.MAX_CONDEMNED) {
             condemned.add(id);
         }
     }

@@ -21,7 +21,7 @@ public record Tally(long written, long kept, long unfit, List<String> examples) 
     static final Tally WRITTEN = new Tally(1, 0, 0, List.of());
     static final Tally KEPT = new Tally(0, 1, 0, List.of());
 
-    private static final int MOST_EXAMPLES = 3;
+    private static final int MAX_EXAMPLES = 3;
     private static final int SHOWN_BYTES = 64;
 
     static Tally ofUnfit(Key key, String why) {
@@ -47,7 +47,7 @@ public record Tally(long written, long kept, long unfit, List<String> examples) 
         List<String> both = more.examples.isEmpty()
                 ? examples
                 : Stream.concat(examples.stream(), more.examples.stream())
-                        .limit(MOST_EXAMPLES)
+                        .limit(MAX_EXAMPLES)
                         .toList();
         return new Tally(written + more.written, kept + more.kept, unfit + more.unfit, both);
     }

@@ -14,18 +14,18 @@ import java.util.TreeSet;
  * The replicas that belong to a Raft group (Raft dissertation 4.1, 4.2.1). Voters elect leaders and commit entries;
  * learners only receive the log.
  *
- * @param voters at most {@link #MOST_VOTERS}; none in a replica that has not heard of its group yet
+ * @param voters at most {@link #MAX_VOTERS}; none in a replica that has not heard of its group yet
  * @param learners disjoint from the voters
  */
 public record Configuration(SortedSet<ReplicaId> voters, SortedSet<ReplicaId> learners) {
 
     /** Each commit needs a majority of the voters, so more voters would only make commits slower. */
-    public static final int MOST_VOTERS = 15;
+    public static final int MAX_VOTERS = 15;
 
     /**
      * More than any cluster has. A packet or a stored configuration that claims more learners is rejected as malformed.
      */
-    public static final int MOST_LEARNERS = 4_096;
+    public static final int MAX_LEARNERS = 4_096;
 
     /** The configuration of a replica that does not know yet which replicas belong to its Raft group. */
     public static final Configuration NONE = new Configuration(new TreeSet<>(), new TreeSet<>());
@@ -33,8 +33,8 @@ public record Configuration(SortedSet<ReplicaId> voters, SortedSet<ReplicaId> le
     public Configuration {
         voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
         learners = Collections.unmodifiableSortedSet(new TreeSet<>(learners));
-        if (voters.size() > MOST_VOTERS || learners.size() > MOST_LEARNERS) {
-            throw new IllegalArgumentException("a group has at most " + MOST_VOTERS + " voters and " + MOST_LEARNERS
+        if (voters.size() > MAX_VOTERS || learners.size() > MAX_LEARNERS) {
+            throw new IllegalArgumentException("a group has at most " + MAX_VOTERS + " voters and " + MAX_LEARNERS
                     + " learners, not " + voters.size() + " and " + learners.size());
         }
         if (!Collections.disjoint(voters, learners)) {
@@ -95,7 +95,7 @@ public record Configuration(SortedSet<ReplicaId> voters, SortedSet<ReplicaId> le
 
     public static Configuration read(WireReader in) {
         try {
-            return new Configuration(readIds(in, MOST_VOTERS), readIds(in, MOST_LEARNERS));
+            return new Configuration(readIds(in, MAX_VOTERS), readIds(in, MAX_LEARNERS));
         } catch (IllegalArgumentException contradictory) {
             throw new MalformedException(String.valueOf(contradictory.getMessage()));
         }

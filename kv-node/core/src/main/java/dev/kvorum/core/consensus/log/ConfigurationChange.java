@@ -30,13 +30,11 @@ public sealed interface ConfigurationChange {
             case AddLearner(ReplicaId id) ->
                 now.contains(id)
                         ? id + " belongs to the group already"
-                        : now.learners().size() == Configuration.MOST_LEARNERS
-                                ? "there is no room for a learner"
-                                : null;
+                        : now.learners().size() == Configuration.MAX_LEARNERS ? "there is no room for a learner" : null;
             case Promote(ReplicaId id) ->
                 !now.learners().contains(id)
                         ? id + " is no learner"
-                        : now.voters().size() == Configuration.MOST_VOTERS ? "there is no room for a voter" : null;
+                        : now.voters().size() == Configuration.MAX_VOTERS ? "there is no room for a voter" : null;
             case Remove(ReplicaId id) ->
                 !now.contains(id)
                         ? id + " does not belong to the group"

@@ -45,7 +45,7 @@ public final class ConsensusCodec {
     public static final int VERSION = 1;
 
     /** The longest payload of a log entry, and the longest piece of a snapshot, in bytes. */
-    public static final int MOST_PAYLOAD_BYTES = 4 << 20;
+    public static final int MAX_PAYLOAD_BYTES = 4 << 20;
 
     private static final int LEAST_ENTRY_BYTES = 1 + 1 + 1 + 1 + 4;
 
@@ -223,9 +223,9 @@ public final class ConsensusCodec {
 
     private static byte[] readPayload(WireReader in) {
         byte[] payload = in.getBytes();
-        if (payload.length > MOST_PAYLOAD_BYTES) {
+        if (payload.length > MAX_PAYLOAD_BYTES) {
             throw new MalformedException(
-                    payload.length + " bytes in one payload, at most " + MOST_PAYLOAD_BYTES + " are read");
+                    payload.length + " bytes in one payload, at most " + MAX_PAYLOAD_BYTES + " are read");
         }
         return payload;
     }

@@ -9,7 +9,7 @@ package dev.kvorum.core.membership.packet;
 public record Contact(String host, int port) {
 
     public Contact {
-        Names.require("host", host, Names.MOST_HOST_CHARACTERS);
+        Names.require("host", host, Names.MAX_HOST_CHARACTERS);
         Names.requirePort("membership port", port);
     }
 

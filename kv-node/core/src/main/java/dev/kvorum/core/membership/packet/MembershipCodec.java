@@ -33,10 +33,10 @@ public final class MembershipCodec {
     public static final int VERSION = 1;
 
     /** The most rumours that a list in a packet may hold. */
-    public static final int MOST_RUMOURS = 4_096;
+    public static final int MAX_RUMOURS = 4_096;
 
     /** The longest packet over TCP, in bytes. The receiver closes a connection that announces a longer one. */
-    public static final int MOST_BYTES = 2 << 20;
+    public static final int MAX_BYTES = 2 << 20;
 
     /**
      * The lowest limit that can be configured for the size of a datagram, in bytes. The longest possible header and the
@@ -141,8 +141,8 @@ public final class MembershipCodec {
 
     private static List<Rumour> readRumours(WireReader in) {
         int count = in.getCount(LEAST_RUMOUR_BYTES);
-        if (count > MOST_RUMOURS) {
-            throw new MalformedException(count + " rumours in one packet, at most " + MOST_RUMOURS + " are read");
+        if (count > MAX_RUMOURS) {
+            throw new MalformedException(count + " rumours in one packet, at most " + MAX_RUMOURS + " are read");
         }
         List<Rumour> rumours = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -15,7 +15,7 @@ public record MembershipPacket(
         String clusterId, NodeId to, Rumour sender, MembershipMessage message, List<Rumour> gossip) {
 
     public MembershipPacket {
-        Names.require("cluster id", clusterId, Names.MOST_CLUSTER_ID_CHARACTERS);
+        Names.require("cluster id", clusterId, Names.MAX_CLUSTER_ID_CHARACTERS);
         gossip = List.copyOf(gossip);
         if (sender.state() != MemberState.ALIVE && sender.state() != MemberState.LEFT) {
             throw new IllegalArgumentException("nobody says of itself that it is " + sender.state());

@@ -6,9 +6,9 @@ package dev.kvorum.core.membership.packet;
  */
 public final class Names {
 
-    static final int MOST_HOST_CHARACTERS = 253;
-    static final int MOST_NAME_CHARACTERS = 63;
-    public static final int MOST_CLUSTER_ID_CHARACTERS = 63;
+    static final int MAX_HOST_CHARACTERS = 253;
+    static final int MAX_NAME_CHARACTERS = 63;
+    public static final int MAX_CLUSTER_ID_CHARACTERS = 63;
 
     private Names() {}
 

@@ -14,9 +14,9 @@ import dev.kvorum.core.ring.RingNode;
 public record Profile(String name, String zone, String host, Ports ports) {
 
     public Profile {
-        Names.require("name", name, Names.MOST_NAME_CHARACTERS);
-        Names.require("zone", zone, Names.MOST_NAME_CHARACTERS);
-        Names.require("host", host, Names.MOST_HOST_CHARACTERS);
+        Names.require("name", name, Names.MAX_NAME_CHARACTERS);
+        Names.require("zone", zone, Names.MAX_NAME_CHARACTERS);
+        Names.require("host", host, Names.MAX_HOST_CHARACTERS);
     }
 
     /** The name, zone and address of a node, taken from its description in the ring. */

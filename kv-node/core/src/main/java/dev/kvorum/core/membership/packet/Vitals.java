@@ -12,13 +12,13 @@ package dev.kvorum.core.membership.packet;
 public record Vitals(long incarnation, long heartbeat, int score) {
 
     /** The highest incarnation that is accepted from other nodes. */
-    public static final long MOST_INCARNATION = 1L << 62;
+    public static final long MAX_INCARNATION = 1L << 62;
 
     /** The highest health score, which a node reports while it has no problem. */
     public static final int HEALTHY = 100;
 
     public Vitals {
-        if (incarnation < 1 || incarnation > MOST_INCARNATION) {
+        if (incarnation < 1 || incarnation > MAX_INCARNATION) {
             throw new IllegalArgumentException("an incarnation lies between 1 and 2^62, not " + incarnation);
         }
         if (heartbeat < 0) {

@@ -9,7 +9,7 @@ import dev.kvorum.core.backup.job.Setback;
 /** The current job in one phase: for how long it has been quiet, and what this node tells the authority of failures. */
 final class Assignment {
     /** A file may have been damaged only on its way. */
-    private static final int MOST_TRIES = 3;
+    private static final int MAX_TRIES = 3;
 
     private final Desk desk;
     private Job job;
@@ -54,7 +54,7 @@ final class Assignment {
         Setback why = Setback.of(failure);
         if (failure.code().mayPass() || why.isRefusal()) {
             complain(why);
-        } else if (tries >= MOST_TRIES) {
+        } else if (tries >= MAX_TRIES) {
             fail(why);
         }
     }

@@ -75,7 +75,7 @@ public final class Shelf {
         return usable.expired(clusterId, seen.clusterMs(), seen.policy().keepMs()).stream()
                 .filter(ref -> !awaited.contains(ref))
                 .map(BackupRef::id)
-                .limit(Jobs.MOST_CONDEMNED)
+                .limit(Jobs.MAX_CONDEMNED)
                 .toList();
     }
 

@@ -19,7 +19,7 @@ public final class Frames {
      * The longest frame accepted, in bytes. This is far more than one iteration of an event loop produces, and far less
      * than would exhaust memory.
      */
-    public static final int MOST_BYTES = 16 << 20;
+    public static final int MAX_BYTES = 16 << 20;
 
     /** The size of the length and the checksum before the content of a frame. */
     static final int PREFIX_BYTES = 8;
@@ -66,7 +66,7 @@ public final class Frames {
         }
         WireReader prefix = new WireReader(bytes, start, PREFIX_BYTES);
         int length = prefix.getInt();
-        if (length < Integer.BYTES || length > MOST_BYTES) {
+        if (length < Integer.BYTES || length > MAX_BYTES) {
             throw new MalformedException("a frame of " + length + " bytes");
         }
         if (end - start < Integer.BYTES + length) {

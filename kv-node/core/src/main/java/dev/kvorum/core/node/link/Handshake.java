@@ -1,7 +1,7 @@
 package dev.kvorum.core.node.link;
 
 import dev.kvorum.core.authority.Greeting;
-import dev.kvorum.core.node.data.Lanes;
+import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;

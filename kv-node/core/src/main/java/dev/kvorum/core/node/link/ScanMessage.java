@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ScanMessage {
 
     /** The most keys in one page. */
-    int MOST_KEYS = 1_000;
+    int MAX_KEYS = 1_000;
 
     /**
      * Selects the keys of one page: at most {@code limit} keys of the bucket that begin with {@code prefix} and follow

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * of each shard, because any single replica may have missed a write. It also answers for this node's replicas.
  */
 public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
-    static final int PAGES_MOST = 32;
-    static final int READS_MOST = 64;
+    static final int MAX_PAGES = 32;
+    static final int MAX_READS = 64;
 
     /** While the open pages hold more keys than this, each ends after its next round. */
     static final int MAX_KEY_BYTES = 2 << 20;
@@ -42,7 +42,7 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
 
     private final NodeId self;
     private final ScanConfig config;
-    private final List<Page> pages = new ArrayList<>();
+    private final List<ScanReply> pages = new ArrayList<>();
     private @Nullable Observed node;
     private long lastId;
     private int reads;
@@ -71,10 +71,10 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
     }
 
     private void onPageAsked(long nowMs, long requestId, Wanted wanted, Consumer<? super ScanEffect> out) {
-        Page page = new Page(requestId, wanted, nowMs);
+        ScanReply page = new ScanReply(requestId, wanted, nowMs);
         pages.add(page);
-        if (pages.size() > PAGES_MOST) {
-            String detail = PAGES_MOST + " scans run on this node: ask again later";
+        if (pages.size() > MAX_PAGES) {
+            String detail = MAX_PAGES + " scans run on this node: ask again later";
             end(page, new Listing.Unavailable(Failed.notApplied(ErrorCode.OVERLOADED, detail)), out);
         } else {
             goOn(nowMs, page, out);
@@ -90,13 +90,14 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
         }
     }
 
-    private void onListed(long nowMs, Page page, NodeId from, Listed listed, Consumer<? super ScanEffect> out) {
+    private void onListed(long nowMs, ScanReply page, NodeId from, Listed listed, Consumer<? super ScanEffect> out) {
         if (page.advancesBy(from, listed)) {
             goOn(nowMs, page, out);
         }
     }
 
-    private void onFlushEnded(long nowMs, Page page, ScanInput.FlushEnded ended, Consumer<? super ScanEffect> out) {
+    private void onFlushEnded(
+            long nowMs, ScanReply page, ScanInput.FlushEnded ended, Consumer<? super ScanEffect> out) {
         if (ended.answer() instanceof WatchMessage.Flushed) {
             page.onFlushed(ended.asked().flush().slots());
             goOn(nowMs, page, out);
@@ -107,10 +108,10 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
 
     private void onTick(long nowMs, Consumer<? super ScanEffect> out) {
         awaitsTick = false;
-        if (reads >= READS_MOST / 2) {
-            pages.forEach(Page::onCrowded);
+        if (reads >= MAX_READS / 2) {
+            pages.forEach(ScanReply::onCrowded);
         }
-        for (Page page : List.copyOf(pages)) {
+        for (ScanReply page : List.copyOf(pages)) {
             if (!page.awaitsAnswers(nowMs)) {
                 goOn(nowMs, page, out);
             }
@@ -124,7 +125,7 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
         if (ask.isRollCall()) {
             return;
         }
-        if (reads >= READS_MOST || !votes(ask) || observed().doubtsTime()) {
+        if (reads >= MAX_READS || !votes(ask) || observed().doubtsTime()) {
             send(nowMs, from, new Declined(ask.id()), out);
             return;
         }
@@ -157,7 +158,7 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
 
     // ---- as the coordinator of a page
 
-    private void goOn(long nowMs, Page page, Consumer<? super ScanEffect> out) {
+    private void goOn(long nowMs, ScanReply page, Consumer<? super ScanEffect> out) {
         if (page.isWhole() || (page.hasAdvanced() && (page.ageMs(nowMs) > config.pageMs() || holdsTooMuch()))) {
             end(page, page.found(), out);
             return;
@@ -175,10 +176,10 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
     }
 
     private boolean holdsTooMuch() {
-        return pages.stream().mapToLong(Page::keyBytes).sum() > MAX_KEY_BYTES;
+        return pages.stream().mapToLong(ScanReply::keyBytes).sum() > MAX_KEY_BYTES;
     }
 
-    private @Nullable Failed refusal(Row row, Page page, long nowMs) {
+    private @Nullable Failed refusal(Row row, ScanReply page, long nowMs) {
         NodeStanding standing = observed().standing();
         if (row.loss() == Loss.POSSIBLE) {
             return Failed.notApplied(ErrorCode.POSSIBLE_LOSS, "shard " + row.shard() + " may have lost writes");
@@ -196,13 +197,13 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
     }
 
     /** In a leader bucket, an acknowledged write may be only in the journal, which no scan reads. */
-    private void flush(long nowMs, Page page, Row row, Consumer<? super ScanEffect> out) {
+    private void flush(long nowMs, ScanReply page, Row row, Consumer<? super ScanEffect> out) {
         page.await(new Round(++lastId, List.of(self), 1, nowMs + config.answerMs()));
         out.accept(new ScanEffect.AskLeader(
                 lastId, new WatchMessage.Flush(SlotRange.of(observed().ring(), row.shard()))));
     }
 
-    private void ask(long nowMs, Page page, Row row, Consumer<? super ScanEffect> out) {
+    private void ask(long nowMs, ScanReply page, Row row, Consumer<? super ScanEffect> out) {
         Ask ask = new Ask(++lastId, row.epoch(), page.rest());
         List<NodeId> asked = row.voters().stream()
                 .filter(voter -> ScanMessage.isKnownTo(observed().state().node(voter)))
@@ -222,7 +223,7 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
         return observed().state().buckets().get(Key.baseOf(bucket));
     }
 
-    private Optional<Page> pageAwaiting(long id) {
+    private Optional<ScanReply> pageAwaiting(long id) {
         return pages.stream().filter(page -> page.awaits(id)).findFirst();
     }
 
@@ -245,7 +246,7 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
         return Objects.requireNonNull(node, "a page is asked for only on a node that has a ring");
     }
 
-    private void end(Page page, Listing listing, Consumer<? super ScanEffect> out) {
+    private void end(ScanReply page, Listing listing, Consumer<? super ScanEffect> out) {
         pages.remove(page);
         out.accept(new ScanEffect.Reply(page.requestId(), listing));
     }

@@ -29,9 +29,7 @@ public record StoreRead(NodeId asker, Ask ask, int endSlot, ScanConfig config) {
 
     /** With a prefix, few of the objects may match. */
     public int mostObjects() {
-        return wanted().prefix().length == 0
-                ? Math.max(config.leastObjects(), wanted().limit())
-                : ScanMessage.MOST_KEYS;
+        return wanted().prefix().length == 0 ? Math.max(config.leastObjects(), wanted().limit()) : ScanMessage.MAX_KEYS;
     }
 
     /**

@@ -28,7 +28,7 @@ public final class Watch implements Machine<WatchInput, WatchEffect> {
     public static final int TICK_MS = 250;
 
     /** So many shards catch up at once. The others wait in line. */
-    static final int LAGGING_MOST = 8;
+    static final int MAX_LAGGING = 8;
 
     private static final int HEARTBEAT_MS = 500;
     private static final int PROGRESS_MS = 1_000;
@@ -85,7 +85,7 @@ public final class Watch implements Machine<WatchInput, WatchEffect> {
         if (hasRoom() && notCaughtUp == 0 && nowMs >= progressMs) {
             tellProgress(nowMs, out);
         }
-        while (hasRoom() && lagging < LAGGING_MOST && !line.isEmpty()) {
+        while (hasRoom() && lagging < MAX_LAGGING && !line.isEmpty()) {
             ask(line.remove(), Lag.SOME, out);
         }
     }

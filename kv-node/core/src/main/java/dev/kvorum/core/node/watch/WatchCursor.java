@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param revisions in the order of the slots; their number is a power of two
  */
 public record WatchCursor(List<Long> revisions) {
-    private static final int MOST_RANGES = 256;
+    private static final int MAX_RANGES = 256;
     private static final int FORM = 1;
 
     public WatchCursor {
-        int group = Math.max(1, revisions.size() / MOST_RANGES);
+        int group = Math.max(1, revisions.size() / MAX_RANGES);
         List<Long> lowest = new ArrayList<>();
         for (int first = 0; first < revisions.size(); first += group) {
             lowest.add(Collections.min(revisions.subList(first, first + group)));

@@ -19,7 +19,7 @@ enum PopWait implements Blocking {
     COUNTED;
 
     /** Leaves room to add the time of day. */
-    static final long MOST_TIMEOUT_MS = Long.MAX_VALUE / 2;
+    static final long MAX_TIMEOUT_MS = Long.MAX_VALUE / 2;
 
     /** Declares a pop. It checks its timeout also inside a program, where it does not wait. */
     Spec declare(Spec.Group group, String name, int arity, String summary, Spec.Body pop) {
@@ -46,7 +46,7 @@ enum PopWait implements Blocking {
     }
 
     static long checkedMs(long timeoutMs) {
-        if (timeoutMs < 0 || timeoutMs > MOST_TIMEOUT_MS) {
+        if (timeoutMs < 0 || timeoutMs > MAX_TIMEOUT_MS) {
             throw new CommandError(timeoutMs < 0 ? "ERR timeout is negative" : "ERR timeout is out of range");
         }
         return timeoutMs;

@@ -11,7 +11,7 @@ record StreamId(long ms, long sequence) {
     static final StreamId LOWEST = new StreamId(0, 0);
     static final StreamId HIGHEST = new StreamId(-1, -1);
 
-    private static final int MOST_CHARS = 127;
+    private static final int MAX_CHARS = 127;
 
     static StreamId parse(String text) {
         return parse(text, 0);
@@ -19,7 +19,7 @@ record StreamId(long ms, long sequence) {
 
     static StreamId parse(String text, long missingSequence) {
         int dash = text.indexOf('-');
-        if (text.length() > MOST_CHARS || text.chars().anyMatch(c -> c > '9')) {
+        if (text.length() > MAX_CHARS || text.chars().anyMatch(c -> c > '9')) {
             throw invalid();
         }
         try {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamRead implements Blocking {
 
     /** The door reads the options again for each stream, so they must not be repeated without end. */
-    private static final int MOST_OPTION_WORDS = 16;
+    private static final int MAX_OPTION_WORDS = 16;
 
     private record Asked(long timeoutMs, long count, int keysAt, int streams) {
 
@@ -27,7 +27,7 @@ final class StreamRead implements Blocking {
             long count = 0;
             int at = 1;
             for (; !words.is(at, "STREAMS") || at + 1 == words.size(); at += 2) {
-                if (at > MOST_OPTION_WORDS) {
+                if (at > MAX_OPTION_WORDS) {
                     throw CommandError.syntax();
                 }
                 switch (words.option(at)) {

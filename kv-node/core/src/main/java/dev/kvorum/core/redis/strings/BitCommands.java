@@ -19,7 +19,7 @@ import java.util.function.IntBinaryOperator;
 public final class BitCommands {
 
     static final String NO_OFFSET = "ERR bit offset is not an integer or out of range";
-    static final long MOST_OFFSET = (1L << 32) - 1;
+    static final long MAX_OFFSET = (1L << 32) - 1;
 
     private BitCommands() {}
 
@@ -53,12 +53,12 @@ public final class BitCommands {
     }
 
     private static Answer getbit(Keyspace keyspace, Words words) {
-        long at = words.integer(2, 0, MOST_OFFSET, NO_OFFSET);
+        long at = words.integer(2, 0, MAX_OFFSET, NO_OFFSET);
         return Answer.integer(bit(StringCommands.orEmpty(keyspace, words.get(1)), at));
     }
 
     private static Answer setbit(Keyspace keyspace, Words words) {
-        long at = words.integer(2, 0, MOST_OFFSET, NO_OFFSET);
+        long at = words.integer(2, 0, MAX_OFFSET, NO_OFFSET);
         long bit = words.integer(3, 0, 1, "ERR bit is not an integer or out of range");
         byte[] value = StringCommands.withRoom(keyspace, words.get(1), at / 8, 1);
         int before = bit(value, at);

@@ -28,7 +28,7 @@ final class BitFields {
             }
             long unit = startsWith(place, '#') ? bits : 1;
             long offset = Numbers.integer(startsWith(place, '#') ? rest(place) : place, BitCommands.NO_OFFSET);
-            if (offset < 0 || offset > BitCommands.MOST_OFFSET / unit) {
+            if (offset < 0 || offset > BitCommands.MAX_OFFSET / unit) {
                 throw new CommandError(BitCommands.NO_OFFSET);
             }
             return new Field(signed, (int) bits, offset * unit);

@@ -37,7 +37,7 @@ final class Expiries {
 
     /**
      * Like Redis, refuses only a time that overflows. Programs write "never" as the year 9999 or as the largest number,
-     * so a time beyond {@link Expiry#MOST_MS} counts as that bound.
+     * so a time beyond {@link Expiry#MAX_MS} counts as that bound.
      */
     static Expiry any(String form, Options options, int at) {
         long number = options.number(at);
@@ -47,7 +47,7 @@ final class Expiries {
                 || number < Long.MIN_VALUE / unitMs) {
             throw invalid(options);
         }
-        long ms = Math.clamp(number * unitMs, -Expiry.MOST_MS, Expiry.MOST_MS);
+        long ms = Math.clamp(number * unitMs, -Expiry.MAX_MS, Expiry.MAX_MS);
         return absolute ? new Expiry.At(ms) : new Expiry.After(ms);
     }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** The commands that load and call the functions of a bucket, as the home runs them. */
 final class FunctionCommands {
 
-    private static final int MOST_FUNCTIONS = 1_000;
+    private static final int MAX_FUNCTIONS = 1_000;
     private static final int FUNCTION_STEPS = 32;
 
     private FunctionCommands() {}
@@ -121,7 +121,7 @@ final class FunctionCommands {
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         all.stream().flatMap(library -> library.functions().stream()).forEach(function -> {
             require(names.add(function.name()), "Function " + function.name() + " already exists");
-            require(names.size() <= MOST_FUNCTIONS, "a bucket has at most " + MOST_FUNCTIONS + " functions");
+            require(names.size() <= MAX_FUNCTIONS, "a bucket has at most " + MAX_FUNCTIONS + " functions");
         });
     }
 

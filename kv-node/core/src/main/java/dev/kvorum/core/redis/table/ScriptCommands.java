@@ -19,7 +19,7 @@ final class ScriptCommands {
 
     static final Answer NOT_BUSY = Answer.error("NOTBUSY No scripts in execution right now.");
 
-    private static final int MOST_SHEBANG_BYTES = 256;
+    private static final int MAX_SHEBANG_BYTES = 256;
 
     private ScriptCommands() {}
 
@@ -99,7 +99,7 @@ final class ScriptCommands {
 
     /** The words of the first line. */
     static List<String> shebang(byte[] text, String ifEndless) {
-        String start = new String(text, 0, Math.min(text.length, MOST_SHEBANG_BYTES), ISO_8859_1);
+        String start = new String(text, 0, Math.min(text.length, MAX_SHEBANG_BYTES), ISO_8859_1);
         require(start.contains("\n"), ifEndless);
         return List.of(start.substring(0, start.indexOf('\n')).strip().split("\\s+", -1));
     }

@@ -10,14 +10,14 @@ record Link(PageId id, long elements, long bytes) {
     static final int NAME_BYTES = 128;
 
     /** Keeps the sums of damaged numbers from overflowing. */
-    private static final long MOST_BYTES = 1L << 44;
+    private static final long MAX_BYTES = 1L << 44;
 
     static Link read(WireReader in) {
         long revision = in.getLong();
         PageId id = new PageId(revision, (int) in.getVar());
         long elements = in.getVar();
         long bytes = in.getVar();
-        if (elements < 1 || bytes < elements || bytes > MOST_BYTES) {
+        if (elements < 1 || bytes < elements || bytes > MAX_BYTES) {
             throw new MalformedException("a link to " + elements + " elements of " + bytes + " bytes");
         }
         return new Link(id, elements, bytes);

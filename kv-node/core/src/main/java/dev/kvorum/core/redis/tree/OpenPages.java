@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The pages that one tree has read or changed. Nothing is written before {@link #save}. */
 final class OpenPages {
     /** No tree is so high, so a longer path is a circle of damaged links. */
-    private static final int MOST_DEPTH = 24;
+    private static final int MAX_DEPTH = 24;
 
     private final Pages pages;
     private final Map<PageId, Page> open = new HashMap<>();
@@ -34,14 +34,14 @@ final class OpenPages {
             byte[] bytes = pages.read(link.id());
             if (bytes == null) {
                 asked.add(link.id());
-                pages.expect(link.elements() == 1 ? link.bytes() : Math.min(link.bytes(), Page.MOST_BYTES));
+                pages.expect(link.elements() == 1 ? link.bytes() : Math.min(link.bytes(), Page.MAX_BYTES));
                 return null;
             }
             page = Page.parse(bytes, Page.INNER);
             pages.spend(page.count);
             open.put(link.id(), page);
         }
-        if (page.elements() != link.elements() || depth > MOST_DEPTH) {
+        if (page.elements() != link.elements() || depth > MAX_DEPTH) {
             throw Page.damaged();
         }
         return page;

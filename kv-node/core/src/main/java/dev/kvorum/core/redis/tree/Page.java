@@ -22,15 +22,15 @@ final class Page {
     /** The first value is a link, and the other two are leaves. */
     static final byte ROOT = 3;
 
-    static final int MOST_BYTES = 8 << 10;
+    static final int MAX_BYTES = 8 << 10;
     static final byte[] NO_NAME = {};
     static final Page NO_ELEMENTS = new Page(new byte[] {LEAF}, new int[] {1}, 0);
     static final Page NO_LINKS = new Page(new byte[] {INNER}, new int[] {1}, 0);
 
     /** Changes by name hit a leaf each, so a program can make more of them in smaller leaves. */
-    private static final int MOST_NAMED_BYTES = 4 << 10;
+    private static final int MAX_NAMED_BYTES = 4 << 10;
 
-    private static final int MOST_LINKS = 128;
+    private static final int MAX_LINKS = 128;
 
     final byte[] bytes;
     final int count;
@@ -133,9 +133,9 @@ final class Page {
 
     boolean fits() {
         if (!isLeaf()) {
-            return count <= MOST_LINKS && bytes.length <= MOST_BYTES;
+            return count <= MAX_LINKS && bytes.length <= MAX_BYTES;
         }
-        return count <= 1 || bytes.length <= (nameBytes(count - 1) == 0 ? MOST_BYTES : MOST_NAMED_BYTES);
+        return count <= 1 || bytes.length <= (nameBytes(count - 1) == 0 ? MAX_BYTES : MAX_NAMED_BYTES);
     }
 
     private int nameBytes(int at) {

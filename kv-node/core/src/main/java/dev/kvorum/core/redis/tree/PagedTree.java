@@ -251,7 +251,7 @@ public final class PagedTree implements Tree {
             head = head.plus(tail);
             tail = Page.NO_ELEMENTS;
         }
-        if (trunk.size() == 0 && (head.bytes.length <= Page.MOST_BYTES || !pages.canPage())) {
+        if (trunk.size() == 0 && (head.bytes.length <= Page.MAX_BYTES || !pages.canPage())) {
             return;
         }
         if (!isWithin(head, 0, head.count, 4)) {

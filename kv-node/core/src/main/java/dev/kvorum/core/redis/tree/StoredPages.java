@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 public final class StoredPages {
 
     /** Far more than a tree reaches; damaged links might lead in a circle. */
-    private static final int MOST_DEPTH = 16;
+    private static final int MAX_DEPTH = 16;
 
     private StoredPages() {}
 
@@ -27,7 +27,7 @@ public final class StoredPages {
     }
 
     private static void walk(byte[] bytes, Function<PageId, byte[]> pages, Consumer<Tree.Entry> sink, int depth) {
-        Page page = Page.parse(bytes, depth < MOST_DEPTH ? Page.INNER : Page.LEAF);
+        Page page = Page.parse(bytes, depth < MAX_DEPTH ? Page.INNER : Page.LEAF);
         for (int at = 0; at < page.count; at++) {
             if (page.isLeaf()) {
                 sink.accept(new Tree.Entry(page.name(at, Integer.MAX_VALUE), page.value(at)));

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.access.Login;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.access.Users;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.DeleteUser;
 import dev.kvorum.core.authority.command.Command.PutUser;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -59,10 +59,10 @@ class AccountsPropertyTest {
     private void put(String name, int password, long overlapMs) {
         User user = AccountsTest.user(cluster, name, password);
         Users before = cluster.state.users();
-        Answer answer = apply(new PutUser(user, nowMs, OptionalLong.of(overlapMs)));
+        CommandResult answer = apply(new PutUser(user, nowMs, OptionalLong.of(overlapMs)));
         Holder holder = holders.get(password);
         if (holder != null && !holder.name().equals(name)) {
-            assertThat(((Answer.Refused) answer).code()).isEqualTo(RefusalCode.PASSWORD_TAKEN);
+            assertThat(((CommandResult.Refused) answer).code()).isEqualTo(RefusalCode.PASSWORD_TAKEN);
             assertThat(cluster.state.users()).isEqualTo(before);
             return;
         }
@@ -71,7 +71,7 @@ class AccountsPropertyTest {
         holders.put(password, new Holder(name, Long.MAX_VALUE));
         Users after = cluster.state.users();
         if (!after.equals(before)) {
-            assertThat(((Answer.UserKept) answer).revision()).isGreaterThan(revision);
+            assertThat(((CommandResult.UserKept) answer).revision()).isGreaterThan(revision);
             revision = after.revision();
         }
         assertThat(apply(new PutUser(user, nowMs + 1, OptionalLong.of(overlapMs))))
@@ -79,10 +79,10 @@ class AccountsPropertyTest {
         assertThat(cluster.state.users()).as("after the same command again").isEqualTo(after);
     }
 
-    private Answer apply(Command command) {
+    private CommandResult apply(Command command) {
         AuthorityState before = cluster.state;
         var sent = new Submission(new CommandId(8, cluster.index()), cluster.index(), 0, command);
-        Answer answer = cluster.apply(Submission.decode(sent.encode()));
+        CommandResult answer = cluster.apply(Submission.decode(sent.encode()));
         var snapshot = new StateForm.Snapshot(cluster.index(), 1, cluster.state);
         disk = disk.with(StateForm.batch(disk, before, snapshot));
         var read = cluster.index() % 2 == 0 ? disk.read() : StateForm.decode(StateForm.encode(snapshot));

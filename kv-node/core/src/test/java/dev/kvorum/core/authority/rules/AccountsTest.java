@@ -12,15 +12,15 @@ import dev.kvorum.core.access.Right;
 import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.access.Users;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.DeleteUser;
 import dev.kvorum.core.authority.command.Command.PutUser;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.AuthorityState;
-import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.Feature;
 import java.util.Collections;
@@ -118,29 +118,29 @@ class AccountsTest {
         PutUser second = put(new User("b", Rights.on("b"), null, "spiffe://a"));
         assertThat(cluster.refusal(second)).isEqualTo(RefusalCode.CERTIFICATE_NAME_TAKEN);
         cluster.apply(put(user(cluster, "a", 1)));
-        assertThat(cluster.apply(second)).isEqualTo(new Answer.UserKept(3));
+        assertThat(cluster.apply(second)).isEqualTo(new CommandResult.UserKept(3));
         assertThat(cluster.state.users().userOf(login, 0)).isNull();
     }
 
     @Test
     void aFullClusterTakesNoFurtherUserButStillRotates() {
-        Draft full = new Draft(cluster.state);
-        List<Account> accounts = IntStream.range(0, Users.MOST)
+        StateDraft full = new StateDraft(cluster.state);
+        List<Account> accounts = IntStream.range(0, Users.MAX)
                 .mapToObj(each -> new Account(user(cluster, "u" + each, each), 1, List.of()))
                 .toList();
         full.users = new Users(full.charter.salt(), 1, accounts);
         cluster.state = full.toState();
         assertThat(cluster.refusal(put(user(cluster, "more", -1)))).isEqualTo(RefusalCode.TOO_MANY_USERS);
-        assertThat(cluster.apply(put(user(cluster, "u0", -1)))).isEqualTo(new Answer.UserKept(2));
+        assertThat(cluster.apply(put(user(cluster, "u0", -1)))).isEqualTo(new CommandResult.UserKept(2));
     }
 
     @Test
     void largeUsersReachTheLimitOfBytesFirst() {
-        Right wide = new Right("b", "p".repeat(Right.MOST_PREFIX_BYTES), List.of(Access.READ));
-        Rights rights = new Rights("b", Collections.nCopies(Rights.MOST, wide), AdminRole.NONE, 0);
+        Right wide = new Right("b", "p".repeat(Right.MAX_PREFIX_BYTES), List.of(Access.READ));
+        Rights rights = new Rights("b", Collections.nCopies(Rights.MAX, wide), AdminRole.NONE, 0);
         for (int each = 0; each < 62; each++) {
             assertThat(cluster.apply(put(new User("u" + each, rights, null, "c" + each))))
-                    .isInstanceOf(Answer.UserKept.class);
+                    .isInstanceOf(CommandResult.UserKept.class);
         }
         assertThat(cluster.refusal(put(new User("more", rights, null, "c")))).isEqualTo(RefusalCode.TOO_MANY_USERS);
     }

@@ -2,14 +2,14 @@ package dev.kvorum.core.authority.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.DeclareBucket;
 import dev.kvorum.core.authority.command.Command.DeleteBucket;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.state.AuthorityState;
-import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
@@ -41,7 +41,7 @@ class BucketDeletionTest {
         cluster.apply(deletion);
         cluster.apply(new DeclareBucket(later));
 
-        assertThat(cluster.apply(deletion)).isInstanceOf(Answer.Done.class);
+        assertThat(cluster.apply(deletion)).isInstanceOf(CommandResult.Done.class);
         assertThat(cluster.state.buckets()).endsWith(SHOP.deleted(), later);
         var snapshot = new StateForm.Snapshot(1, 1, cluster.state);
         assertThat(StateForm.decode(StateForm.encode(snapshot))).isEqualTo(snapshot);
@@ -58,8 +58,8 @@ class BucketDeletionTest {
 
     @Test
     void aDeletionFreesAPlace() {
-        Draft draft = new Draft(cluster.state);
-        while (draft.buckets.size() < AuthorityState.MOST_BUCKETS) {
+        StateDraft draft = new StateDraft(cluster.state);
+        while (draft.buckets.size() < AuthorityState.MAX_BUCKETS) {
             draft.buckets.add(BucketSettings.named("b" + draft.buckets.size()));
         }
         cluster.state = draft.toState();
@@ -68,7 +68,7 @@ class BucketDeletionTest {
 
         cluster.apply(deletion(1));
 
-        assertThat(cluster.apply(more)).isInstanceOf(Answer.Done.class);
+        assertThat(cluster.apply(more)).isInstanceOf(CommandResult.Done.class);
     }
 
     @Test

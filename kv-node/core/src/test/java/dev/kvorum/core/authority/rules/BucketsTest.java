@@ -2,10 +2,10 @@ package dev.kvorum.core.authority.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer.Done;
-import dev.kvorum.core.authority.command.Answer.Refused;
 import dev.kvorum.core.authority.command.Command.AlterBucket;
 import dev.kvorum.core.authority.command.Command.DeclareBucket;
+import dev.kvorum.core.authority.command.CommandResult.Done;
+import dev.kvorum.core.authority.command.CommandResult.Refused;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketSettings.Conflict;

@@ -1,10 +1,10 @@
 package dev.kvorum.core.authority.rules;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.Found;
 import dev.kvorum.core.authority.command.Command.Register;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.Start;
@@ -63,15 +63,15 @@ public final class Cluster {
         return cluster;
     }
 
-    public Answer apply(Command command) {
+    public CommandResult apply(Command command) {
         return apply(0, command);
     }
 
-    Answer apply(long session, Command command) {
+    CommandResult apply(long session, Command command) {
         return apply(new Submission(new CommandId(7, ++lastId), index, session, command));
     }
 
-    Answer apply(Submission submission) {
+    CommandResult apply(Submission submission) {
         Rules.Applied applied = rules.apply(state, ++index, submission);
         state = applied.state();
         return applied.answer();
@@ -86,7 +86,7 @@ public final class Cluster {
     }
 
     RefusalCode refusal(Command command) {
-        return ((Answer.Refused) apply(command)).code();
+        return ((CommandResult.Refused) apply(command)).code();
     }
 
     /** The node's name, zone, weight and address, as the state has them now. */

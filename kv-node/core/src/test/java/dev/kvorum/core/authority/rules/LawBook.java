@@ -1,9 +1,5 @@
 package dev.kvorum.core.authority.rules;
 
-import dev.kvorum.core.authority.command.Answer;
-import dev.kvorum.core.authority.command.Answer.Refused;
-import dev.kvorum.core.authority.command.Answer.Registered;
-import dev.kvorum.core.authority.command.Answer.SessionOpened;
 import dev.kvorum.core.authority.command.Command.AcceptLoss;
 import dev.kvorum.core.authority.command.Command.BarrierPassed;
 import dev.kvorum.core.authority.command.Command.NewVolume;
@@ -11,6 +7,10 @@ import dev.kvorum.core.authority.command.Command.Rebuilt;
 import dev.kvorum.core.authority.command.Command.Recover;
 import dev.kvorum.core.authority.command.Command.Register;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.command.CommandResult.Refused;
+import dev.kvorum.core.authority.command.CommandResult.Registered;
+import dev.kvorum.core.authority.command.CommandResult.SessionOpened;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.Proof;
 import dev.kvorum.core.authority.command.ShardEpoch;
@@ -88,7 +88,7 @@ public final class LawBook {
         return other;
     }
 
-    public void check(AuthorityState before, Submission entry, Answer answer, AuthorityState after) {
+    public void check(AuthorityState before, Submission entry, CommandResult answer, AuthorityState after) {
         boolean refused = answer instanceof Refused;
         boolean repeated = entry.command().isRemembered() && !seen.add(entry.id());
         law(!refused || sameButForMemory(before, after), "a refusal changed the state: " + answer);
@@ -108,7 +108,7 @@ public final class LawBook {
 
     // ---- sessions
 
-    private void checkSession(AuthorityState before, Submission entry, Answer answer, boolean repeated) {
+    private void checkSession(AuthorityState before, Submission entry, CommandResult answer, boolean repeated) {
         boolean refused = answer instanceof Refused;
         law(
                 refused || repeated || entry.session() == 0 || entry.session() == session,
@@ -143,7 +143,8 @@ public final class LawBook {
         }
     }
 
-    private static void checkRecovery(AuthorityState before, Submission entry, Answer answer, AuthorityState after) {
+    private static void checkRecovery(
+            AuthorityState before, Submission entry, CommandResult answer, AuthorityState after) {
         if (entry.command() instanceof Recover(long generation, List<NodeId> ignored) && !(answer instanceof Refused)) {
             law(after.charter().generation() == generation, "a recovery left generation " + after.charter());
             boolean renewed = before.charter().generation() == generation
@@ -158,7 +159,7 @@ public final class LawBook {
 
     // ---- starts
 
-    private void checkStart(AuthorityState before, Submission entry, Answer answer, AuthorityState after) {
+    private void checkStart(AuthorityState before, Submission entry, CommandResult answer, AuthorityState after) {
         if (!(answer instanceof Registered registered)) {
             return;
         }
@@ -234,7 +235,7 @@ public final class LawBook {
 
     // ---- loss
 
-    private void checkLoss(AuthorityState before, Submission entry, Answer answer, AuthorityState after) {
+    private void checkLoss(AuthorityState before, Submission entry, CommandResult answer, AuthorityState after) {
         after.buckets()
                 .forEach(bucket -> weakestWrite =
                         Math.min(weakestWrite, bucket.write().of(after.charter().factor())));

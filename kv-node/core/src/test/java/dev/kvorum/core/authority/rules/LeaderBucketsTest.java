@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kvorum.core.authority.command.Command.AlterBucket;
 import dev.kvorum.core.authority.command.Command.DeclareBucket;
 import dev.kvorum.core.authority.command.RefusalCode;
-import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketSettings.Conflict;
@@ -105,7 +105,7 @@ class LeaderBucketsTest {
     }
 
     private void raise(Feature feature) {
-        Draft draft = new Draft(cluster.state);
+        StateDraft draft = new StateDraft(cluster.state);
         draft.featureLevel = feature.level();
         cluster.state = draft.toState();
     }

@@ -2,10 +2,10 @@ package dev.kvorum.core.authority.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.state.StateForm;
@@ -198,7 +198,7 @@ class MoveLimitsTest {
     }
 
     private void must(Command command) {
-        assertThat(cluster.apply(command)).isInstanceOf(Answer.Done.class);
+        assertThat(cluster.apply(command)).isInstanceOf(CommandResult.Done.class);
     }
 
     private List<Move> moves() {

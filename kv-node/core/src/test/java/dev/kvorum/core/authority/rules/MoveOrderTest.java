@@ -4,11 +4,11 @@ import static dev.kvorum.core.authority.rules.Cluster.id;
 import static dev.kvorum.core.authority.rules.Cluster.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.Submission;
@@ -102,7 +102,7 @@ class MoveOrderTest {
     /** The order must survive the log and the disk. */
     private void must(Command command) {
         var sent = new Submission(new CommandId(8, cluster.index()), cluster.index(), 0, command);
-        assertThat(cluster.apply(Submission.decode(sent.encode()))).isInstanceOf(Answer.Done.class);
+        assertThat(cluster.apply(Submission.decode(sent.encode()))).isInstanceOf(CommandResult.Done.class);
         cluster.state = StateForm.decode(StateForm.encode(new StateForm.Snapshot(1, 1, cluster.state)))
                 .state();
     }

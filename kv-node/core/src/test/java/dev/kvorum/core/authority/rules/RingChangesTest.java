@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.core.authority.AuthorityInput;
 import dev.kvorum.core.authority.LeaderDuties;
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.Submission;
@@ -74,7 +74,7 @@ class RingChangesTest {
 
         assertThat(cluster.refusal(plan(0, 9).command("", 0))).isEqualTo(RefusalCode.CHANGE_RUNNING);
         assertThat(cluster.refusal(new Command.SplitShards(16))).isEqualTo(RefusalCode.CHANGE_RUNNING);
-        assertThat(cluster.apply(plan(0, 6).command("", 0))).isInstanceOf(Answer.Done.class);
+        assertThat(cluster.apply(plan(0, 6).command("", 0))).isInstanceOf(CommandResult.Done.class);
         assertThat(cluster.state.history().changes()).extracting(RingChange::id).containsExactly(first.id());
     }
 
@@ -103,7 +103,7 @@ class RingChangesTest {
         assertThat(cluster.state.rows()).noneMatch(Row::hasTwoSets);
         assertThat(cluster.refusal(new Command.Retire(id(3), volume(103)))).isEqualTo(RefusalCode.NODE_OWNS_SHARDS);
         cluster.apply(new Command.DeclareLost(id(3), volume(103), Cause.PERSON));
-        assertThat(cluster.apply(new Command.Retire(id(3), volume(103)))).isInstanceOf(Answer.Done.class);
+        assertThat(cluster.apply(new Command.Retire(id(3), volume(103)))).isInstanceOf(CommandResult.Done.class);
     }
 
     @Test
@@ -112,7 +112,7 @@ class RingChangesTest {
 
         assertThat(cluster.state.rows()).anyMatch(row -> !row.incomplete().isEmpty());
         assertThat(cluster.apply(new Command.DeclareLost(id(0), volume(100), Cause.IF_SAFE)))
-                .isInstanceOf(Answer.Done.class);
+                .isInstanceOf(CommandResult.Done.class);
     }
 
     @Test
@@ -176,7 +176,8 @@ class RingChangesTest {
         assertThat(cluster.refusal(new Command.MoveHome(0, epoch, id(5)))).isEqualTo(RefusalCode.BAD_REQUEST);
         assertThat(cluster.refusal(new Command.MoveHome(8, epoch, id(0)))).isEqualTo(RefusalCode.BAD_REQUEST);
         cluster.apply(new Command.MoveHome(0, epoch, was.get(2)));
-        assertThat(cluster.apply(new Command.MoveHome(0, epoch, was.get(2)))).isEqualTo(new Answer.Done(epoch + 1));
+        assertThat(cluster.apply(new Command.MoveHome(0, epoch, was.get(2))))
+                .isEqualTo(new CommandResult.Done(epoch + 1));
         assertThat(cluster.state.rows().getFirst().complete()).containsExactly(was.get(2), was.get(0), was.get(1));
 
         var back = new Command.MoveHome(0, epoch + 1, was.get(0));
@@ -188,11 +189,11 @@ class RingChangesTest {
     }
 
     private @Nullable RefusalCode veto(Command command, AuthorityInput.ConfigurationChanged log) {
-        Answer answer = LeaderDuties.veto(
+        CommandResult answer = LeaderDuties.veto(
                 new Submission(new CommandId(0, 0), 0, 0, command),
                 new StateForm.Snapshot(cluster.index(), 1, cluster.state),
                 log);
-        return answer instanceof Answer.Refused refused ? refused.code() : null;
+        return answer instanceof CommandResult.Refused refused ? refused.code() : null;
     }
 
     private RingPlan plan(int first, int end) {
@@ -209,7 +210,7 @@ class RingChangesTest {
                 cluster.index(),
                 0,
                 plan.command(running == null ? "" : running.id(), 5));
-        assertThat(cluster.apply(Submission.decode(sent.encode()))).isInstanceOf(Answer.Done.class);
+        assertThat(cluster.apply(Submission.decode(sent.encode()))).isInstanceOf(CommandResult.Done.class);
         return plan;
     }
 

@@ -2,9 +2,9 @@ package dev.kvorum.core.authority.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -99,7 +99,7 @@ class RulesPropertyTest {
             Rules rules = Rules.standard();
             Story order = new Story(seed + 1_000_000);
             AuthorityState state = AuthorityState.EMPTY;
-            Map<CommandId, Answer> first = new HashMap<>();
+            Map<CommandId, CommandResult> first = new HashMap<>();
             long index = 0;
             for (int i = 0; i < log.size(); i++) {
                 Rules.Applied applied = rules.apply(state, ++index, log.get(i));
@@ -149,8 +149,8 @@ class RulesPropertyTest {
             log.add(story.next(log.state, log.index));
         }
         Command recovery = story.recovery(survivor.state);
-        Answer recovered = survivor.add(new Submission(new CommandId(seed, -1), survivor.index, 0, recovery));
-        for (int i = 0; i < 30 && !(recovered instanceof Answer.Refused); i++) {
+        CommandResult recovered = survivor.add(new Submission(new CommandId(seed, -1), survivor.index, 0, recovery));
+        for (int i = 0; i < 30 && !(recovered instanceof CommandResult.Refused); i++) {
             survivor.add(story.next(survivor.state, survivor.index));
         }
         return entries + 32;
@@ -181,9 +181,9 @@ class RulesPropertyTest {
             return other;
         }
 
-        Answer add(Submission entry) {
+        CommandResult add(Submission entry) {
             Rules.Applied applied = rules.apply(state, ++index, entry);
-            String kind = applied.answer() instanceof Answer.Refused refused
+            String kind = applied.answer() instanceof CommandResult.Refused refused
                     ? refused.code().name()
                     : applied.answer().getClass().getSimpleName();
             answers.merge(kind, 1, Integer::sum);

@@ -5,12 +5,6 @@ import static dev.kvorum.core.authority.rules.Cluster.start;
 import static dev.kvorum.core.authority.rules.Cluster.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer;
-import dev.kvorum.core.authority.command.Answer.Done;
-import dev.kvorum.core.authority.command.Answer.LossAccepted;
-import dev.kvorum.core.authority.command.Answer.Refused;
-import dev.kvorum.core.authority.command.Answer.Registered;
-import dev.kvorum.core.authority.command.Answer.SessionOpened;
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command.AcceptLoss;
@@ -26,6 +20,12 @@ import dev.kvorum.core.authority.command.Command.Register;
 import dev.kvorum.core.authority.command.Command.Retire;
 import dev.kvorum.core.authority.command.Command.SetSetting;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.command.CommandResult.Done;
+import dev.kvorum.core.authority.command.CommandResult.LossAccepted;
+import dev.kvorum.core.authority.command.CommandResult.Refused;
+import dev.kvorum.core.authority.command.CommandResult.Registered;
+import dev.kvorum.core.authority.command.CommandResult.SessionOpened;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.Proof;
 import dev.kvorum.core.authority.command.RefusalCode;
@@ -66,7 +66,7 @@ class RulesTest {
 
     @Test
     void aRegistrationRepeatedByTheSameProcessGetsTheSameAnswer() {
-        Answer first = cluster.apply(new Register(start(0, 100, 2)));
+        CommandResult first = cluster.apply(new Register(start(0, 100, 2)));
         assertThat(first).isEqualTo(new Registered(id(0), volume(100), NodeState.ACTIVE, 1));
         assertThat(cluster.apply(new Register(start(0, 100, 2)))).isEqualTo(first);
     }
@@ -152,7 +152,7 @@ class RulesTest {
 
     @Test
     void aDamagedVolumeIsReplacedByTheProofOfItsOwnCounter() {
-        Answer answer = cluster.apply(new NewVolume(start(0, 200, 1), new Proof.Counter(volume(100), 2)));
+        CommandResult answer = cluster.apply(new NewVolume(start(0, 200, 1), new Proof.Counter(volume(100), 2)));
         assertThat(answer).isEqualTo(new Registered(id(0), volume(200), NodeState.PENDING, 2));
         assertThat(cluster.state.shards()).allSatisfy(shard -> {
             assertThat(shard.epoch()).isEqualTo(2);
@@ -182,7 +182,7 @@ class RulesTest {
     void aProcessThatDoesNotKnowThatItsNewVolumeIsInIsLetInAgain() {
         NewVolume first = new NewVolume(start(0, 200, 1), new Proof.Counter(volume(100), 2));
         cluster.apply(first);
-        Answer answer = cluster.apply(new NewVolume(start(0, 200, 2), new Proof.Counter(volume(100), 2)));
+        CommandResult answer = cluster.apply(new NewVolume(start(0, 200, 2), new Proof.Counter(volume(100), 2)));
         assertThat(answer).isEqualTo(new Registered(id(0), volume(200), NodeState.PENDING, 2));
         assertThat(cluster.refusal(first)).isEqualTo(RefusalCode.OLD_COPY);
     }
@@ -327,7 +327,7 @@ class RulesTest {
         assertThat(cluster.apply(new OpenSession("a"))).isEqualTo(new SessionOpened(1));
         assertThat(cluster.apply(new OpenSession("b"))).isEqualTo(new SessionOpened(2));
         AuthorityState before = cluster.state;
-        Answer answer = cluster.apply(1, new DeclareLost(id(0), volume(100), Cause.PERSON));
+        CommandResult answer = cluster.apply(1, new DeclareLost(id(0), volume(100), Cause.PERSON));
         assertThat(answer)
                 .isInstanceOfSatisfying(
                         Refused.class, refused -> assertThat(refused.code()).isEqualTo(RefusalCode.SESSION_SUPERSEDED));
@@ -342,7 +342,7 @@ class RulesTest {
     @Test
     void aRetryGetsTheFirstAnswerAndOpensNoSecondSession() {
         Submission open = new Submission(new CommandId(1, 1), cluster.index(), 0, new OpenSession("a"));
-        Answer first = cluster.apply(open);
+        CommandResult first = cluster.apply(open);
         assertThat(cluster.apply(open)).isEqualTo(first);
         assertThat(cluster.state.session().number()).isEqualTo(1);
         Submission other = new Submission(new CommandId(1, 1), cluster.index(), 0, new OpenSession("b"));
@@ -352,11 +352,11 @@ class RulesTest {
     @Test
     void whatMayHaveBeenForgottenIsRefused() {
         Submission late = new Submission(new CommandId(1, 1), cluster.index(), 0, new OpenSession("late"));
-        for (int i = 0; i <= Recents.MOST; i++) {
+        for (int i = 0; i <= Recents.MAX; i++) {
             cluster.apply(new SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, 1 + i % 8));
         }
         assertThat(((Refused) cluster.apply(late)).code()).isEqualTo(RefusalCode.TOO_LATE);
-        assertThat(cluster.state.recents().latest()).hasSize(Recents.MOST);
+        assertThat(cluster.state.recents().latest()).hasSize(Recents.MAX);
     }
 
     @Test
@@ -381,7 +381,7 @@ class RulesTest {
         cluster.apply(new OpenSession("a"));
         assertThat(cluster.refusal(new Recover(3, List.of(id(0))))).isEqualTo(RefusalCode.STALE);
         assertThat(cluster.refusal(new Recover(2, List.of(id(0), id(1))))).isEqualTo(RefusalCode.BAD_REQUEST);
-        Answer answer = cluster.apply(new Recover(2, List.of(id(0))));
+        CommandResult answer = cluster.apply(new Recover(2, List.of(id(0))));
         assertThat(answer).isEqualTo(new Done(Rules.RECOVERY_BLOCK));
         assertThat(cluster.apply(new Recover(2, List.of(id(0))))).isEqualTo(answer);
         assertThat(cluster.state.shards())

@@ -5,14 +5,14 @@ import static dev.kvorum.core.authority.rules.Cluster.start;
 import static dev.kvorum.core.authority.rules.Cluster.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer.Done;
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.DeclareLost;
 import dev.kvorum.core.authority.command.Command.NewVolume;
+import dev.kvorum.core.authority.command.CommandResult.Done;
 import dev.kvorum.core.authority.command.Proof;
 import dev.kvorum.core.authority.command.RefusalCode;
-import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Level;
 import java.util.List;
@@ -47,9 +47,9 @@ class SafeLossTest {
 
     @Test
     void writeThatMayLieOnOneReplicaKeepsTheVolume() {
-        Draft weak = new Draft(cluster.state);
+        StateDraft weak = new StateDraft(cluster.state);
         weak.weakestWrite = 1;
-        Draft sloppy = new Draft(cluster.state);
+        StateDraft sloppy = new StateDraft(cluster.state);
         sloppy.buckets.add(new BucketSettings(
                 "carts",
                 BucketSettings.Mode.QUORUM,
@@ -58,7 +58,7 @@ class SafeLossTest {
                 Level.QUORUM,
                 true));
 
-        for (Draft draft : List.of(weak, sloppy)) {
+        for (StateDraft draft : List.of(weak, sloppy)) {
             cluster.state = draft.toState();
             assertThat(cluster.refusal(FIRST)).isEqualTo(RefusalCode.NOT_SAFE);
         }

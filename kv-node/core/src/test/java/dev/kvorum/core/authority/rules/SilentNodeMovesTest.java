@@ -4,10 +4,10 @@ import static dev.kvorum.core.authority.rules.Cluster.id;
 import static dev.kvorum.core.authority.rules.Cluster.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.command.Submission;
@@ -47,7 +47,7 @@ class SilentNodeMovesTest {
             assertThat(cluster.state.history().running()).isNull();
             assertThat(cluster.state.unsettled()).isEmpty();
         }
-        assertThat(cluster.apply(new Command.Retire(id(3), volume(103)))).isInstanceOf(Answer.Done.class);
+        assertThat(cluster.apply(new Command.Retire(id(3), volume(103)))).isInstanceOf(CommandResult.Done.class);
     }
 
     @Test
@@ -220,7 +220,7 @@ class SilentNodeMovesTest {
 
     private void must(Command command) {
         var sent = new Submission(new CommandId(8, cluster.index()), cluster.index(), 0, command);
-        assertThat(cluster.apply(Submission.decode(sent.encode()))).isInstanceOf(Answer.Done.class);
+        assertThat(cluster.apply(Submission.decode(sent.encode()))).isInstanceOf(CommandResult.Done.class);
         var snapshot = new StateForm.Snapshot(1, 1, cluster.state);
         assertThat(StateForm.decode(StateForm.encode(snapshot))).isEqualTo(snapshot);
     }

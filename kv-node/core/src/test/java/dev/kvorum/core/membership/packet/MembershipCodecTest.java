@@ -87,7 +87,7 @@ class MembershipCodecTest {
     @Test
     void theLongestHeadAndTheLongestRumourFitIntoTheLeastPacket() {
         Profile longest = new Profile("n".repeat(63), "z".repeat(63), "h".repeat(253), new Ports(1, 2, 3, 4, 5));
-        Vitals vitals = new Vitals(Vitals.MOST_INCARNATION, Long.MAX_VALUE, 100);
+        Vitals vitals = new Vitals(Vitals.MAX_INCARNATION, Long.MAX_VALUE, 100);
         NodeId id = new NodeId(1, 2, 3);
         Rumour head = new Rumour(id, longest, MemberState.ALIVE, vitals, id);
         Rumour rumour = new Rumour(id, longest, MemberState.SUSPECT, vitals, new NodeId(4, 5, 6));

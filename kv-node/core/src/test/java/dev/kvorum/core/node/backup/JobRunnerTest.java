@@ -4,8 +4,8 @@ import static dev.kvorum.core.backup.job.JobOrder.backup;
 import static dev.kvorum.core.backup.job.JobOrder.fullBackup;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
@@ -56,7 +56,7 @@ class JobRunnerTest {
     @Test
     void afterCrashesOnlyTheMissingRangeIsRepeatedAndSplitsWait() {
         String id = stuckAtShardZero();
-        assertThat(nodes.apply(new Command.SplitShards(16))).isInstanceOf(Answer.Refused.class);
+        assertThat(nodes.apply(new Command.SplitShards(16))).isInstanceOf(CommandResult.Refused.class);
         nodes.fault = Fault.NONE;
         nodes.sources.clear();
         nodes.alive.removeFirst();
@@ -64,7 +64,7 @@ class JobRunnerTest {
         nodes.pass(3);
         assertThat(nodes.sources).containsOnlyKeys(0);
         assertThat(nodes.manifests).containsOnlyKeys(id);
-        assertThat(nodes.apply(new Command.SplitShards(16))).isInstanceOf(Answer.Done.class);
+        assertThat(nodes.apply(new Command.SplitShards(16))).isInstanceOf(CommandResult.Done.class);
         assertThat(nodes.run(backup("b")).tally().rangesDone()).isEqualTo(16);
     }
 

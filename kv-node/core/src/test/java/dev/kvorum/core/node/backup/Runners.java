@@ -2,12 +2,12 @@ package dev.kvorum.core.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.authority.command.Answer;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.rules.Cluster;
-import dev.kvorum.core.authority.state.Draft;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
@@ -60,7 +60,7 @@ final class Runners {
     }
 
     Runners() {
-        Draft draft = new Draft(cluster.state);
+        StateDraft draft = new StateDraft(cluster.state);
         draft.featureLevel = Feature.BACKUPS.level();
         cluster.state = draft.toState();
         alive.addAll(cluster.state.nodes().keySet());
@@ -85,16 +85,16 @@ final class Runners {
     }
 
     /** Sends the command and the resulting state through their binary forms. */
-    Answer apply(Command command) {
+    CommandResult apply(Command command) {
         var entry = new Submission(new CommandId(0, 0), 0, 0, command);
         assertThat(Submission.decode(entry.encode())).isEqualTo(entry);
-        Answer answer = cluster.apply(command);
+        CommandResult answer = cluster.apply(command);
         var snapshot = new StateForm.Snapshot(1, 1, cluster.state);
         assertThat(StateForm.decode(StateForm.encode(snapshot))).isEqualTo(snapshot);
         return answer;
     }
 
-    Answer change(JobChange change) {
+    CommandResult change(JobChange change) {
         return apply(new Command.ChangeJobs(change));
     }
 

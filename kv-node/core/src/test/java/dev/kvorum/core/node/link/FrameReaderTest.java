@@ -128,7 +128,7 @@ class FrameReaderTest {
 
     @Test
     void lengthsThatNoFrameHasAreRefusedBeforeAnythingIsAllocated() {
-        for (int length : new int[] {-1, 0, 3, Frames.MOST_BYTES + 1, Integer.MAX_VALUE}) {
+        for (int length : new int[] {-1, 0, 3, Frames.MAX_BYTES + 1, Integer.MAX_VALUE}) {
             FrameReader tested = new FrameReader();
             tested.feed(ByteBuffer.allocate(8).putInt(length).array());
             assertThatThrownBy(() -> tested.drain(1_000, read::add))

@@ -94,7 +94,7 @@ class ClusterScanTest {
     @Test
     void tooManyPagesAreRefused() {
         observe(5, NodeStanding.State.READY);
-        for (int page = 0; page <= ClusterScan.PAGES_MOST; page++) {
+        for (int page = 0; page <= ClusterScan.MAX_PAGES; page++) {
             take(0, new ScanInput.PageAsked(page, TWO));
         }
         assertThat(failure()).isEqualTo(ErrorCode.OVERLOADED);
@@ -120,7 +120,7 @@ class ClusterScanTest {
     void aPageThatWaitedBehindOtherScansDoesNotBlameTheReplicas() {
         observe(5, NodeStanding.State.READY);
         List<ScanEffect.ReadStore> reads = new ArrayList<>();
-        for (int page = 0; page < ClusterScan.PAGES_MOST; page++) {
+        for (int page = 0; page < ClusterScan.MAX_PAGES; page++) {
             take(0, new ScanInput.PageAsked(page, TWO));
             reads.addAll(all(ScanEffect.ReadStore.class));
         }

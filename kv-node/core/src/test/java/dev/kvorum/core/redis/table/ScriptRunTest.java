@@ -113,7 +113,7 @@ class ScriptRunTest implements Host, ScriptEngine, ScriptTexts {
 
     @Override
     public BucketSettings settings(Key key) {
-        return BucketSettings.led("redis").with(new BucketTraits(true, false, BucketTraits.PAIR_MOST_BYTES, true));
+        return BucketSettings.led("redis").with(new BucketTraits(true, false, BucketTraits.MAX_PAIR_BYTES, true));
     }
 
     @Override

@@ -51,7 +51,7 @@ class PagedTreePropertyTest {
         }
 
         private void count(byte[] bytes) {
-            assertThat(bytes.length <= Page.MOST_BYTES || Page.parse(bytes, Page.LEAF).count == 1)
+            assertThat(bytes.length <= Page.MAX_BYTES || Page.parse(bytes, Page.LEAF).count == 1)
                     .isTrue();
             writes++;
             writtenBytes += bytes.length;

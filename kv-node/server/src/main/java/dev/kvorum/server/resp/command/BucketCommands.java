@@ -6,12 +6,12 @@ import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
-import dev.kvorum.server.value.Chosen;
+import dev.kvorum.server.value.RequestLevels;
 
 /** Commands that choose the bucket and the levels of a connection. */
 final class BucketCommands {
 
-    private static final int NAME_MOST_CHARACTERS = 64;
+    private static final int MAX_NAME_CHARACTERS = 64;
 
     private final KeyCommands keys;
 
@@ -22,7 +22,7 @@ final class BucketCommands {
     /** The name in argument 1. One that no bucket can have is made short and printable, for errors and the log. */
     static String name(Arguments arguments) {
         String name = arguments.text(1);
-        return name.length() <= NAME_MOST_CHARACTERS && name.chars().allMatch(c -> c > ' ' && c < 127)
+        return name.length() <= MAX_NAME_CHARACTERS && name.chars().allMatch(c -> c > ' ' && c < 127)
                 ? name
                 : arguments.shown(1);
     }
@@ -55,7 +55,8 @@ final class BucketCommands {
 
     void level(RespConnection connection, Arguments arguments) {
         NamedOptions named = new NamedOptions(arguments, 1);
-        Chosen chosen = named.levels(Chosen.NOTHING, keys.founded().ring().factor());
+        RequestLevels chosen =
+                named.levels(RequestLevels.NOTHING, keys.founded().ring().factor());
         named.end("");
         CurrentRing.Bucket bucket = KeyCommands.bucketOf(connection, keys.founded());
         if (bucket != null) {

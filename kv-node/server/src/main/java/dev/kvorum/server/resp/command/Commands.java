@@ -41,7 +41,7 @@ public final class Commands implements Interpreter {
     private static final int SHOWN_NAME_CHARACTERS = 128;
 
     /** Commands without keys turn their arguments into strings and patterns, which the node's budget does not count. */
-    private static final int KEYLESS_MOST_BYTES = 131_072;
+    private static final int MAX_KEYLESS_BYTES = 131_072;
 
     private final NodeView node;
     private final SlowLog slowLog;
@@ -167,8 +167,8 @@ public final class Commands implements Interpreter {
         CurrentRing founded = node.founded();
         return Stream.ofNullable(founded)
                 .flatMap(ring -> ring.buckets().stream())
-                .mapToInt(bucket -> bucket.scripts() ? BucketTraits.PAIR_MOST_BYTES : bucket.maxPairBytes())
-                .reduce(RespParser.ARGUMENT_MOST_BYTES, Math::max);
+                .mapToInt(bucket -> bucket.scripts() ? BucketTraits.MAX_PAIR_BYTES : bucket.maxPairBytes())
+                .reduce(RespParser.MAX_ARGUMENT_BYTES, Math::max);
     }
 
     public Redirects redirects() {
@@ -217,8 +217,7 @@ public final class Commands implements Interpreter {
         if (!command.accepts(arguments.count())) {
             throw new Refusal("ERR wrong number of arguments for '" + command.name() + "' command");
         } else if (isKeylessAndLarge(command, arguments)) {
-            throw new Refusal(
-                    "ERR value_too_large a command without keys has at most " + KEYLESS_MOST_BYTES + " bytes");
+            throw new Refusal("ERR value_too_large a command without keys has at most " + MAX_KEYLESS_BYTES + " bytes");
         }
     }
 
@@ -251,13 +250,13 @@ public final class Commands implements Interpreter {
     }
 
     private static boolean isKeylessAndLarge(Command command, Arguments arguments) {
-        return !command.hasKeys() && arguments.sizeBytes() > KEYLESS_MOST_BYTES;
+        return !command.hasKeys() && arguments.sizeBytes() > MAX_KEYLESS_BYTES;
     }
 
     @Override
     public String skipped(String name, String problem) {
         if (ScriptCommands.NAMES.contains(name.toLowerCase(Locale.ROOT))) {
-            return "ERR " + problem + "; with scripts: true, a script may have " + BucketTraits.PAIR_MOST_BYTES;
+            return "ERR " + problem + "; with scripts: true, a script may have " + BucketTraits.MAX_PAIR_BYTES;
         }
         if (name.isEmpty() || table.find(name) != null) {
             return "ERR " + problem;

@@ -157,7 +157,7 @@ final class KeyspaceCommands {
     private static long cursor(String text, RespClient client) {
         try {
             long cursor = Long.parseUnsignedLong(text);
-            boolean isOfHome = cursor > 0 && (cursor <= HomeKeys.CURSOR_MOST || HomeWalkers.isTrial(cursor));
+            boolean isOfHome = cursor > 0 && (cursor <= HomeKeys.MAX_CURSOR || HomeWalkers.isTrial(cursor));
             if (cursor == 0 || ScanCursor.isOne(cursor) || (isOfHome && !client.isAtEndpoint())) {
                 return cursor;
             }

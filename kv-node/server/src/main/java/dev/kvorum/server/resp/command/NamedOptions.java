@@ -1,7 +1,7 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.server.resp.connection.Arguments;
-import dev.kvorum.server.value.Chosen;
+import dev.kvorum.server.value.RequestLevels;
 import dev.kvorum.server.web.Refused;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class NamedOptions {
 
     private static final List<String> LEVELS = List.of("r", "w", "durability", "zones");
-    private static final int WORDS_MOST = 32;
+    private static final int MAX_WORDS = 32;
 
     private final Arguments arguments;
 
@@ -23,7 +23,7 @@ final class NamedOptions {
 
     NamedOptions(Arguments arguments, int from) {
         this.arguments = arguments;
-        if (arguments.count() > WORDS_MOST) {
+        if (arguments.count() > MAX_WORDS) {
             throw Refused.badRequest("too many options");
         }
         int at = from;
@@ -72,15 +72,15 @@ final class NamedOptions {
         throw Refused.badRequest(name.toUpperCase(Locale.ROOT) + " must be 1 to " + mostMs + " milliseconds");
     }
 
-    Chosen levels(Chosen before, int factor) {
-        Chosen chosen = before;
+    RequestLevels levels(RequestLevels before, int factor) {
+        RequestLevels chosen = before;
         for (String name : LEVELS) {
             String text = text(name);
             if (text != null) {
                 chosen = chosen.with(name, text.toLowerCase(Locale.ROOT), factor);
             }
         }
-        int timeoutMs = (int) millis("timeout", Chosen.TIMEOUT_MOST_MS);
+        int timeoutMs = (int) millis("timeout", RequestLevels.MAX_TIMEOUT_MS);
         return timeoutMs == 0 ? chosen : chosen.withTimeoutMs(timeoutMs);
     }
 

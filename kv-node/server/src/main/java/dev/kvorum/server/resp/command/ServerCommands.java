@@ -57,7 +57,7 @@ final class ServerCommands {
 
     private static ByVisibleKeys<KeyspaceSize> sizes(
             Vertx vertx, Function<VisibleKeys, Future<HomeKeys.Answer>> estimate) {
-        return new ByVisibleKeys<>(Users.MOST, keys -> new KeyspaceSize(vertx, () -> estimate.apply(keys)));
+        return new ByVisibleKeys<>(Users.MAX, keys -> new KeyspaceSize(vertx, () -> estimate.apply(keys)));
     }
 
     void command(RespConnection connection, Arguments arguments) {

@@ -111,7 +111,7 @@ final class Settings {
                 Integer.toString(bucket == null ? BucketTraits.PAIR_STANDARD_BYTES : bucket.maxPairBytes()));
         settings.put("save", "");
         settings.put("slowlog-log-slower-than", Long.toString(SlowLog.SLOW_NS / 1_000));
-        settings.put("slowlog-max-len", Integer.toString(SlowLog.MOST_ENTRIES));
+        settings.put("slowlog-max-len", Integer.toString(SlowLog.MAX_ENTRIES));
         settings.put("timeout", Integer.toString(connection.loop().config().idleTimeoutMs() / 1_000));
         return settings;
     }

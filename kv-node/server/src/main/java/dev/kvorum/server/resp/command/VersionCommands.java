@@ -72,7 +72,7 @@ final class VersionCommands {
         NamedOptions named = new NamedOptions(arguments, 3);
         String given = named.text("type");
         String type = given != null ? ContentTypes.toStore(List.of(given)) : ContentTypes.OCTETS;
-        long ttlMs = named.millis("ttl", Expiry.MOST_MS);
+        long ttlMs = named.millis("ttl", Expiry.MAX_MS);
         Expiry expiry = ttlMs == 0 ? Expiry.NEVER : new Expiry.After(ttlMs);
         Condition condition = condition(named, named.flag("nx"));
         byte[] value = arguments.bytes(2);

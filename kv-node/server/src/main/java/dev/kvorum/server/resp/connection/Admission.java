@@ -1,14 +1,14 @@
 package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.access.User;
+import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.access.Verdict;
-import dev.kvorum.server.access.Visitor;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespParser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the verdicts of a {@link Visitor} to a RESP connection. It words the refusals, bounds what a client can do
+ * Applies the verdicts of a {@link ConnectionAuth} to a RESP connection. It words the refusals, bounds what a client can do
  * before its login, and holds the connection's commands after a failed login and at the user's rate limit.
  */
 public final class Admission {
@@ -31,13 +31,13 @@ public final class Admission {
     private static final Reply WRONG = Reply.error("WRONGPASS unauthenticated invalid username-password pair");
 
     private final RespConnection connection;
-    private final Visitor visitor;
+    private final ConnectionAuth visitor;
     private Verdict verdict = Verdict.LOGIN_NEEDED;
     private int commandsBeforeLogin;
     private boolean hasToken;
     private boolean waiting;
 
-    Admission(RespConnection connection, Visitor visitor) {
+    Admission(RespConnection connection, ConnectionAuth visitor) {
         this.connection = connection;
         this.visitor = visitor;
     }
@@ -78,7 +78,7 @@ public final class Admission {
         return result == Verdict.ADMITTED;
     }
 
-    public Visitor visitor() {
+    public ConnectionAuth visitor() {
         return visitor;
     }
 
@@ -133,7 +133,7 @@ public final class Admission {
     private void refuseSlowly() {
         PendingReply.Later pending = connection.replyLater();
         connection.loop().meter().refused();
-        waitFor(Visitor.FAILURE_DELAY_MS, () -> connection.answered(pending, WRONG));
+        waitFor(ConnectionAuth.FAILURE_DELAY_MS, () -> connection.answered(pending, WRONG));
         if (visitor.hasFailedTooOften()) {
             connection.endWhenAnswered();
         }

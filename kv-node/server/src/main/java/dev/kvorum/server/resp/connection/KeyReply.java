@@ -16,7 +16,7 @@ final class KeyReply implements ReplySink {
     private final Key key;
     private final Operation operation;
     private final Shape shape;
-    private final Manner manner;
+    private final ReplyDetail manner;
     private final boolean asksValue;
     private final long startNs;
     private final String command;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Listening {
     /** What a subscriber may leave unread. While the node's budget is tight, {@code outputBufferBytes} applies. */
-    private static final int UNREAD_MOST_BYTES = 8 << 20;
+    private static final int MAX_UNREAD_BYTES = 8 << 20;
 
     /** The subscriptions and the blocking command of a connection. */
     public interface Party {
@@ -83,7 +83,7 @@ public final class Listening {
     /** Sends a message behind the replies that are due. Returns false if the client has left too much unread. */
     public boolean push(Reply message) {
         RespLoop loop = connection.loop();
-        int mostBytes = loop.budget().isTight() ? loop.config().outputBufferBytes() : UNREAD_MOST_BYTES;
+        int mostBytes = loop.budget().isTight() ? loop.config().outputBufferBytes() : MAX_UNREAD_BYTES;
         boolean hasRoom = connection.output().keptBytes() <= mostBytes;
         if (hasRoom) {
             connection.answered(connection.replyLater(), audible(message));

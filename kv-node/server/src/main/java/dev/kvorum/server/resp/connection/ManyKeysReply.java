@@ -19,7 +19,7 @@ import dev.kvorum.server.resp.order.Portions;
 import dev.kvorum.server.resp.wire.EarlyArguments;
 import dev.kvorum.server.resp.wire.RespWriter;
 import dev.kvorum.server.value.Options;
-import dev.kvorum.server.value.Unit;
+import dev.kvorum.server.value.TransactionKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending reply to a command on several keys, with one request for each key or {@link Unit}. The requests begin in
+ * The pending reply to a command on several keys, with one request for each key or {@link TransactionKeys}. The requests begin in
  * order, as many at a time as the connection's limits allow. A list of values that exceeds the connection's output
  * limit is written in parts: the next values are read when the client has received the previous part.
  */
@@ -50,7 +50,7 @@ public final class ManyKeysReply extends PendingReply {
     private final String user;
     private final Holding holding;
     private final Options options;
-    private final Manner manner;
+    private final ReplyDetail manner;
 
     /** For the first place of each request, the place behind its last key. Null if each key is a request. */
     private int @Nullable [] ends;
@@ -117,10 +117,11 @@ public final class ManyKeysReply extends PendingReply {
     }
 
     private int endOfProgram(List<Step> steps, int from) {
-        Unit unit = new Unit(bucket);
+        TransactionKeys unit = new TransactionKeys(bucket);
         int end = from;
         while (end < steps.size()
-                && Unit.isShared(bucket, steps.get(from).key(), steps.get(end).key())
+                && TransactionKeys.isShared(
+                        bucket, steps.get(from).key(), steps.get(end).key())
                 && (!maySplitUnit() || unit.hasRoomFor(steps.get(end)))) {
             unit.add(steps.get(end++));
         }

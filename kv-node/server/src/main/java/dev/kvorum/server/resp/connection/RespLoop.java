@@ -1,6 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
-import dev.kvorum.server.access.Visitor;
+import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.config.DoorConfig;
 import dev.kvorum.server.config.DoorSettings;
@@ -135,7 +135,7 @@ public final class RespLoop {
         };
     }
 
-    Visitor enter(NetSocketInternal socket, Runnable close) {
+    ConnectionAuth enter(NetSocketInternal socket, Runnable close) {
         return Objects.requireNonNull(visitors)
                 .enter(socket.channelHandlerContext().channel(), close);
     }

@@ -33,7 +33,7 @@ final class RespOutput {
             ErrorCode.OVERLOADED, "this node has no memory for the reply; ask for less at a time");
 
     private static final int FIRST_BYTES = 512;
-    private static final int LAST_MOST_BYTES = 65_536;
+    private static final int MAX_LAST_BYTES = 65_536;
     private static final int EXPECTED_LEAST_BYTES = 256;
 
     /** The limit in place of {@code outputBufferBytes} while the node's budget is tight. */
@@ -83,7 +83,7 @@ final class RespOutput {
         this.encoded = new Holding(budget.replies());
         this.kept = new Holding(budget.clients());
         this.mostBytes = loop.config().outputBufferBytes();
-        this.expectedBytes = Math.min(RespParser.ARGUMENT_MOST_BYTES, mostBytes / 2);
+        this.expectedBytes = Math.min(RespParser.MAX_ARGUMENT_BYTES, mostBytes / 2);
         socket.setWriteQueueMaxSize(mostBytes / 2);
     }
 
@@ -213,7 +213,7 @@ final class RespOutput {
             out = null;
             writer = null;
             int bytes = full.readableBytes();
-            lastBytes = Math.clamp(bytes, FIRST_BYTES, LAST_MOST_BYTES);
+            lastBytes = Math.clamp(bytes, FIRST_BYTES, MAX_LAST_BYTES);
             if (closed || bytes == 0) {
                 full.release();
                 encoded.resize(closed ? 0 : unsentBytes);

@@ -21,9 +21,9 @@ import dev.kvorum.server.resp.order.LibraryFetch;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
-import dev.kvorum.server.value.Chosen;
 import dev.kvorum.server.value.Options;
-import dev.kvorum.server.value.Unit;
+import dev.kvorum.server.value.RequestLevels;
+import dev.kvorum.server.value.TransactionKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class Session {
     // These three hold for the present command only.
     private @Nullable String bucketName;
     private Options options = Options.NONE;
-    private Manner manner = Manner.REDIS;
+    private ReplyDetail manner = ReplyDetail.REDIS;
 
     Session(RespConnection connection) {
         this.connection = connection;
@@ -55,7 +55,7 @@ public final class Session {
     public void onCommand() {
         bucketName = standingBucket;
         options = standingOptions;
-        manner = Manner.REDIS;
+        manner = ReplyDetail.REDIS;
     }
 
     /** The bucket of the present command; null for an anonymous client in database 0. */
@@ -72,16 +72,16 @@ public final class Session {
     /** Adds to the options of the present command. */
     public void use(UnaryOperator<Options> change) {
         options = change.apply(options);
-        manner = Manner.WITH_OUTCOME;
+        manner = ReplyDetail.WITH_OUTCOME;
     }
 
     /** The reply to a plain Redis command that has failed. */
     public Reply failure(ClientReply.Failed failed) {
-        return Manner.REDIS.failure(connection, failed);
+        return ReplyDetail.REDIS.failure(connection, failed);
     }
 
-    Manner manner() {
-        return options.explain() ? Manner.EXPLAINED : manner;
+    ReplyDetail manner() {
+        return options.explain() ? ReplyDetail.EXPLAINED : manner;
     }
 
     /** Chooses the bucket of all further commands; null for the one with which the connection began. */
@@ -90,20 +90,20 @@ public final class Session {
         database = number;
     }
 
-    public void setLevels(Chosen chosen) {
+    public void setLevels(RequestLevels chosen) {
         standingOptions = Options.NONE.with(chosen);
     }
 
     /** Chooses the bucket of the present command. */
     public void use(String name) {
         bucketName = name;
-        manner = Manner.WITH_OUTCOME;
+        manner = ReplyDetail.WITH_OUTCOME;
     }
 
     public void reset() {
         discard();
         select(null, 0);
-        setLevels(Chosen.NOTHING);
+        setLevels(RequestLevels.NOTHING);
     }
 
     /** Whether the connection is between {@code MULTI} and {@code EXEC}. */
@@ -204,13 +204,13 @@ public final class Session {
         if (isQueueing()) {
             transaction().queue(bucket, List.of(step), answers -> Shape.ANSWER.of(answers.getFirst()));
         } else {
-            Unit unit = new Unit(bucket);
+            TransactionKeys unit = new TransactionKeys(bucket);
             unit.add(step);
             submitCall(unit, step);
         }
     }
 
-    private void submitCall(Unit unit, Step step) {
+    private void submitCall(TransactionKeys unit, Step step) {
         Holding holding = new Holding(connection.loop().budget().clients());
         if (unit.heapBytes() > Gate.REQUEST_BYTES && !holding.tryResize(unit.heapBytes())) {
             throw new Refusal(RespConnection.NO_ROOM);

@@ -20,7 +20,7 @@ import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespWriter;
 import dev.kvorum.server.value.Options;
-import dev.kvorum.server.value.Unit;
+import dev.kvorum.server.value.TransactionKeys;
 import dev.kvorum.server.web.Refused;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,7 +51,7 @@ public final class Transaction {
     private final List<Queued> commands = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final Map<Key, Watched> watched = new LinkedHashMap<>();
-    private @Nullable Unit unit;
+    private @Nullable TransactionKeys unit;
     private @Nullable Rights rights;
     private ClientReply.@Nullable Failed failedWatch;
     private long replyBytes;
@@ -127,7 +127,7 @@ public final class Transaction {
 
     private void count(CurrentRing.Bucket bucket, List<Step> more) {
         if (unit == null) {
-            unit = new Unit(bucket);
+            unit = new TransactionKeys(bucket);
         }
         try {
             more.forEach(watches ? unit::add : unit::addUnwatched);
@@ -140,8 +140,8 @@ public final class Transaction {
     }
 
     private void takeMemory(int moreSteps) {
-        if (commands.size() == Programs.STEPS_MOST || replyBytes > Draft.MOST_BYTES) {
-            throw Unit.tooLarge();
+        if (commands.size() == Programs.MAX_STEPS || replyBytes > Draft.MAX_BYTES) {
+            throw TransactionKeys.tooLarge();
         }
         long ofKeys = unit == null ? 0 : EarlyArguments.chargeOf(unit.keys().size(), unit.heapBytes());
         if (!holding.tryResize(
@@ -169,9 +169,9 @@ public final class Transaction {
         }
     }
 
-    private void submit(Unit all, Operation.Program program) {
+    private void submit(TransactionKeys all, Operation.Program program) {
         submitted = true;
-        Manner manner = connection.session().manner();
+        ReplyDetail manner = connection.session().manner();
         PendingReply.Later pending = connection.replyLater();
         String user = connection.admission().userName();
         long startNs = connection.turnNs();
@@ -187,7 +187,7 @@ public final class Transaction {
         });
     }
 
-    private void submitParts(Unit all, ReplySink sink) {
+    private void submitParts(TransactionKeys all, ReplySink sink) {
         int timeoutMs = connection.loop().config().requestTimeoutMs();
         Options options = connection.session().options();
         Parts parts = new Parts(all, steps, sink);

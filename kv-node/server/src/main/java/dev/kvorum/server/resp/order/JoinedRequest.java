@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JoinedRequest implements KeyOrder.Turn {
 
-    private static final int MOST_WEIGHT = 128;
-    private static final int MOST_BYTES = 262_144;
+    private static final int MAX_WEIGHT = 128;
+    private static final int MAX_BYTES = 262_144;
 
     private final ClientRequest request;
     private final ReplySink sink;
@@ -79,7 +79,7 @@ public final class JoinedRequest implements KeyOrder.Turn {
         for (JoinedRequest each = this; each != null; each = each.next) {
             bytes += each.request.operation().sizeBytes();
             weight += each.request.operation().weight();
-            if (bytes > MOST_BYTES || weight > MOST_WEIGHT) {
+            if (bytes > MAX_BYTES || weight > MAX_WEIGHT) {
                 break;
             }
             all.add(each);

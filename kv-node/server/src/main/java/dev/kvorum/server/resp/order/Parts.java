@@ -7,7 +7,7 @@ import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.ReplySink;
-import dev.kvorum.server.value.Unit;
+import dev.kvorum.server.value.TransactionKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -36,17 +36,17 @@ public final class Parts {
     private int answered;
 
     /** A step without keys, such as {@code PUBLISH}, runs with the step before it, or else in the first unit. */
-    public Parts(Unit all, List<Step> steps, ReplySink sink) {
+    public Parts(TransactionKeys all, List<Step> steps, ReplySink sink) {
         this.isLed = all.bucket().isLed();
         this.sink = sink;
         // A retry may come without its WATCH, and must still have the same key.
-        Part part =
-                partOf(Stream.concat(steps.stream().flatMap(step -> Unit.keysOf(step).stream()), all.keys().stream())
-                        .findFirst()
-                        .orElseGet(() -> steps.getFirst().key()));
+        Part part = partOf(Stream.concat(
+                        steps.stream().flatMap(step -> TransactionKeys.keysOf(step).stream()), all.keys().stream())
+                .findFirst()
+                .orElseGet(() -> steps.getFirst().key()));
         for (int place = 0; place < steps.size(); place++) {
             Step step = steps.get(place);
-            boolean isKeyless = Unit.keysOf(step).isEmpty();
+            boolean isKeyless = TransactionKeys.keysOf(step).isEmpty();
             part = isKeyless ? part : partOf(step.key());
             part.steps.add(isKeyless ? new Step(part.key, step.operation()) : step);
             part.places.add(place);

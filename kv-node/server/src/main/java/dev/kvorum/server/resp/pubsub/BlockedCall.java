@@ -23,7 +23,7 @@ import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.value.Options;
-import dev.kvorum.server.value.Unit;
+import dev.kvorum.server.value.TransactionKeys;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.util.Objects;
@@ -71,12 +71,12 @@ public final class BlockedCall {
             throw new Refusal("ERR bad_request a blocking command takes neither KV.ONCE nor KV.EXPLAIN");
         }
         Step whole = connection.session().step(bucket, spec, words);
-        if (spec.keys(words).size() > Programs.KEYS_MOST) {
-            throw new Refusal("ERR bad_request a blocking command may have at most " + Programs.KEYS_MOST + " keys");
+        if (spec.keys(words).size() > Programs.MAX_KEYS) {
+            throw new Refusal("ERR bad_request a blocking command may have at most " + Programs.MAX_KEYS + " keys");
         }
         Words first = Objects.requireNonNull(spec.blocking()).alone(words, 0);
         // Refuses a move between two units before it waits.
-        new Unit(bucket).add(connection.session().step(bucket, spec, first));
+        new TransactionKeys(bucket).add(connection.session().step(bucket, spec, first));
         connection.admission().visitor().chargeTokens(whole.operation().weight() - 1);
         // In a quorum bucket, receipts with elements in them would use up the room that a key has for ids.
         RequestId series = bucket.isLed() ? new RequestId(IDS.nextLong(), IDS.nextLong(), 0, 0) : null;

@@ -174,8 +174,8 @@ public final class ChannelCommands {
     }
 
     private static Topic topic(CurrentRing.Bucket bucket, Kind kind, byte[] name) {
-        if (name.length > Topic.MOST_BYTES) {
-            throw new Refusal("ERR key_too_large a channel or pattern has at most " + Topic.MOST_BYTES + " bytes");
+        if (name.length > Topic.MAX_BYTES) {
+            throw new Refusal("ERR key_too_large a channel or pattern has at most " + Topic.MAX_BYTES + " bytes");
         }
         return Topic.of(bucket.number(), kind, name);
     }

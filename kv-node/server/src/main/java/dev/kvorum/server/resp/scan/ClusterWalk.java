@@ -42,7 +42,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
         implements ScanPages.Lister {
 
     /** A reply to {@code KEYS} is held whole, because it begins with the number of keys. */
-    static final int NAMES_MOST_BYTES = 16 << 20;
+    static final int MAX_NAMES_BYTES = 16 << 20;
 
     private static final int NAME_OVERHEAD_BYTES = 32;
     private static final int DELETIONS_AT_ONCE = 128;
@@ -118,8 +118,8 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
 
     private static void keep(byte[] name, List<byte[]> names, Holding holding) {
         long bytes = holding.bytes() + name.length + NAME_OVERHEAD_BYTES;
-        if (bytes > NAMES_MOST_BYTES) {
-            throw new Refusal("ERR value_too_large the keys take more than " + NAMES_MOST_BYTES + " bytes; use SCAN");
+        if (bytes > MAX_NAMES_BYTES) {
+            throw new Refusal("ERR value_too_large the keys take more than " + MAX_NAMES_BYTES + " bytes; use SCAN");
         }
         if (!holding.tryResize(bytes)) {
             throw new Refusal(RespConnection.NO_ROOM);
@@ -202,7 +202,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
     /** One promise serves all pages, because a chain of futures would grow with the bucket. */
     private void walkOn(
             ScanPosition from, byte[] prefix, Function<Found, Future<Boolean>> goesOn, Promise<ScanPosition> ended) {
-        after(from, ScanMessage.MOST_KEYS, prefix)
+        after(from, ScanMessage.MAX_KEYS, prefix)
                 .compose(found -> goesOn.apply(found).onSuccess(wantsMore -> {
                     if (wantsMore && !found.reached().isEnd()) {
                         walkOn(found.reached(), prefix, goesOn, ended);

@@ -17,7 +17,7 @@ public record ScanOptions(
         int count, @Nullable Glob pattern, @Nullable String type) {
 
     private static final int COUNT_BY_DEFAULT = 10;
-    private static final int COUNT_MOST = 100_000;
+    private static final int MAX_COUNT = 100_000;
     private static final int LISTED_LEAST = 100;
     private static final Set<String> TYPES = new TreeSet<>(List.of("string", "list", "hash", "set", "zset", "stream"));
 
@@ -44,7 +44,7 @@ public record ScanOptions(
         if (wanted < 1) {
             throw Refusal.syntax("COUNT is " + wanted + "; use 1 or more");
         }
-        return (int) Math.min(wanted, COUNT_MOST);
+        return (int) Math.min(wanted, MAX_COUNT);
     }
 
     private static String type(String word) {
@@ -56,7 +56,7 @@ public record ScanOptions(
 
     /** How many keys one page looks at. Each page asks other nodes, so very small ones are not worth their cost. */
     public int listed() {
-        return pattern == null ? Math.clamp(count, LISTED_LEAST, ScanMessage.MOST_KEYS) : ScanMessage.MOST_KEYS;
+        return pattern == null ? Math.clamp(count, LISTED_LEAST, ScanMessage.MAX_KEYS) : ScanMessage.MAX_KEYS;
     }
 
     public boolean wantsKey(byte[] key) {

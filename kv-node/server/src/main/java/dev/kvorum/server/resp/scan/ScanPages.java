@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScanPages {
 
-    private static final int REMEMBERED_MOST = 256;
+    private static final int MAX_REMEMBERED = 256;
 
     /** After so many listings a search answers with an empty page and the same cursor, before its client times out. */
     private static final int SEARCH_LISTINGS = 16;
@@ -83,7 +83,7 @@ public final class ScanPages {
 
     private void remember(ScanCursor cursor, Place place) {
         places.putLast(cursor, place);
-        if (places.size() > REMEMBERED_MOST) {
+        if (places.size() > MAX_REMEMBERED) {
             places.pollFirstEntry();
         }
     }
@@ -92,7 +92,7 @@ public final class ScanPages {
         if (from.stage() == Stage.FOUND || listings == 0) {
             return Future.succeededFuture(from);
         }
-        return lister.after(from.position(), ScanMessage.MOST_KEYS)
+        return lister.after(from.position(), ScanMessage.MAX_KEYS)
                 .compose(found -> search(lister, cursor, lookThrough(found, cursor, from), listings - 1));
     }
 

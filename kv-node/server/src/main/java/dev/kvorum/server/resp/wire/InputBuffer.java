@@ -49,7 +49,7 @@ public final class InputBuffer {
     /** Adds a read. Returns false, and adds nothing, if the node has no memory for it. */
     public boolean append(ByteBuf message) {
         int more = message.readableBytes();
-        if (waiting.isEmpty() && to - from <= RespParser.INLINE_MOST_BYTES) {
+        if (waiting.isEmpty() && to - from <= RespParser.MAX_INLINE_BYTES) {
             moveToShared(more);
             message.readBytes(bytes, to - more, more);
             return true;

@@ -46,16 +46,16 @@ public final class RespParser {
     }
 
     /** The longest argument, unless a bucket allows larger pairs or scripts. */
-    public static final int ARGUMENT_MOST_BYTES = 10_240;
+    public static final int MAX_ARGUMENT_BYTES = 10_240;
 
     /** The longest inline command, with room for escaped characters. */
-    static final int INLINE_MOST_BYTES = 16_384;
+    static final int MAX_INLINE_BYTES = 16_384;
 
     private static final int ELEMENTS_BEFORE_LOGIN = 10;
     private static final int BYTES_BEFORE_LOGIN = 4_096;
-    private static final int SKIPPED_MOST_ELEMENTS = 1_048_576;
-    private static final long SKIPPED_MOST_BYTES = 512L * 1_024 * 1_024;
-    private static final int LENGTH_MOST_DIGITS = 9;
+    private static final int MAX_SKIPPED_ELEMENTS = 1_048_576;
+    private static final long MAX_SKIPPED_BYTES = 512L * 1_024 * 1_024;
+    private static final int MAX_LENGTH_DIGITS = 9;
     private static final int SPANS_KEPT = 256;
     private static final int INCOMPLETE = -2;
     private static final int INVALID = -3;
@@ -79,7 +79,7 @@ public final class RespParser {
     private int start;
 
     public RespParser(int elementsMost, EarlyArguments early) {
-        this(elementsMost, early, () -> ARGUMENT_MOST_BYTES);
+        this(elementsMost, early, () -> MAX_ARGUMENT_BYTES);
     }
 
     public RespParser(int elementsMost, EarlyArguments early, IntSupplier argumentMostBytes) {
@@ -187,7 +187,7 @@ public final class RespParser {
         if (elements == INCOMPLETE) {
             return Step.NEED_MORE;
         }
-        if (elements == INVALID || elements > SKIPPED_MOST_ELEMENTS) {
+        if (elements == INVALID || elements > MAX_SKIPPED_ELEMENTS) {
             return malformed("invalid multibulk length");
         }
         cursor = lineEnd - start;
@@ -270,7 +270,7 @@ public final class RespParser {
 
     /** Whether a next argument of this length makes the command too large; if so, sets {@link #problem}. */
     private boolean exceedsLimit(int length) {
-        if (length > ARGUMENT_MOST_BYTES && length > argumentMostBytes.getAsInt()) {
+        if (length > MAX_ARGUMENT_BYTES && length > argumentMostBytes.getAsInt()) {
             problem = "value_too_large argument of " + length + " bytes; key and value together have at most "
                     + argumentMostBytes.getAsInt() + " (maxPairBytes)";
             return true;
@@ -296,7 +296,7 @@ public final class RespParser {
             return INVALID;
         }
         int length = length(at + 1, to);
-        if (length == INVALID || length == -1 || length > SKIPPED_MOST_BYTES) {
+        if (length == INVALID || length == -1 || length > MAX_SKIPPED_BYTES) {
             malformed("invalid bulk length");
             return INVALID;
         }
@@ -363,7 +363,7 @@ public final class RespParser {
         int number = 0;
         while (at < to && bytes[at] >= '0' && bytes[at] <= '9') {
             number = number * 10 + bytes[at++] - '0';
-            if (at - first > LENGTH_MOST_DIGITS) {
+            if (at - first > MAX_LENGTH_DIGITS) {
                 return INVALID;
             }
         }
@@ -388,7 +388,7 @@ public final class RespParser {
         if (needsLogin(0, newline - start)) {
             return Step.NEEDS_LOGIN;
         }
-        if (newline - start > INLINE_MOST_BYTES) {
+        if (newline - start > MAX_INLINE_BYTES) {
             return malformed("too big inline request");
         }
         cursor = newline - start;

@@ -10,7 +10,7 @@ import java.util.function.DoubleSupplier;
  */
 public final class Routing {
 
-    private static final double CHANCE_MOST = 1e-9;
+    private static final double MAX_CHANCE = 1e-9;
 
     private final BitSet ranges = new BitSet(0);
     private double chance = 1;
@@ -53,7 +53,7 @@ public final class Routing {
     }
 
     public boolean isByMap() {
-        return chance < CHANCE_MOST;
+        return chance < MAX_CHANCE;
     }
 
     /** Whether this is a cluster client that has not been told {@code MOVED} yet. */

@@ -1,5 +1,0 @@
-/** The commands that change a cluster. Under the operator they write resources or annotations. */
-@NullMarked
-package dev.kvorum.cli.acting;
-
-import org.jspecify.annotations.NullMarked;

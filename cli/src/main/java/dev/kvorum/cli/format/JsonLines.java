@@ -1,0 +1,95 @@
+package dev.kvorum.cli.format;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** One pair as one line of JSON. */
+final class JsonLines {
+
+    /** The names of a hash's fields are data: they may be long, and must not be kept in a table. */
+    static final JsonFactory FACTORY = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNameLength(Pair.MAX_BYTES)
+                    .build())
+            .build();
+
+    private JsonLines() {}
+
+    static String line(Pair pair) {
+        List<String> fields = new ArrayList<>();
+        Row.of(pair, Texts::of).forEach((field, text) -> {
+            boolean isJson = field == Field.VALUE && pair.kind() != Kind.STRING;
+            fields.add("\"" + field + "\":" + (isJson ? text : Texts.json(text)));
+        });
+        return "{" + String.join(",", fields) + "}\n";
+    }
+
+    static Map<Field, String> row(String line, FileHints hints) {
+        if (!line.startsWith("{")) {
+            throw new FormatException("it is not a JSON object");
+        }
+        try (JsonParser json = FACTORY.createParser(line.toCharArray())) {
+            json.nextToken();
+            Map<Field, String> row = fields(json, line, hints);
+            if (!PairReader.bare(line.substring((int) json.currentLocation().getCharOffset()))
+                    .isEmpty()) {
+                throw new FormatException("something follows the object; a line holds one, and no comma after it");
+            }
+            return row;
+        } catch (IOException e) {
+            // The parser's own message would quote the value.
+            long at = e instanceof JsonProcessingException bad && bad.getLocation() != null
+                    ? bad.getLocation().getCharOffset()
+                    : -1;
+            throw new FormatException(
+                    at < 0
+                            ? "its JSON is nested too deeply, or has an overlong part"
+                            : at >= line.length()
+                                    ? "it ends within its JSON; the file may be cut off"
+                                    : "it is not JSON near character " + (at + 1));
+        }
+    }
+
+    private static Map<Field, String> fields(JsonParser json, String line, FileHints hints) throws IOException {
+        Map<Field, String> row = new EnumMap<>(Field.class);
+        boolean isJson = false;
+        while (json.nextToken() == JsonToken.FIELD_NAME) {
+            JsonToken token = json.nextToken();
+            if (hints.ignores(json.currentName())) {
+                json.skipChildren();
+                continue;
+            }
+            Field field = Field.named(json.currentName());
+            if (field == Field.VALUE) {
+                isJson = token != JsonToken.VALUE_STRING && token != JsonToken.VALUE_NULL;
+            } else if (token.isStructStart() || token.isBoolean()) {
+                throw new FormatException(field + " must be a string");
+            }
+            if (token != JsonToken.VALUE_NULL && row.put(field, text(json, line)) != null) {
+                throw new FormatException(field + " is given twice");
+            }
+        }
+        if (isJson) {
+            row.putIfAbsent(Field.CONTENT_TYPE, "application/json");
+        }
+        return row;
+    }
+
+    /** The text of a string, or any other value as it is written. */
+    private static String text(JsonParser json, String line) throws IOException {
+        if (!json.currentToken().isStructStart()) {
+            return json.getText();
+        }
+        int start = (int) json.currentTokenLocation().getCharOffset();
+        return line.substring(start, (int) json.skipChildren().currentLocation().getCharOffset());
+    }
+}

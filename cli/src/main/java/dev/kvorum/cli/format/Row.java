@@ -1,0 +1,94 @@
+package dev.kvorum.cli.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Converts between a pair and the texts of its fields, for both formats. */
+final class Row {
+
+    private static final Pattern OFFSET = Pattern.compile(" ?([-+]\\d\\d):?(\\d\\d)$");
+
+    private Row() {}
+
+    static Pair read(Map<Field, String> row) {
+        byte[] key = bytes(row, Field.KEY, Field.KEY_BASE64);
+        if (key.length == 0) {
+            throw new FormatException("the key is empty");
+        }
+        byte[] value = bytes(row, Field.VALUE, Field.VALUE_BASE64);
+        String word = text(row, Field.KIND, "string");
+        Kind kind = Kind.named(word)
+                .orElseThrow(() ->
+                        new FormatException("kind " + Texts.quoted(word) + " is not string, list, set, hash or zset"));
+        List<byte[]> parts = kind == Kind.STRING ? List.of(value) : Elements.read(kind, value);
+        String type = text(row, Field.CONTENT_TYPE, Pair.OCTETS);
+        if (type.chars().anyMatch(c -> c > 0xFF)) {
+            throw new FormatException("contentType has a character that no HTTP header can carry");
+        }
+        return new Pair(key, kind, parts, type, expiry(text(row, Field.EXPIRES_AT, "")));
+    }
+
+    /** The fields of a pair. A key or value for which {@code asText} has no text goes into Base64. */
+    static Map<Field, String> of(Pair pair, Function<byte[], Optional<String>> asText) {
+        Map<Field, String> row = new EnumMap<>(Field.class);
+        byte[] value = pair.kind() == Kind.STRING
+                ? pair.parts().getFirst()
+                : Elements.json(pair).getBytes(UTF_8);
+        asText.apply(pair.key())
+                .ifPresentOrElse(
+                        text -> row.put(Field.KEY, text), () -> row.put(Field.KEY_BASE64, Texts.base64(pair.key())));
+        asText.apply(value)
+                .ifPresentOrElse(
+                        text -> row.put(Field.VALUE, text), () -> row.put(Field.VALUE_BASE64, Texts.base64(value)));
+        if (pair.kind() != Kind.STRING) {
+            row.put(Field.KIND, pair.kind().word());
+        } else if (!pair.contentType().equals(Pair.OCTETS)) {
+            row.put(Field.CONTENT_TYPE, pair.contentType());
+        }
+        if (pair.expiresAtMs() != Pair.NEVER) {
+            row.put(Field.EXPIRES_AT, Instant.ofEpochMilli(pair.expiresAtMs()).toString());
+        }
+        return row;
+    }
+
+    private static String text(Map<Field, String> row, Field field, String otherwise) {
+        String text = row.getOrDefault(field, "").replace('\u00A0', ' ').strip();
+        return text.isEmpty() ? otherwise : text;
+    }
+
+    private static byte[] bytes(Map<Field, String> row, Field plain, Field encoded) {
+        if (!row.containsKey(plain) && !row.containsKey(encoded)) {
+            throw new FormatException(plain + " is missing");
+        }
+        String text = row.getOrDefault(plain, "");
+        String base64 = text(row, encoded, "");
+        if (!text.isEmpty() && !base64.isEmpty()) {
+            throw new FormatException("both " + plain + " and " + encoded + " are given");
+        }
+        return base64.isEmpty() ? Texts.bytes(text) : Texts.fromBase64(base64, encoded.toString());
+    }
+
+    /** Guesses neither a time zone nor the order of day and month, since a wrong guess would delete keys. */
+    private static long expiry(String text) {
+        if (text.isEmpty()) {
+            return Pair.NEVER;
+        }
+        String iso =
+                OFFSET.matcher(text).replaceFirst("$1:$2").replace(" UTC", "Z").replace(' ', 'T');
+        try {
+            return Math.max(1, OffsetDateTime.parse(iso).toInstant().toEpochMilli());
+        } catch (DateTimeException | ArithmeticException _) {
+            throw new FormatException("expiresAt " + Texts.quoted(text) + " is not a time with its zone, such as"
+                    + " 2040-01-31T12:00:00Z; in a spreadsheet, format the column as text");
+        }
+    }
+}

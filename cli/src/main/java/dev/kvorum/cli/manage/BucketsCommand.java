@@ -1,0 +1,72 @@
+package dev.kvorum.cli.manage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.cli.connection.Request;
+import dev.kvorum.cli.frame.Subcommand;
+import dev.kvorum.cli.output.FailedException;
+import dev.kvorum.cli.output.Json;
+import dev.kvorum.cli.output.Text;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists and deletes buckets. It uses the admin API on Kubernetes too, so that a refusal shows at once. */
+@Command(name = "bucket", description = "List buckets, and delete one with all its keys.")
+public final class BucketsCommand extends Subcommand {
+
+    @Command(description = "List the buckets.")
+    void list() {
+        ObjectNode node = connection().admin("node").deepCopy();
+        List<String> titles = List.of("NAME", "MODE", "DATABASE", "ID");
+        terminal()
+                .show(
+                        node.retain("buckets", "bucketIds"),
+                        _ -> Text.table(titles, Json.items(node, "buckets"), bucket -> row(node, bucket)));
+    }
+
+    private static List<String> row(JsonNode node, JsonNode bucket) {
+        String name = Json.text(bucket, "name");
+        return List.of(
+                name,
+                Json.text(bucket, "mode"),
+                Json.text(bucket, "database"),
+                idOf(node, name).orElse(""));
+    }
+
+    @Command(description = "Delete a bucket and all its keys permanently.")
+    void delete(
+            @Parameters(paramLabel = "NAME", description = "The bucket's name or ID.") String bucket,
+            @Option(names = "--yes", description = "Confirm the deletion.") boolean isAgreed) {
+        JsonNode node = connection().admin("node");
+        if (!node.has("bucketIds")) {
+            throw new FailedException("these nodes are too old to delete a bucket; update them");
+        }
+        String id = idOf(node, bucket)
+                .orElseThrow(() -> new FailedException(
+                        "there is no bucket " + bucket + "; kvorum bucket list shows the existing ones"));
+        String name = id.substring(0, id.indexOf('.'));
+        if (connection().resources().isPresent()
+                && resources()
+                        .cluster()
+                        .at("/spec/buckets")
+                        .findValuesAsText("name")
+                        .contains(name)) {
+            throw new FailedException("bucket " + name + " is in spec.buckets of the KVCluster; remove it there first");
+        } else if (!isAgreed) {
+            throw new FailedException("nothing was done; --yes deletes bucket " + name + " and all its keys");
+        }
+        JsonNode done =
+                connection().send(Request.admin("DELETE", "buckets/" + id)).json();
+        terminal().show(done, _ -> "The bucket " + name + " is deleted. The nodes free its space in the background.");
+    }
+
+    private static Optional<String> idOf(JsonNode node, String bucket) {
+        return Json.items(node, "bucketIds").stream()
+                .map(JsonNode::asText)
+                .filter(id -> id.equals(bucket) || id.startsWith(bucket + "."))
+                .findFirst();
+    }
+}

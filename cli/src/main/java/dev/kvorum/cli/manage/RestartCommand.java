@@ -1,0 +1,24 @@
+package dev.kvorum.cli.manage;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.cli.frame.ClusterCommand;
+import dev.kvorum.cli.kube.Kind;
+import dev.kvorum.cli.output.Json;
+import java.time.Instant;
+import picocli.CommandLine.Command;
+
+/** Changes an annotation in {@code spec.pod}, so that the operator restarts all nodes in turn. */
+@Command(name = "restart", description = "Start a rolling restart of all nodes.")
+public final class RestartCommand extends ClusterCommand implements Runnable {
+
+    @Override
+    public void run() {
+        boolean isPaused = resources().cluster().at("/spec/paused").asBoolean();
+        ObjectNode patch = Json.object();
+        patch.withObject("/spec/pod/annotations")
+                .put("kvorum.dev/restarted-at", Instant.now().toString());
+        resources().patch(Kind.KVCLUSTERS, resources().name(), patch);
+        String when = isPaused ? " once spec.paused is false." : "; kvorum status shows the progress.";
+        terminal().show(patch, _ -> "The operator will restart the nodes in turn" + when);
+    }
+}

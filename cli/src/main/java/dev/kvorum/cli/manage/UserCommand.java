@@ -1,0 +1,172 @@
+package dev.kvorum.cli.manage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.cli.connection.Request;
+import dev.kvorum.cli.frame.Subcommand;
+import dev.kvorum.cli.kube.Kind;
+import dev.kvorum.cli.kube.Resources;
+import dev.kvorum.cli.output.FailedException;
+import dev.kvorum.cli.output.Json;
+import dev.kvorum.cli.output.Text;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Manages KVUsers or, in a cluster that was named by its address, the users of the admin API. */
+@Command(name = "user", description = "List, create and delete users, and rotate their passwords.")
+public final class UserCommand extends Subcommand {
+
+    private static final int MAX_LOOKS = 60;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    @Command(description = "List the users.")
+    void list() {
+        List<String> titles = List.of("NAME", "BUCKET", "ADMIN", "RIGHTS");
+        terminal()
+                .show(
+                        connection().admin("users"),
+                        all -> Text.table(titles, Json.items(all, "users"), UserCommand::row));
+    }
+
+    private static List<String> row(JsonNode user) {
+        String rights =
+                Json.items(user, "rights").stream().map(UserCommand::describe).collect(Collectors.joining(", "));
+        return List.of(Json.text(user, "name"), Json.text(user, "defaultBucket"), Json.text(user, "admin"), rights);
+    }
+
+    private static String describe(JsonNode right) {
+        String prefix = Json.text(right, "prefix");
+        String allowed =
+                Json.items(right, "allow").stream().map(JsonNode::asText).collect(Collectors.joining("+"));
+        return allowed + " " + Json.text(right, "bucket") + (prefix.isEmpty() ? "" : "/" + prefix);
+    }
+
+    @Command(description = "Create a user with a random password.")
+    void create(
+            @Parameters(paramLabel = "NAME") String name,
+            @Mixin UserFields fields,
+            @Option(names = "--dry-run", description = "Only print the KVUser manifest.") boolean isDry) {
+        ObjectNode user = fields.document();
+        if (isDry || connection().resources().isPresent()) {
+            user.putObject("cluster").put("name", resources().name());
+            if (isDry) {
+                terminal().show(resources().manifest("KVUser", name, user), JsonNode::toPrettyString);
+                return;
+            }
+            resources().create("KVUser", name, user);
+            String text = "The user %s is ready. Its Secret is %s-kvuser; to use it with this command, add --user %s."
+                    .formatted(name, name, name);
+            terminal().show(awaitReady(name), _ -> text);
+        } else if (known(name).isPresent()) {
+            throw new FailedException("the user " + name + " exists already");
+        } else {
+            putWithNewPassword(name, user);
+        }
+    }
+
+    private JsonNode awaitReady(String name) {
+        for (int looks = 0; ; looks++) {
+            JsonNode user = kvUser(name);
+            JsonNode ready = Resources.condition(user, "Ready");
+            String why = ready.path("message").asText("the operator has not answered");
+            if (Resources.isReady(user)) {
+                return user;
+            } else if (looks == MAX_LOOKS || !Json.text(ready, "reason").matches("|Spreading|ClusterUnavailable")) {
+                throw new FailedException("the KVUser " + name + " was created, but is not ready: " + why);
+            }
+            terminal().progress(0, 0, why);
+            pause();
+        }
+    }
+
+    @Command(description = "Print the password from a KVUser's Secret.")
+    void password(@Parameters(paramLabel = "NAME") String name) {
+        String secret = Json.text(kvUser(name), "status", "binding", "name");
+        String password = secret.isEmpty() ? null : resources().secret(secret).get("password");
+        if (password == null) {
+            throw new FailedException("the user has no Secret yet; kubectl get kvusers says why");
+        }
+        showPassword(name, password);
+    }
+
+    @Command(
+            description =
+                    "Rotate the password. The old one stays valid for a day, or for the KVUser's password.overlap.")
+    void rotate(@Parameters(paramLabel = "NAME") String name) {
+        if (connection().resources().isEmpty()) {
+            ObjectNode user = unowned(name).deepCopy();
+            user.retain("defaultBucket", "rights", "admin", "requestsPerSecondPerNode", "certificateName");
+            putWithNewPassword(
+                    name, user.removeNulls().put("overlapMs", Duration.ofDays(1).toMillis()));
+            return;
+        }
+        String supplied = Json.text(kvUser(name), "spec", "password", "secretName");
+        if (!supplied.isEmpty()) {
+            throw new FailedException("this password is not generated: change the Secret " + supplied);
+        }
+        JsonNode done =
+                resources().annotate(Kind.KVUSERS, name, "rotate", Instant.now().toString());
+        terminal().show(done, _ -> "The operator will write a new password to the Secret " + name + "-kvuser.");
+    }
+
+    @Command(description = "Delete a user.")
+    void delete(@Parameters(paramLabel = "NAME") String name) {
+        if (connection().resources().isPresent()) {
+            JsonNode user = kvUser(name);
+            resources().delete(Kind.KVUSERS, name);
+            terminal().show(user, _ -> "The KVUser " + name + " is deleted; the operator will revoke its access.");
+        } else {
+            JsonNode user = unowned(name);
+            connection()
+                    .send(Request.admin("DELETE", "users/" + Request.escape(name)))
+                    .json();
+            terminal().show(user, _ -> "The user " + name + " is deleted.");
+        }
+    }
+
+    private JsonNode kvUser(String name) {
+        return resources()
+                .get(Kind.KVUSERS, name)
+                .filter(resources()::isNamedBy)
+                .orElseThrow(
+                        () -> new FailedException(resources().name() + " has no KVUser " + name + " in its namespace"));
+    }
+
+    private Optional<JsonNode> known(String name) {
+        return Json.items(connection().admin("users"), "users").stream()
+                .filter(user -> Json.text(user, "name").equals(name))
+                .findFirst();
+    }
+
+    private JsonNode unowned(String name) {
+        JsonNode user = known(name).orElseThrow(() -> new FailedException("there is no user " + name));
+        if (!Json.text(user, "owner").isEmpty()) {
+            throw new FailedException("the owner of " + name + " would undo this; for a KVUser, go through Kubernetes");
+        }
+        return user;
+    }
+
+    private void putWithNewPassword(String name, ObjectNode user) {
+        byte[] bytes = new byte[32];
+        RANDOM.nextBytes(bytes);
+        String password = HexFormat.of().formatHex(bytes);
+        connection()
+                .send(Request.admin("PUT", "users/" + Request.escape(name)).body(user.put("password", password)))
+                .json();
+        terminal().note("The password of " + name + ", which cannot be shown again:");
+        showPassword(name, password);
+    }
+
+    private void showPassword(String name, String password) {
+        terminal().show(Json.object().put("name", name).put("password", password), _ -> password);
+    }
+}

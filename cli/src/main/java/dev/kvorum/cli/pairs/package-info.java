@@ -1,5 +1,0 @@
-/** Keys with their values as JSON lines and CSV. Nothing here knows a cluster or reads a clock. */
-@NullMarked
-package dev.kvorum.cli.pairs;
-
-import org.jspecify.annotations.NullMarked;

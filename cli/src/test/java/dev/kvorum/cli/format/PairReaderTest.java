@@ -1,0 +1,218 @@
+package dev.kvorum.cli.format;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_32BE;
+import static java.nio.charset.StandardCharsets.UTF_32LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.Test;
+
+class PairReaderTest {
+
+    private static final String TABLE =
+            "key,value,expiresAt\nGr\u00fc\u00dfe,'tis 5 \u20ac,2040-01-31T12:00:00.001Z\n007,\"a \"\"b\"\"\",\n";
+    private static final String LINES = json("""
+            {`key`:`Gr\u00fc\u00dfe`,`value`:`'tis 5 \u20ac`,`expiresAt`:`2040-01-31T12:00:00.001Z`}
+            {`key`:`007`,`value`:`a \\`b\\``}
+            """);
+
+    private static final List<String> SAVED = List.of(
+            LINES,
+            LINES.strip(),
+            LINES.replace("}", json(",`Remarks`:[{}]}")),
+            TABLE.replace("\n", ",Remarks\n"),
+            TABLE,
+            TABLE.replace(',', ';'),
+            TABLE.replace(',', '\t'),
+            TABLE.replace(",", ", "),
+            "sep=;\n" + TABLE.replace(',', ';'),
+            "Keys of \"May,,\n,,\n" + TABLE + ",,\n",
+            TABLE.replace("\n", ",\n"),
+            TABLE.replace("key,value,expiresAt", "KEY,Value,Expires At"),
+            TABLE.replace("T12:00:00.001Z", " 13:00:00.001 +0100"));
+
+    private static final List<String> AWKWARD = List.of(
+            "=A1",
+            "007",
+            "'",
+            "''a",
+            " a ",
+            "a;=A1",
+            "\"",
+            "\\",
+            "a\r\nb\t",
+            "\0",
+            "\u00ff",
+            "key",
+            "\u00ef\u00bb\u00bf");
+
+    private record Read(List<Pair> pairs, List<String> problems, List<String> notes) implements PairSink {
+        @Override
+        public void pair(long line, Pair pair) {
+            pairs.add(pair);
+        }
+
+        @Override
+        public void problem(String message) {
+            problems.add(message);
+        }
+
+        @Override
+        public void note(String message) {
+            notes.add(message);
+        }
+
+        String lines() {
+            assertThat(problems).isEmpty();
+            return written(PairFormat.JSONL, pairs);
+        }
+    }
+
+    @Test
+    void filesAsPeopleSaveThemGiveTheSamePairs() throws IOException {
+        for (String text : SAVED) {
+            for (String end : List.of("\n", "\r\n", "\r", "\n \n\n")) {
+                for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)) {
+                    String saved = text.replace("\n", end);
+                    assertThat(read(saved.getBytes(charset), UTF_8).lines())
+                            .as(saved)
+                            .isEqualTo(LINES);
+                    assertThat(read(("\uFEFF" + saved).getBytes(charset), UTF_8).lines())
+                            .as(saved)
+                            .isEqualTo(LINES);
+                }
+            }
+        }
+    }
+
+    @Test
+    void anotherEncodingIsAskedForAndThenRead() throws IOException {
+        Charset windows = Charset.forName("windows-1252");
+        assertThat(read(TABLE.getBytes(windows), UTF_8).problems())
+                .singleElement()
+                .asString()
+                .startsWith("line 2: ")
+                .contains("--encoding");
+        assertThat(read(TABLE.getBytes(windows), windows).lines()).isEqualTo(LINES);
+    }
+
+    @Test
+    void whatCannotBeReadIsNamedWithLineAndCause() throws IOException {
+        refused(TABLE + "\n\"two\nlines\",x,\na,b,01/02/2040 12:00\n", "line 7: expiresAt \"01/02/2040 12:00\"");
+        refused(TABLE + "a,b,2040-01-31 12:00\n", "line 4: expiresAt");
+        refused(TABLE + "a,b,51166.5\n", "line 4: expiresAt");
+        refused(TABLE + "a,b", "line 4: it has 2 of");
+        refused(TABLE + "a,\"b", "line 4: a quoted cell");
+        refused("key,value\na,1,5\n", "line 2: cell 3");
+        refused("key,value,ttl\n", "line 1: \"ttl\" is unknown");
+        refused("'key,'value\n 'a,'b\n", "line 2: a cell has spaces");
+        refused("a,b\nc,d\n", "line 1: the file begins");
+        refused("[\n" + LINES, "line 1: this is a JSON array");
+        refused(LINES + json("{`key`:`a`,`value`:`b"), "line 3: it ends within");
+        refused(json("{`key`:`a`,`value`:`b`}") + LINES, "line 1: something follows");
+        refused(json("{`key`:`a`,`value`:null}"), "line 1: value is missing");
+        refused(json("{`key`:`a`,`value`:`\\ud83d`}"), "line 1: a character is broken");
+        refused(json("{`key`:`a`,`value`:[[]],`kind`:`list`}"), "line 1: a list has");
+        assertThat(read("key,value\na,b").notes()).singleElement().asString().startsWith("line 2: it has no line end");
+    }
+
+    @Test
+    void aLineOrQuoteWithoutEndIsRefused() throws IOException {
+        String endless = "x".repeat(SavedText.MAX_RECORD_CHARACTERS + 100_000);
+        refused(LINES + endless, "line 3: it is longer");
+        refused(TABLE + "a,\"\n" + endless, "line 4: it is longer");
+    }
+
+    @Test
+    void aJsonValueIsKeptAsWritten() throws IOException {
+        assertThat(read(json("{`key`:7,`value`: {`a`: [1.10]} }")).lines())
+                .isEqualTo(json("{`key`:`7`,`value`:`{\\`a\\`: [1.10]}`,`contentType`:`application/json`}\n"));
+    }
+
+    @Test
+    void exportsReadBackToEqualBytes() throws IOException {
+        for (PairFormat format : PairFormat.values()) {
+            Read read = read(written(format, awkward()));
+            assertThat(read.pairs())
+                    .map(PairReaderTest::exactly)
+                    .isEqualTo(awkward().stream().map(PairReaderTest::exactly).toList());
+        }
+    }
+
+    @Test
+    void everyExportedCellIsTextToASpreadsheet() throws IOException {
+        String file = written(PairFormat.CSV, awkward()).substring(1);
+        try (CSVParser parser = CSVParser.parse(file, CSVFormat.EXCEL)) {
+            assertThat(parser.stream().flatMap(CSVRecord::stream))
+                    .contains("'=A1", "'007")
+                    .allMatch(cell -> cell.isEmpty() || cell.startsWith("'"));
+        }
+        assertThat(file).doesNotContain(";=", "\t");
+    }
+
+    private static List<Pair> awkward() {
+        List<Pair> pairs = new ArrayList<>();
+        for (String text : AWKWARD) {
+            byte[] bytes = text.getBytes(ISO_8859_1);
+            pairs.add(new Pair(bytes, Kind.STRING, List.of(bytes), "text/plain; charset=latin1", 1L << 47));
+            pairs.add(new Pair(bytes, Kind.STRING, List.of(new byte[0]), Pair.OCTETS, Pair.NEVER));
+            Stream.of(Kind.LIST, Kind.SET, Kind.HASH)
+                    .forEach(kind -> pairs.add(new Pair(bytes, kind, List.of(bytes, new byte[0]), Pair.OCTETS, 5)));
+            pairs.add(new Pair(
+                    bytes,
+                    Kind.ZSET,
+                    List.of("-inf".getBytes(UTF_8), bytes, "1e+30".getBytes(UTF_8), new byte[0]),
+                    Pair.OCTETS,
+                    5));
+        }
+        return pairs;
+    }
+
+    private static String exactly(Pair pair) {
+        return Arrays.toString(pair.key())
+                + pair.kind()
+                + Arrays.deepToString(pair.parts().toArray())
+                + pair.expiresAtMs()
+                + (pair.kind() == Kind.STRING ? pair.contentType() : "");
+    }
+
+    private static String written(PairFormat format, List<Pair> pairs) {
+        return format.head() + pairs.stream().map(format::line).collect(Collectors.joining());
+    }
+
+    private static String json(String text) {
+        return text.replace('`', '"');
+    }
+
+    private static void refused(String file, String start) throws IOException {
+        assertThat(read(file).problems()).singleElement().asString().startsWith(start);
+    }
+
+    private static Read read(String file) throws IOException {
+        return read(file.getBytes(UTF_8), UTF_8);
+    }
+
+    private static Read read(byte[] file, Charset encoding) throws IOException {
+        Read read = new Read(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        try {
+            PairReader.read(new ByteArrayInputStream(file), new FileHints(encoding, List.of("remarks")), read);
+        } catch (FormatException e) {
+            read.problem(String.valueOf(e.getMessage()));
+        }
+        return read;
+    }
+}

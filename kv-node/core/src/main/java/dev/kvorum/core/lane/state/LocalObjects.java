@@ -1,0 +1,440 @@
+package dev.kvorum.core.lane.state;
+
+import dev.kvorum.core.lane.HashTree;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationEffect.Store;
+import dev.kvorum.core.lane.ReplicationMessage.Detail;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.version.KvObject;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives one lane access to this node's current objects. Looks first at objects that are still being written to the
+ * disk, then at the store.
+ *
+ * <p>Modifications of a key run one at a time, in the order in which they arrive. While two objects of a key are being
+ * written, the next client write waits until the older one is stored or {@link #release} is called. Writes that come
+ * meanwhile can then be applied together and stored once. A read that finds an object still being written waits until
+ * it is durable; otherwise a client could see a value that a crash then takes back.
+ */
+public final class LocalObjects {
+
+    /** A task in the queue of a key. The tasks of one key run one after the other. */
+    sealed interface Turn permits Modification, Reach {
+        Key key();
+    }
+
+    /** A task that reads the object of a key, changes it and stores the result. */
+    public sealed interface Modification extends Turn permits ClientWrite, Merge, Sweeper, Task {}
+
+    /** A modification that carries itself out, and ends with that call. */
+    public non-sealed interface Task extends Modification {
+        void onTurn(KvObject object);
+
+        void onTurnFailed();
+    }
+
+    /**
+     * Confirms that the tombstone of a dead key is durable, or removes it. Does nothing if the key's object no longer
+     * has this digest.
+     */
+    public record Sweeper(Key key, long digest, long stepId) implements Modification {}
+
+    /** A write of a client that this node coordinates. */
+    public non-sealed interface ClientWrite extends Modification {}
+
+    /**
+     * A marker in a key's task queue that changes nothing. When it reaches the front, all earlier tasks of the key have
+     * run.
+     */
+    record Reach(Key key, Settling.Milestone milestone) implements Turn {}
+
+    /** Merges an object that came from another replica into the local one, then continues with {@code after}. */
+    public record Merge(Key key, KvObject incoming, Durability durability, long deadlineMs, AfterStore after)
+            implements Modification {}
+
+    /** A read-only look-up of a key's local object. Each subtype says who waits for the result. */
+    public sealed interface Look {
+        Key key();
+
+        record ForGather(long gatherId, Key key) implements Look {}
+
+        record ForPeer(NodeId from, long id, Key key, Detail detail, long deadlineMs) implements Look {}
+
+        /** A look-up for hinted handoff: the object found is sent to a replica that has missed a write of this key. */
+        record ForHint(NodeId replica, long id, Key key) implements Look {}
+
+        /**
+         * A look-up of the key's existing object, for the answer to a conditional write that failed. The client is
+         * shown that object, so the look-up waits until it is durable and a crash cannot take it back.
+         */
+        record ForCondition(long operationId, Key key) implements Look {}
+    }
+
+    /** Receives the objects that were read, and hears when an object is durable or could not be written. */
+    public interface Listener {
+        void onTurn(Modification modification, KvObject object);
+
+        void onTurnFailed(Modification modification);
+
+        void onSeen(Look look, KvObject object);
+
+        void onLookFailed(Look look);
+
+        void onStoring(Key key, KvObject object);
+
+        void onDurable(AfterStore after);
+
+        void onNotDurable(AfterStore after);
+    }
+
+    private static final class Submitted {
+        final Key key;
+        final KvObject object;
+        final List<AfterStore> afters = new ArrayList<>(1);
+
+        @Nullable
+        List<Look> looks;
+
+        /** The previous object of this key, if it was still being written to the disk when this one was submitted. */
+        @Nullable
+        Submitted former;
+
+        /** The next client write of this key. It waits until this object has reached the disk. */
+        @Nullable
+        ClientWrite next;
+
+        boolean ended;
+
+        Submitted(Key key, KvObject object) {
+            this.key = key;
+            this.object = object;
+        }
+    }
+
+    private final LaneState here;
+    private final Listener listener;
+    private final LongMap<Submitted> submitted = new LongMap<>();
+    private final Map<Key, Submitted> pending = new HashMap<>();
+    private final Map<Key, ArrayDeque<Turn>> turns = new LinkedHashMap<>();
+    private final ArrayDeque<Turn> ready = new ArrayDeque<>();
+    private final LongMap<Modification> loadingTurns = new LongMap<>();
+    private final LongMap<Look> loadingLooks = new LongMap<>();
+    private long newestUnsynced;
+
+    public LocalObjects(LaneState here, Listener listener) {
+        this.here = here;
+        this.listener = listener;
+    }
+
+    public int pendingStores() {
+        return submitted.size();
+    }
+
+    /** Whether an object of this key is on its way to the disk. */
+    public boolean isStoring(Key key) {
+        return pending.containsKey(key);
+    }
+
+    /** Whether a modification of this key is in progress or queued. */
+    public boolean isModifying(Key key) {
+        return turns.containsKey(key);
+    }
+
+    /** The same for any key of this shard. Takes time for each key of the lane that is being modified. */
+    public boolean isModifying(int shard) {
+        return turns.keySet().stream().anyMatch(key -> here.shardOf(key) == shard);
+    }
+
+    public void onTick() {
+        here.hashes.readMissing(pending.keySet());
+    }
+
+    /** Puts the modification into the queue of its key. If the queue is idle, the next {@link #runReady} starts it. */
+    public void modify(Modification modification) {
+        ArrayDeque<Turn> queue = turns.get(modification.key());
+        if (queue == null) {
+            turns.put(modification.key(), new ArrayDeque<>(0));
+            ready.add(modification);
+        } else {
+            queue.add(modification);
+        }
+    }
+
+    /**
+     * The next task that waits to modify this key, if it is a client write. Null if no task waits, or if the next is of
+     * another kind, such as a merge from another replica.
+     */
+    public @Nullable ClientWrite nextWrite(Key key) {
+        return Objects.requireNonNull(turns.get(key)).peek() instanceof ClientWrite next ? next : null;
+    }
+
+    /**
+     * Removes the client write that {@link #nextWrite} returned from the tasks that wait for this key. The caller
+     * applies it together with the key's current write, so that both are stored and replicated only once.
+     */
+    public void takeNextWrite(Key key) {
+        Objects.requireNonNull(turns.get(key)).remove();
+    }
+
+    /**
+     * Lets the next client write of this key start, although earlier ones have not reached this node's disk. Called
+     * when the client of the newest write has its answer: an error, or a success based on other replicas'
+     * acknowledgements. A slow local disk then does not delay further writes.
+     */
+    public void release(Key key) {
+        Submitted newest = pending.get(key);
+        if (newest != null && newest.former != null) {
+            end(newest.former);
+        }
+    }
+
+    /**
+     * Starts the client write, if any, that was waiting for the disk write {@code store} of the same key. Called when
+     * that disk write has finished or failed, or when {@link #release} ends the wait early.
+     */
+    private void end(Submitted store) {
+        store.ended = true;
+        store.former = null;
+        if (store.next != null) {
+            ready.add(store.next);
+            store.next = null;
+        }
+    }
+
+    /** Begins the modification in progress again, with the object that its key has then. */
+    public void restart(Modification modification) {
+        ready.add(modification);
+    }
+
+    /** Ends the modification in progress on this key, so that the next one in its queue can start. */
+    public void finish(Key key) {
+        ArrayDeque<Turn> queue = Objects.requireNonNull(turns.get(key));
+        Turn next = queue.poll();
+        if (next == null) {
+            turns.remove(key);
+        } else {
+            ready.add(next);
+        }
+    }
+
+    /**
+     * Starts every modification that has reached the front of its key's queue. Called after each input to the lane.
+     * Uses a loop instead of recursion, so that a long queue cannot overflow the stack.
+     */
+    public void runReady() {
+        for (Turn next = ready.poll(); next != null; next = ready.poll()) {
+            switch (next) {
+                case Modification modification -> begin(modification);
+                case Reach(Key key, Settling.Milestone milestone) -> {
+                    milestone.reach();
+                    finish(key);
+                }
+            }
+        }
+    }
+
+    private void begin(Modification modification) {
+        Submitted newest = newest(modification.key());
+        Submitted former = newest == null ? null : newest.former;
+        if (former != null && !former.ended && modification instanceof ClientWrite write) {
+            former.next = write;
+        } else if (newest != null) {
+            listener.onTurn(modification, newest.object);
+        } else {
+            long loadId = here.nextId();
+            loadingTurns.put(loadId, modification);
+            here.emit(new ReplicationEffect.Load(loadId, modification.key()));
+        }
+    }
+
+    // ---- work begun before the replicas of a shard changed
+
+    /**
+     * Queues a marker behind the pending modifications of each key in the shards that {@code round} watches. Once all
+     * markers are reached, those modifications have run. That is how a ring change or a sweep learns that earlier
+     * writes are over.
+     */
+    void mark(Settling.Round round) {
+        turns.forEach((key, queue) -> {
+            if (round.concerns(here.shardOf(key))) {
+                queue.add(new Reach(key, round.milestone()));
+            }
+        });
+    }
+
+    boolean hasLooks(Settling.Round round, long lastId) {
+        return loadingLooks.anyUpTo(lastId, look -> round.concerns(here.shardOf(look.key())));
+    }
+
+    boolean hasStores(Settling.Round round, long lastId) {
+        return submitted.anyUpTo(lastId, store -> round.concerns(here.shardOf(store.key)));
+    }
+
+    public void look(Look look) {
+        Submitted newest = newest(look.key());
+        if (newest == null) {
+            long loadId = here.nextId();
+            loadingLooks.put(loadId, look);
+            here.emit(new ReplicationEffect.Load(loadId, look.key()));
+        } else {
+            if (newest.looks == null) {
+                newest.looks = new ArrayList<>(2);
+            }
+            newest.looks.add(look);
+        }
+    }
+
+    /** Hands the object to the disk in place of {@code former}, the key's current one. Returns that effect. */
+    public Store store(Key key, KvObject former, KvObject object, Durability durability, AfterStore after) {
+        long hashChange = HashTree.change(key, former, object);
+        Store store = new Store(here.nextId(), key, object, durability, hashChange, deletedBytes(former, object));
+        store(store, after);
+        return store;
+    }
+
+    /** Hands an object to the disk whose change of the hash the caller knows without the former object. */
+    public void store(Store store, AfterStore after) {
+        Submitted entry = new Submitted(store.key(), store.object());
+        entry.afters.add(after);
+        submitted.put(store.storeId(), entry);
+        entry.former = pending.put(store.key(), entry);
+        if (store.durability() == Durability.OS) {
+            newestUnsynced = store.storeId();
+        }
+        here.hashes.onStoring(store.key().slot(), store.hashChange());
+        listener.onStoring(store.key(), store.object());
+        here.emit(store);
+    }
+
+    /** Tells whoever waits for an object that it is not stored. */
+    void refuse(AfterStore after) {
+        listener.onNotDurable(after);
+    }
+
+    /** While the disk has room, further writes make the store compact the values that have only become smaller. */
+    private int deletedBytes(KvObject former, KvObject object) {
+        if (object.isAbsent()) {
+            return former.sizeBytes();
+        }
+        return object.valueBytes() == 0 || here.isDiskFull()
+                ? Math.max(0, former.valueBytes() - object.valueBytes())
+                : 0;
+    }
+
+    /**
+     * Makes sure that the key's present object has the given durability, then runs the follow-up action {@code after},
+     * such as an acknowledgement. Used when a replica receives a write that it already has: its copy may not be synced
+     * yet. The object is written again only if an earlier write to the disk was not synced or failed.
+     */
+    public void whenDurable(Key key, KvObject object, Durability durability, AfterStore after) {
+        if (durability == Durability.FSYNC && newestUnsynced != 0) {
+            store(key, object, object, durability, after);
+            return;
+        }
+        Submitted newest = newest(key);
+        if (newest == null) {
+            listener.onDurable(after);
+        } else {
+            newest.afters.add(after);
+        }
+    }
+
+    public void onStored(long storeId) {
+        Submitted entry = submitted.remove(storeId);
+        if (entry == null) {
+            return;
+        }
+        if (storeId > newestUnsynced) {
+            newestUnsynced = 0;
+        }
+        pending.remove(entry.key, entry);
+        end(entry);
+        entry.afters.forEach(listener::onDurable);
+        if (entry.looks != null) {
+            entry.looks.forEach(look -> listener.onSeen(look, entry.object));
+        }
+    }
+
+    public void onStoreFailed(long storeId) {
+        Submitted entry = submitted.remove(storeId);
+        if (entry == null) {
+            return;
+        }
+        if (pending.remove(entry.key, entry)) {
+            uncover(entry.key);
+        }
+        end(entry);
+        // The failed write may be readable, yet a crash can remove it. So objects are written again before they are
+        // acknowledged as synced, until a later synced write succeeds, which also syncs all earlier ones.
+        newestUnsynced = here.nextId();
+        here.renewActor();
+        here.hashes.onStoreFailed(entry.key.slot());
+        entry.afters.forEach(listener::onNotDurable);
+        if (entry.looks != null) {
+            entry.looks.forEach(this::look);
+        }
+    }
+
+    /**
+     * Called when the newest object of a key could not be written. If an older object of the key is still being
+     * written, it becomes the current one, on which the next modification builds.
+     */
+    private void uncover(Key key) {
+        for (Submitted older : submitted.inOrder()) {
+            if (older.key.equals(key)) {
+                pending.put(key, older);
+            }
+        }
+    }
+
+    public void onLoaded(long loadId, KvObject object) {
+        Look look = loadingLooks.remove(loadId);
+        if (look != null) {
+            showLoaded(look, object);
+            return;
+        }
+        Modification modification = loadingTurns.remove(loadId);
+        if (modification != null) {
+            listener.onTurn(modification, object);
+        }
+    }
+
+    /**
+     * Passes an object that was loaded from the store to the read that asked for it. If a write of the key began
+     * meanwhile, the store may have returned data that are not synced yet. The read then waits until that write is
+     * durable, and gets its object instead.
+     */
+    private void showLoaded(Look look, KvObject object) {
+        if (newest(look.key()) == null) {
+            listener.onSeen(look, object);
+        } else {
+            look(look);
+        }
+    }
+
+    public void onLoadFailed(long loadId) {
+        Look look = loadingLooks.remove(loadId);
+        if (look != null) {
+            listener.onLookFailed(look);
+            return;
+        }
+        Modification modification = loadingTurns.remove(loadId);
+        if (modification != null) {
+            listener.onTurnFailed(modification);
+        }
+    }
+
+    private @Nullable Submitted newest(Key key) {
+        return pending.get(key);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.kvorum.core.lane.state.slowstart;
+
+import dev.kvorum.core.lane.Pace;
+import dev.kvorum.core.lane.ReplicationConfig.SlowStartLimits;
+import dev.kvorum.core.ring.NodeId;
+import java.util.Map;
+
+/**
+ * Lets a lane of a new process take on work gradually, while its code is compiled and its caches fill. Only work warms
+ * a process, so progress is counted in busy windows of time, and a lane that is not busy holds nothing back.
+ *
+ * <p>After a restart the lane takes the homes and reads of its shards an eighth at a time, and tells its peers so by
+ * its {@link Pace}. It does that only if a peer is warm. When all nodes start together, nobody could serve better.
+ *
+ * <p>A shard that moves here cannot be left to its former home, which is usually the move's source, and a third replica
+ * would mean one more change of the home. So the lane paces the moves themselves, by {@link #admitsArrival}.
+ */
+public final class SlowStart {
+
+    private enum State {
+        NOT_BEGUN,
+        RUNNING,
+        OVER
+    }
+
+    private final SlowStartLimits limits;
+    private final int windowsToWarm;
+    private State state = State.NOT_BEGUN;
+    private long windowEndMs = Long.MIN_VALUE;
+    private int requests;
+    private boolean isBusy;
+    private int busyWindows;
+    private int step = 1;
+    private int windowsInStep;
+    private int busyArrivals;
+
+    public SlowStart(SlowStartLimits limits) {
+        this.limits = limits;
+        this.windowsToWarm = Pace.STEPS * limits.windowsPerStep();
+    }
+
+    public void onClientWork() {
+        requests++;
+    }
+
+    /** Called before each input. The slow start stands still while the lane's present pace is not steady. */
+    public void step(long nowMs, Pace present) {
+        if (nowMs < windowEndMs) {
+            return;
+        }
+        windowEndMs = nowMs + SlowStartLimits.WINDOW_MS;
+        isBusy = requests >= limits.busyRequests();
+        requests = 0;
+        if (isBusy && !isWarm()) {
+            busyWindows++;
+        }
+        if (state == State.RUNNING && present.isSteady() && (!isBusy || ++windowsInStep == limits.windowsPerStep())) {
+            windowsInStep = 0;
+            if (++step == Pace.STEPS) {
+                state = State.OVER;
+            }
+        }
+    }
+
+    /** The pace of a lane that is steady. The first call with a live peer decides whether there is a slow start. */
+    public Pace pace(Map<NodeId, Pace> peers) {
+        if (state == State.NOT_BEGUN && !peers.isEmpty()) {
+            state = peers.containsValue(Pace.WARM) ? State.RUNNING : State.OVER;
+        }
+        return switch (state) {
+            case NOT_BEGUN -> Pace.WARMING_UP;
+            case RUNNING -> Pace.ofStep(step);
+            case OVER -> isWarm() ? Pace.WARM : Pace.STEADY;
+        };
+    }
+
+    /** Rules out a slow start, or ends it. */
+    public void skip() {
+        state = State.OVER;
+    }
+
+    /**
+     * Ends the slow start when a steady peer has failed. The shards that it kept for this node would otherwise change
+     * their home twice.
+     */
+    public void onPeersChanged(Map<NodeId, Pace> former, Map<NodeId, Pace> peers) {
+        former.forEach((peer, pace) -> {
+            if (isRunning()
+                    && pace.isSteady()
+                    && !peers.getOrDefault(peer, Pace.WARMING_UP).isSteady()) {
+                state = State.OVER;
+            }
+        });
+    }
+
+    public boolean isRunning() {
+        return state == State.RUNNING;
+    }
+
+    /**
+     * Whether a shard that has been copied here may go on to serve; if so, it is counted. A cold and busy lane admits
+     * its share evenly over the time that it needs to get warm. A running slow start admits only shards that it takes,
+     * so that their home comes here directly.
+     *
+     * @param share how many shards the lane would hold in an even ring
+     */
+    public boolean admitsArrival(int shard, int share) {
+        if (isRunning() && !Pace.ofStep(step).takes(shard)) {
+            return false;
+        }
+        if (!isBusy || isWarm()) {
+            return true;
+        }
+        boolean admits = busyArrivals <= share * busyWindows / windowsToWarm;
+        busyArrivals += admits ? 1 : 0;
+        return admits;
+    }
+
+    private boolean isWarm() {
+        return busyWindows == windowsToWarm;
+    }
+}

@@ -1,0 +1,106 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.command.Audience;
+import dev.kvorum.core.command.Effort;
+import dev.kvorum.core.explain.Recorder;
+import dev.kvorum.core.lane.LeaderMessage.Ticket;
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A client request at the leader: first the keys that it needs, then its reply and what that waits for. */
+final class LeaderRequest {
+    /** About the heap for the bookkeeping of one key. */
+    private static final int KEY_BYTES = 256;
+
+    private static final Failed TOO_MANY_WRITES = Failed.notApplied(
+            ErrorCode.OVERLOADED,
+            "the request waited too long behind other requests for its shard: send fewer at once");
+
+    final Leading.Call call;
+    final @Nullable Ticket ticket;
+    final Recorder recorder;
+    final Effort effort = new Effort(this::holdForRun);
+    final List<Held> keys = new ArrayList<>(2);
+
+    /** How many of the keys are being loaded. */
+    int missing;
+
+    /** The keys that the last run has lacked, of which the first {@link #asked} are among {@link #keys}. */
+    List<Key> lacking = List.of();
+
+    int asked;
+
+    /** The heap that the loaded keys take. */
+    long loadedBytes;
+
+    int reruns;
+
+    @Nullable
+    ClientReply reply;
+
+    boolean writes;
+
+    /** The events of the expired values that the request deletes. */
+    List<Notice> expired = List.of();
+
+    /** The round that holds the request's changes, or the latest change that it has seen. */
+    long round;
+
+    /** A Confirm with a higher id was sent after the request ran. */
+    long ranAtId;
+
+    long ranAtMs;
+
+    LeaderRequest(Leading.Call call, Recorder recorder) {
+        this.call = call;
+        this.ticket = call instanceof Leading.Forwardable forwarded ? forwarded.ticket() : null;
+        this.recorder = recorder;
+    }
+
+    boolean isAnswered() {
+        return call.isAnswered();
+    }
+
+    /** For a request that is queued at a leader which makes progress. If it ran this late, it might time out. */
+    void refuseIfLate(long nowMs) {
+        if (!isAnswered() && call.givesUpAtMs() <= nowMs) {
+            call.answer(TOO_MANY_WRITES);
+        }
+    }
+
+    /** Charges the loaded keys, and expects the missing ones to be like the last. Returns whether they fit. */
+    boolean holdKeys(long lastBytes) {
+        return call.hold(keyBytes(), keyBytes() + lastBytes * Math.max(0, missing - 1 + lacking.size() - asked));
+    }
+
+    private boolean holdForRun(long runBytes, long expectedBytes) {
+        return call.hold(keyBytes() + runBytes, keyBytes() + expectedBytes);
+    }
+
+    private long keyBytes() {
+        return loadedBytes + (long) KEY_BYTES * keys.size();
+    }
+
+    boolean hasNotices() {
+        return !Objects.requireNonNull(reply).notices().isEmpty();
+    }
+
+    void answer(Achieved achieved, Audience audience) {
+        if (!expired.isEmpty()) {
+            audience.hear(call.request().key().baseBucket(), expired);
+        }
+        if (writes || hasNotices()) {
+            audience.onAcknowledged(call.request(), Objects.requireNonNull(reply));
+        }
+        call.answer(Objects.requireNonNull(reply).with(achieved));
+    }
+}

@@ -1,0 +1,178 @@
+package dev.kvorum.core.replication;
+
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.ReplicationMessage.Detour;
+import dev.kvorum.core.lane.ReplicationMessage.NotHome;
+import dev.kvorum.core.lane.state.Claim;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.Row;
+
+/**
+ * Decides which node coordinates a client request, and starts or forwards it. A write goes to the shard's home. A read
+ * stays on this node if it can serve the shard, and otherwise goes to another replica. In a leader bucket, reads go to
+ * the home too.
+ */
+final class RequestRouter {
+
+    private final LaneState here;
+    private final Admission admission;
+    private final Quorums quorums;
+    private final Writes writes;
+    private final Reads reads;
+    private final Forwards forwards;
+    private final Leading leading;
+
+    RequestRouter(LaneState here, Writes writes, Reads reads, Forwards forwards, Leading leading) {
+        this.here = here;
+        this.admission = forwards.admission;
+        this.leading = leading;
+        this.quorums = new Quorums(here);
+        this.writes = writes;
+        this.reads = reads;
+        this.forwards = forwards;
+    }
+
+    void take(Origin origin, ClientRequest request) {
+        if (request.explain() && here.hasRing()) {
+            here.explanations.begin(origin, request.key(), here.shardOf(request.key()));
+        }
+        if (!admission.admits(origin, request)) {
+            return;
+        }
+        int shard = here.shardOf(request.key());
+        long deadlineMs = here.nowMs() + request.timeoutMs();
+        if (here.table().isLed(request.key()) && forwards.needsHome(request)) {
+            onLed(new LedOperation(here, admission, origin, request, shard));
+            return;
+        }
+        switch (request.operation()) {
+            case Operation.Read ignored -> onRead(origin, request, shard, deadlineMs);
+            case Operation.Call call when call.onlyReads() -> onRead(origin, request, shard, deadlineMs);
+            case Operation.Write write -> onWrite(origin, request, write, shard, deadlineMs);
+        }
+    }
+
+    /** Tries the waiting requests again. Called at each tick, and when more replicas may be live. */
+    void retryWaiting() {
+        admission.retry(this::take);
+    }
+
+    private void onLed(LedOperation led) {
+        NodeId home = here.home(led.shard);
+        if (here.homes.tenure(led.shard) != null && leading.leads(led.shard)) {
+            led.start(leading);
+        } else if (home != null && !home.equals(here.self)) {
+            goToHome(led.origin, led.request, led.shard, led.deadlineMs, home);
+        } else if (home != null && reachesMajority(here.table().row(led.shard))) {
+            waitForHome(led);
+        } else {
+            led.answer(Failed.notApplied(
+                    ErrorCode.QUORUM_UNAVAILABLE,
+                    "no majority of the replicas of shard " + led.shard + " is reachable"));
+        }
+    }
+
+    private boolean reachesMajority(Row row) {
+        return row.isEnoughToTakeOver(
+                node -> node.equals(here.self) || here.view().isOpen(node));
+    }
+
+    private void onRead(Origin origin, ClientRequest request, int shard, long deadlineMs) {
+        NodeId elsewhere = here.votes() && here.isRead(shard) ? null : forwards.bestReader(shard);
+        if (elsewhere != null && origin instanceof Origin.Door) {
+            forwards.start(origin, request, shard, deadlineMs, elsewhere);
+        } else {
+            reads.start(new ReadOperation(here.nextId(), origin, request, shard, deadlineMs));
+        }
+    }
+
+    private void onWrite(Origin origin, ClientRequest request, Operation.Write operation, int shard, long deadlineMs) {
+        NodeId home = here.home(shard);
+        if (home == null) {
+            origin.answer(
+                    here,
+                    Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "no replica of shard " + shard + " is reachable"));
+        } else if (!home.equals(here.self)) {
+            goToHome(origin, request, shard, deadlineMs, home);
+        } else if (!here.mayCoordinate(shard)) {
+            origin.answer(here, Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, here.incomplete(shard)));
+        } else {
+            var write = new WriteOperation(here.nextId(), origin, request, operation, shard, deadlineMs);
+            Claim tenure = here.homes.tenure(shard);
+            if (tenure == null && here.homes.isSelf(shard) && quorums.canReach(write)) {
+                waitForHome(write);
+            } else if (tenure != null && isTooEarly(write, tenure)) {
+                admission.hold(origin, request, deadlineMs);
+            } else {
+                writes.start(write);
+            }
+        }
+    }
+
+    /**
+     * Whether a write must wait because one of the shard's replicas is moving to another node, and fewer than W
+     * replicas back this node. As the move proceeds, another node may become the home. The remaining replicas would
+     * then never back this node, and a write already sent could not reach W.
+     */
+    private boolean awaitsMove(WriteOperation write, Claim tenure) {
+        Row row = here.table().row(write.shard);
+        return row.hasTwoSets()
+                && row.count(node -> node.equals(here.self) || tenure.isBackedBy(node))
+                        < write.levels().write()
+                && quorums.canReach(write);
+    }
+
+    private boolean isTooEarly(WriteOperation write, Claim tenure) {
+        return (here.nowMs() < tenure.dependentFromMs || lacksBackers(write, tenure) || awaitsMove(write, tenure))
+                && !write.isUnconditional();
+    }
+
+    /**
+     * Whether a write that needs a majority must wait, because no majority backs this node. The write could not be
+     * acknowledged, but would stay on this disk. When the replicas are merged later, its timestamp might beat
+     * acknowledged writes of the home that the majority did back, and so set a counter back.
+     */
+    private boolean lacksBackers(WriteOperation write, Claim tenure) {
+
+        return tenure.isAlone
+                && here.table().row(write.shard).isExclusive(write.levels().write())
+                && quorums.canReach(write);
+    }
+
+    /**
+     * Lets a write wait until the replicas back this node as the shard's home. If a replica has named another home that
+     * this node cannot reach, the write is relayed through that replica instead.
+     */
+    private void waitForHome(ClientOperation write) {
+        Claim claim = here.homes.claim(write.shard);
+        Claim.Guide guide = claim == null ? null : claim.guide;
+        // The guide may be from an earlier claim, and be the very node whose failure has made this one the home.
+        if (guide != null
+                && !here.view().isLive(guide.home())
+                && here.view().isLive(guide.node())
+                && write.origin instanceof Origin.Door) {
+            forwards.startOver(write, guide.node());
+        } else {
+            admission.hold(write.origin, write.request, write.deadlineMs);
+        }
+    }
+
+    /**
+     * Forwards a write to the shard's home. If another node forwarded the write here and did not ask for a relay, that
+     * node is only told where to send it.
+     */
+    private void goToHome(Origin origin, ClientRequest request, int shard, long deadlineMs, NodeId home) {
+        if (origin instanceof Origin.Peer(NodeId node, long id, Detour detour, var _) && detour == Detour.NONE) {
+            here.explanations.forget(origin);
+            here.charges.onAnswered(origin);
+            here.send(node, new NotHome(id, home));
+        } else {
+            forwards.start(origin, request, shard, deadlineMs, home);
+        }
+    }
+}

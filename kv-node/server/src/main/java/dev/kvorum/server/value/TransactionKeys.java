@@ -1,0 +1,133 @@
+package dev.kvorum.server.value;
+
+import dev.kvorum.core.command.Draft;
+import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Step;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.web.Refused;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+
+/**
+ * The keys of one transaction: of one slot in a leader bucket, or one key of a quorum bucket. It refuses at the door
+ * what the home would refuse, before that is kept in memory or forwarded.
+ */
+public final class TransactionKeys {
+
+    private static final int WORD_BYTES = 24;
+
+    private final CurrentRing.Bucket bucket;
+    private final SequencedSet<Key> keys = new LinkedHashSet<>();
+    private int steps;
+    private int words;
+    private int sizeBytes;
+
+    public TransactionKeys(CurrentRing.Bucket bucket) {
+        this.bucket = bucket;
+    }
+
+    /** Whether two keys can change atomically, given the bucket of the first. */
+    public static boolean isShared(CurrentRing.Bucket bucket, Key one, Key other) {
+        return bucket.isLed() ? one.slot() == other.slot() && one.bucket() == other.bucket() : one.equals(other);
+    }
+
+    public CurrentRing.Bucket bucket() {
+        return bucket;
+    }
+
+    public SequencedSet<Key> keys() {
+        return keys;
+    }
+
+    /** About the memory that the keys, values and words of all steps take. */
+    public long heapBytes() {
+        return sizeBytes + (long) WORD_BYTES * words;
+    }
+
+    /** The keys that a step names. A call may name none, and then fits into any unit. */
+    public static List<Key> keysOf(Step step) {
+        return step.operation() instanceof Operation.Call call ? call.keys() : List.of(step.key());
+    }
+
+    /** Counts a step, or refuses it. */
+    public void add(Step step) {
+        add(step, "");
+    }
+
+    /** Counts a step of a {@code MULTI} without {@code WATCH}, which may span units if the bucket allows that. */
+    public void addUnwatched(Step step) {
+        if (bucket.splitTransactions()) {
+            requireOneUnit(step);
+            count(step);
+        } else {
+            add(step, "; with splitTransactions: true it runs in parts, which is not atomic");
+        }
+    }
+
+    private void add(Step step, String otherRemedy) {
+        requireOneUnit(step);
+        if (!keys.isEmpty() && !keysOf(step).isEmpty() && !isShared(bucket, keys.getFirst(), step.key())) {
+            throw crossSlot(remedy("transaction") + otherRemedy);
+        }
+        count(step);
+    }
+
+    private void requireOneUnit(Step step) {
+        if (step.key().baseBucket() != bucket.number()) {
+            throw crossSlot("the keys of a transaction must be in one bucket; send a transaction for each");
+        }
+        for (Key key : keysOf(step)) {
+            if (!isShared(bucket, step.key(), key)) {
+                throw crossSlot(remedy("command"));
+            }
+        }
+    }
+
+    private static Refused crossSlot(String remedy) {
+        return new Refused(Problem.of(400, ErrorCode.CROSS_SLOT.word(), remedy));
+    }
+
+    /** Whether a step on one key is sure to stay within the limits. */
+    public boolean hasRoomFor(Step step) {
+        return steps < Programs.MAX_KEYS && sizeBytes + bytesOf(step) <= Draft.MAX_BYTES;
+    }
+
+    private static int bytesOf(Step step) {
+        return step.key().bytes().length
+                + (int) step.operation().sizeBytes()
+                + (step.operation().plain() instanceof Operation.Put put
+                        ? put.contentType().length()
+                        : 0);
+    }
+
+    private void count(Step step) {
+        int bytes = bytesOf(step);
+        keys.addAll(keysOf(step));
+        if (keys.size() > Programs.MAX_KEYS || steps == Programs.MAX_STEPS || sizeBytes + bytes > Draft.MAX_BYTES) {
+            throw tooLarge();
+        }
+        words += step.operation() instanceof Operation.Call call ? call.words().size() : 0;
+        steps++;
+        sizeBytes += bytes;
+    }
+
+    public static Refused tooLarge() {
+        return Refused.tooLarge(
+                ErrorCode.VALUE_TOO_LARGE,
+                "a command or transaction has at most " + Programs.MAX_KEYS + " keys, " + Programs.MAX_STEPS
+                        + " operations and " + Draft.MAX_BYTES + " bytes; split it");
+    }
+
+    private String remedy(String what) {
+        return bucket.isLed()
+                ? "the keys of a " + what + " must be in one slot; give them the same {hash tag},"
+                        + " or use a bucket with oneSlot: true"
+                : "a " + what + " in quorum bucket " + bucket.name() + " has one key; send one for each key,"
+                        + " or use a bucket with mode: leader and keys with the same {hash tag}, or with oneSlot: true";
+    }
+}

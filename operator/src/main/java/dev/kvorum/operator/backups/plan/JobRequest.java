@@ -1,0 +1,107 @@
+package dev.kvorum.operator.backups.plan;
+
+import dev.kvorum.crds.KVBackup;
+import dev.kvorum.crds.KVRestore;
+import dev.kvorum.crds.backup.JobStatus;
+import dev.kvorum.crds.backup.JobStatus.Phase;
+import dev.kvorum.crds.backup.KVBackupSpec;
+import dev.kvorum.crds.backup.KVRestoreSpec;
+import dev.kvorum.crds.status.Condition;
+import dev.kvorum.operator.node.NodeAdminException;
+import dev.kvorum.operator.node.jobs.JobOrder;
+import dev.kvorum.operator.node.jobs.JobReport;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A KVBackup or a KVRestore. Its job is named after its uid, so an operator that crashed before it wrote the status
+ * finds the job again. Once the status has the job's id, the job is never asked for again.
+ */
+public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, JobOrder order) {
+
+    static final String OF_RESTORES = "kvrestore/";
+
+    public static JobRequest of(KVBackup backup) {
+        KVBackupSpec spec = backup.getSpec();
+        return new JobRequest(backup, spec.cluster(), new JobOrder.Take(jobName(backup), spec.full()));
+    }
+
+    public static JobRequest of(KVRestore restore) {
+        KVRestoreSpec spec = restore.getSpec();
+        var order = new JobOrder.Restore(
+                jobName(restore),
+                spec.before() == null ? spec.backup() : null,
+                spec.before(),
+                spec.bucket(),
+                spec.prefix(),
+                spec.into(),
+                spec.existing().name().toLowerCase(Locale.ROOT));
+        return new JobRequest(restore, spec.cluster(), order);
+    }
+
+    static String jobName(HasMetadata resource) {
+        ObjectMeta metadata = resource.getMetadata();
+        return resource.getSingular() + "/" + metadata.getName() + "/" + metadata.getUid();
+    }
+
+    public Optional<JobStatus> status() {
+        return Optional.ofNullable(resource.getStatus());
+    }
+
+    public boolean hasEnded() {
+        return status().filter(status -> status.phase().isFinal()).isPresent();
+    }
+
+    public boolean isAccepted() {
+        return status().map(JobStatus::id).isPresent();
+    }
+
+    Instant made() {
+        return Instant.parse(resource.getMetadata().getCreationTimestamp());
+    }
+
+    public JobStatus showing(JobReport job, Instant now) {
+        return new JobStatus(
+                job.state(),
+                job.id(),
+                job.backup(),
+                job.keys(),
+                job.bytes(),
+                job.secondsLeft(),
+                complete(job.state(), Remark.of(job), now));
+    }
+
+    public JobStatus heldUp(Remark why, Instant now) {
+        return in(status().map(JobStatus::phase).orElse(Phase.WAITING), why, now);
+    }
+
+    /** A restore into a bucket that does not exist fails, so that it does not start by surprise months later. */
+    public JobStatus refused(NodeAdminException e, Instant now) {
+        boolean mayPass = !e.isMalformed() && !e.code().equals("bucket_unknown");
+        return in(mayPass ? Phase.WAITING : Phase.FAILED, Remark.of(e), now);
+    }
+
+    JobStatus in(Phase phase, Remark why, Instant now) {
+        JobStatus last = status().orElseGet(() -> new JobStatus(phase, null, null, null, null, null, List.of()));
+        return new JobStatus(
+                phase, last.id(), last.backup(), last.keys(), last.bytes(), null, complete(phase, why, now));
+    }
+
+    private List<Condition> complete(Phase phase, Remark why, Instant now) {
+        String truth = phase == Phase.COMPLETED ? "True" : "False";
+        String since = status().stream()
+                .flatMap(last -> last.conditions().stream())
+                .filter(last -> last.status().equals(truth))
+                .map(Condition::lastTransitionTime)
+                .findFirst()
+                .orElseGet(now::toString);
+        Long generation = resource.getMetadata().getGeneration();
+        return List.of(
+                new Condition("Complete", truth, generation, since, why.reason().word(), why.message()));
+    }
+}
