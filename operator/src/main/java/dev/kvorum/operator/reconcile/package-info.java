@@ -1,5 +1,5 @@
 /**
- * Reconciles each KVCluster after each event, after each failure, and every two minutes. Each such pass observes,
+ * Reconciles each KVCluster after each event, after each failure, and every 30 seconds. Each such pass observes,
  * plans, acts, and writes status and events.
  *
  * <p>{@link ClusterLoop} is the pass itself and knows no framework. The other classes connect it to the Java Operator
