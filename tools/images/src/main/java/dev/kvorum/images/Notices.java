@@ -44,7 +44,8 @@ public final class Notices {
             System libraries: both images contain files of these packages of Debian or Ubuntu:
             %s.
             Their versions are in /var/lib/dpkg/status.d, and their licenses in /usr/share/doc/PACKAGE/copyright.
-            apt-get source PACKAGE=VERSION gets the source.
+            apt-get source PACKAGE=VERSION gets the source. libgcc-s1 and libstdc++6 have no such file. They are parts
+            of GCC, under the GNU GPL version 3 with the GCC Runtime Library Exception.
 
             RocksDB: the node's image contains its native library, Copyright Meta Platforms, Inc. and affiliates. It is
             offered under the GNU GPL version 2 or the Apache License 2.0, and Kvorum uses it under the latter. It

@@ -69,6 +69,7 @@ final class Standalone {
         if (!running.isEmpty() && Files.exists(home.standalonePorts())) {
             node = running.getFirst().process();
             recallPorts();
+            System.err.println("The node is already running. To change its settings, run ./kvorum down first.");
         } else {
             new Down(home).endAll();
             choosePorts();
@@ -135,7 +136,7 @@ final class Standalone {
                 Commands.inBackground(command, log()).directory(home.state().toFile());
         Map<String, String> settings = builder.environment();
         // The node refuses variables that it does not know, such as KVORUM_USER.
-        settings.keySet().removeIf(name -> name.startsWith("KVORUM_") && !name.equals("KVORUM_BUCKETS"));
+        settings.keySet().removeIf(name -> name.matches("(KVORUM|KV_NODE)_.*") && !name.equals("KVORUM_BUCKETS"));
         settings.put("KVORUM_STANDALONE", "true");
         settings.put("KVORUM_BIND_HOST", HOST);
         settings.put("KVORUM_DATA_DIR", home.state().resolve(NAME).toString());
