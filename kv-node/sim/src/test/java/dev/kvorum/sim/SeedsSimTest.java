@@ -70,6 +70,7 @@ class SeedsSimTest {
             BACKUP, 19803, the judge wanted a write synced that had asked for the durability os
             SCALE, 45000075, the ring was changed before a home had begun to follow the log
             SCALE, 45000333, the same
+            SCALE, 183, the end of a move overtook the append of a former home
             SCALE, 668, a write was repeated at a former leader that had left the shard
             SCALE, 935, a resignation that crossed a split freed only one half for the next home
             RING, 35100356, a home that had resigned sent an increment again under a newer epoch

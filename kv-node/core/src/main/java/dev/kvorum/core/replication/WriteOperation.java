@@ -10,6 +10,8 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.change.Move;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,6 +121,10 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
      */
     long countsFromEpoch;
 
+    /** The shard's row when this write was last sent to all replicas. */
+    @Nullable
+    Row sentUnder;
+
     /**
      * How many clients still wait for this write to be replicated. It can be more than one, because later writes of the
      * key may be folded into this one and replicated with it.
@@ -172,6 +178,32 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
      */
     boolean mayBeSentAgain() {
         return !lead.isDependent || lead.tenure == null || !lead.tenure.hasStopped;
+    }
+
+    /**
+     * Whether this write of a home that has resigned may be sent again to the replicas that have acknowledged it, so
+     * that they confirm it in the new epoch. The last barrier of a move awaits only source and target. So it can
+     * overtake such a write, which would then fail although nothing else has.
+     */
+    boolean mayBeConfirmed(Row row) {
+        Row former = lead.sentUnder;
+        Move move = former == null ? null : former.move();
+        return !mayBeSentAgain()
+                && former != null
+                && move != null
+                && move.stage() == Move.Stage.SWITCHING
+                && row.isWhole()
+                && row.replicas().equals(former.readSet());
+    }
+
+    /** Forgets the acknowledgements of other nodes, and returns these nodes. */
+    List<NodeId> forgetAcks(NodeId self) {
+        List<NodeId> others = acked.stream().filter(node -> !node.equals(self)).toList();
+        acked.clear();
+        if (isHeldHere) {
+            acked.add(self);
+        }
+        return others;
     }
 
     /**

@@ -27,6 +27,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
@@ -294,6 +295,7 @@ final class Writes {
 
     private void replicate(WriteOperation lead) {
         here.explanations.onStoring(lead.id, lead.written);
+        lead.sentUnder = here.table().row(lead.shard);
         int slot = lead.key().slot();
         Store store = objects.store(
                 lead.key(), lead.local, lead.written, lead.levels().durability(), new AfterStore.CountSelf(lead.id));
@@ -387,6 +389,15 @@ final class Writes {
         }
         if (ack.epoch() >= epoch) {
             count(write, from);
+        } else {
+            confirm(write, from);
+        }
+    }
+
+    private void confirm(WriteOperation write, NodeId holder) {
+        Row row = here.table().row(write.shard);
+        if (write.mayBeConfirmed(row) && row.entry().isReplica(holder)) {
+            here.send(holder, message(write));
         }
     }
 
@@ -418,23 +429,20 @@ final class Writes {
      * their acknowledgements are counted anew.
      */
     void onEntryChanged(WriteOperation write) {
+        Row row = here.table().row(write.shard);
         if (here.hasStopped(write.shard)) {
             abandon(write, ErrorCode.POSSIBLE_LOSS, here.table().possibleLoss(write.shard));
         } else if (!here.mayCoordinate(write.shard)) {
             abandon(write, ErrorCode.QUORUM_UNAVAILABLE, here.incomplete(write.shard));
-        } else if (!write.mayBeSentAgain()) {
+        } else if (!write.mayBeSentAgain() && !write.mayBeConfirmed(row)) {
             abandon(
                     write,
                     ErrorCode.QUORUM_UNAVAILABLE,
                     "the coordinator (home) and replicas of shard " + write.shard + " changed during the write");
         } else if (write.isSent()) {
-            write.acked.clear();
-            if (write.isHeldHere && !write.acked.contains(here.self)) {
-                write.acked.add(here.self);
-            }
-            for (NodeId replica : here.entry(write.shard).replicas()) {
-                send(write, replica);
-            }
+            write.sentUnder = write.mayBeSentAgain() ? row : write.sentUnder;
+            write.forgetAcks(here.self).forEach(holder -> confirm(write, holder));
+            row.replicas().forEach(replica -> send(write, replica));
             answerIfHeld(write);
         }
     }
