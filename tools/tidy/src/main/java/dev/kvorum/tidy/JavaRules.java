@@ -44,14 +44,14 @@ final class JavaRules {
     /**
      * Finds {@code double} and {@code float} in {@code kv-node/core}. The distributed protocols there compute with
      * integers only, because rounding would make their results harder to predict. Scores in {@code core.redis}
-     * are users' data, which Redis defines as doubles.
+     * and {@code core.resp} are users' data, which Redis defines as doubles.
      */
     static List<Finding> integers(Tree tree) {
         return Stream.of("double", "float")
                 .flatMap(type -> uses(
                         tree.java()
                                 .filter(file -> file.path().startsWith("kv-node/core/src/main/"))
-                                .filter(file -> !file.path().contains("/core/redis/")),
+                                .filter(file -> !file.path().matches(".*/core/(redis|resp)/.*")),
                         type,
                         type + " in a protocol: count in integers, per mille if need be")
                         .stream())

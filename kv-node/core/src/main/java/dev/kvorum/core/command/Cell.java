@@ -62,7 +62,7 @@ final class Cell {
         return exists() && !kind.isString();
     }
 
-    /** The key as {@link WriteRules} needs it. An open collection is not saved for this: no plain operation reads it. */
+    /** The key as {@link WriteRules} needs it. An open collection is not saved: no plain operation reads it. */
     KvObject object() {
         return exists()
                 ? KvObject.ABSENT.overwriteAll(new Sibling(ANY_DOT, kind, contentType, expiresAtMs, 0, NOTHING, value))

@@ -8,8 +8,8 @@ import dev.kvorum.server.resp.wire.RespParser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the verdicts of a {@link ConnectionAuth} to a RESP connection. It words the refusals, bounds what a client can do
- * before its login, and holds the connection's commands after a failed login and at the user's rate limit.
+ * Applies the verdicts of a {@link ConnectionAuth} to a RESP connection. It words the refusals, bounds what a client
+ * can do before its login, and holds the connection's commands after a failed login and at the user's rate limit.
  */
 public final class Admission {
 

@@ -29,9 +29,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pending reply to a command on several keys, with one request for each key or {@link TransactionKeys}. The requests begin in
- * order, as many at a time as the connection's limits allow. A list of values that exceeds the connection's output
- * limit is written in parts: the next values are read when the client has received the previous part.
+ * The pending reply to a command on several keys, with one request for each key or {@link TransactionKeys}. The
+ * requests begin in order, as many at a time as the connection's limits allow. A list of values that exceeds the
+ * connection's output limit is written in parts: the next values are read when the client has received the previous
+ * part.
  */
 public final class ManyKeysReply extends PendingReply {
 
