@@ -222,7 +222,7 @@ public final class NodeServer {
                 .eventually(process::drain)
                 .eventually(process::stop)
                 .eventually(() -> adminDoor.close(CLOSE_MS))
-                .eventually(vertx::close);
+                .eventually(() -> vertx.close().andThen(closed -> metrics.close()));
     }
 
     /**
