@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the batches of one event loop's {@link LookUps}. All loops share threads that do nothing else, so that no scan
- * or name look-up delays a client. Vert.x ends them when it closes.
+ * or name look-up delays a client.
  */
 final class LookUpThreads implements LookUps.Store {
     private static final Logger LOG = LoggerFactory.getLogger(LookUpThreads.class);
@@ -34,6 +34,11 @@ final class LookUpThreads implements LookUps.Store {
         this.loop = loop;
         this.storage = storage;
         this.threads = loop.owner().createSharedWorkerExecutor("kvorum-look-up", THREADS);
+    }
+
+    /** Vert.x would end the threads by itself, but keep the whole node in the heap as long as the JVM runs. */
+    void close() {
+        var _ = threads.close();
     }
 
     @Override

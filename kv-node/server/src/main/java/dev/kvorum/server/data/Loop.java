@@ -185,6 +185,9 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     public Future<Void> end() {
         return Contexts.on(context, () -> {
             vertx.cancelTimer(tickTimer);
+            if (store != null) {
+                store.close();
+            }
             return Future.succeededFuture();
         });
     }

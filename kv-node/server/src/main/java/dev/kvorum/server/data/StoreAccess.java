@@ -62,6 +62,7 @@ final class StoreAccess {
     private final ObjectCache cache;
     private final Loop loop;
 
+    private final LookUpThreads lookUpThreads;
     private final LookUps lookUps;
     final NoteAccess notes;
     final Pins pins;
@@ -84,9 +85,14 @@ final class StoreAccess {
         this.storage = storage;
         this.cache = cache;
         this.loop = loop;
-        this.lookUps = new LookUps(new LookUpThreads(loop.context(), storage), this::onRead);
+        this.lookUpThreads = new LookUpThreads(loop.context(), storage);
+        this.lookUps = new LookUps(lookUpThreads, this::onRead);
         this.notes = new NoteAccess(vertx, storage, loop, this::wakeSoon);
         this.pins = new Pins(vertx, storage, loop);
+    }
+
+    void close() {
+        lookUpThreads.close();
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.server.door.RawSocket;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
 import io.vertx.core.impl.buffer.VertxByteBufAllocator;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,13 +32,14 @@ class SlowReadersIT extends RespTalk {
     @ValueSource(strings = {"GET", "MGET", "ECHO"})
     void manyOfThemTakeABoundedShareOfMemoryWhileOthersAreServed(String command) {
         fill();
+        byte[] commands = asking(command).getBytes(StandardCharsets.ISO_8859_1);
         long before = directBytes();
         List<RawSocket> greedy = new ArrayList<>();
         try {
             for (int client = 0; client < CLIENTS; client++) {
                 RawSocket socket = new RawSocket(port);
                 greedy.add(socket);
-                Thread.ofVirtual().start(() -> sendQuietly(socket, asking(command)));
+                Thread.ofVirtual().start(() -> sendQuietly(socket, commands));
             }
             for (int round = 0; round < 200; round++) {
                 says("SET other " + round, "+OK\r\n");
@@ -81,7 +83,7 @@ class SlowReadersIT extends RespTalk {
                 .collect(Collectors.joining());
     }
 
-    private static void sendQuietly(RawSocket socket, String commands) {
+    private static void sendQuietly(RawSocket socket, byte[] commands) {
         try {
             socket.send(commands);
         } catch (RuntimeException closedByTheTest) {
