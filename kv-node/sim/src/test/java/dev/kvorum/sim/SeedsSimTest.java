@@ -71,7 +71,7 @@ class SeedsSimTest {
             SCALE, 45000075, the ring was changed before a home had begun to follow the log
             SCALE, 45000333, the same
             SCALE, 183, the end of a move overtook the append of a former home
-            SCALE, 329, a write that the target of a move had refused was not sent again
+            SCALE, 329, the target of a move refused old siblings that it had yet to copy
             SCALE, 668, a write was repeated at a former leader that had left the shard
             SCALE, 935, a resignation that crossed a split freed only one half for the next home
             RING, 35100356, a home that had resigned sent an increment again under a newer epoch

@@ -320,15 +320,9 @@ final class Writes {
         }
     }
 
-    /**
-     * A replica that is short of memory has some again when it has stored the writes before this one. The target of a
-     * move refuses a key's old siblings only until its copy has reached that key.
-     */
+    /** A replica that is short of memory has some again when it has stored the writes before this one. */
     void onRefused(WriteOperation write, Reason reason) {
-        boolean mayPass = reason == Reason.OVERLOADED
-                || (reason == Reason.BEFORE_HORIZON
-                        && here.table().row(write.shard).hasTwoSets());
-        if (mayPass && write.isSent() && !write.awaitsRetry) {
+        if (reason == Reason.OVERLOADED && write.isSent() && !write.awaitsRetry) {
             write.awaitsRetry = true;
             here.timers.at(here.nowMs() + RETRY_MS, write.id, Timers.Cause.RETRY);
         }

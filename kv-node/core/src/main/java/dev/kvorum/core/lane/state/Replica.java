@@ -17,6 +17,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.state.LocalObjects.Look;
 import dev.kvorum.core.lane.state.LocalObjects.Merge;
 import dev.kvorum.core.lane.state.memory.Charges;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.SlotRange;
@@ -135,7 +136,8 @@ public final class Replica {
         } else if (isTooLarge(merged, object) && merge.after() instanceof AfterStore.AckTo ack) {
             refuse(ack.node(), ack.id(), Reason.TOO_LARGE);
         } else if (merge.after() instanceof AfterStore.AckTo ack
-                && here.horizons.mayRevive(ack.shard(), object, merge.incoming(), here.wallMs())) {
+                && here.horizons.mayRevive(ack.shard(), object, merge.incoming(), here.wallMs())
+                && !awaitsCopy(ack.shard(), merge.key())) {
             refuse(ack.node(), ack.id(), Reason.BEFORE_HORIZON);
         } else if (here.isDiskFull() && !mayUseReserve(merge, object, merged)) {
             refuseAsFull(merge.after());
@@ -143,6 +145,18 @@ public final class Replica {
             store(merge, object, merged);
         }
         objects.finish(merge.key());
+    }
+
+    /**
+     * The target of a move lacks old values until its copy has reached them, and may have a horizon from an earlier
+     * time as a replica. If it refused them, such a key could not be written while a third replica is down. They are
+     * safe, because the write has the move's epoch, and no sweep runs during a move. A leader still needs the refusal,
+     * to recognize a journal entry that was revived.
+     */
+    private boolean awaitsCopy(int shard, Key key) {
+        return here.table().row(shard).isArrivingAt(here.self)
+                && !here.isComplete(shard)
+                && !here.table().isLed(key);
     }
 
     /**
