@@ -100,13 +100,14 @@ public final class OwnCluster implements AuthorityControl {
         return vertx.<FoundingDocument.@Nullable Kept>executeBlocking(kept::load, false)
                 // This lets the node accept admin requests to join a cluster. Before the store was read, such a request
                 // could overwrite the record of the cluster to which the node already belongs.
-                .onSuccess(loaded -> {
-                    loader = loaded == null ? new Loader(opened, config.doors().keyring()) : null;
+                .compose(accepted -> {
+                    loader =
+                            accepted == null ? new Loader(opened, config.doors().keyring()) : null;
                     document = kept;
-                })
-                .compose(accepted -> accepted == null
-                        ? Future.succeededFuture(false)
-                        : enrol(opened, accepted).map(true));
+                    return accepted == null
+                            ? Future.succeededFuture(false)
+                            : enrol(opened, accepted).map(true);
+                });
     }
 
     /**
