@@ -26,10 +26,8 @@ final class AdminClient implements AutoCloseable {
     }
 
     AdminClient(Ground ground, String namespace, String cluster) {
-        String encoded = ground.kubectl(
-                        "get", "secret", cluster + "-admin", "-n", namespace, "-o", "jsonpath={.data.token}")
-                .mustSucceed()
-                .out();
+        String encoded =
+                ground.run("get", "secret", cluster + "-admin", "-n", namespace, "-o", "jsonpath={.data.token}");
         this.token = new String(Base64.getDecoder().decode(encoded.strip()), StandardCharsets.UTF_8).strip();
     }
 

@@ -46,8 +46,7 @@ final class Applications {
         ground.apply(Files.readString(ground.home().resolve("e2e/src/test/resources/application.yaml"))
                 .replace("@CLIENTS@", programs.toString())
                 .replace("@JDK@", System.getProperty("java.home")));
-        ground.kubectl("wait", "pod/application", "--for=condition=Ready", "--timeout=100s")
-                .mustSucceed();
+        ground.run("wait", "pod/application", "--for=condition=Ready", "--timeout=100s");
     }
 
     private void copyClassPath() throws IOException {

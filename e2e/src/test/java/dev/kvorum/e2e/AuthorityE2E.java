@@ -8,7 +8,6 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,8 +101,7 @@ class AuthorityE2E {
         }
         long gapMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNs);
         // Delete the killed node's pod too, or the kubelet's crash back-off would slow later restarts.
-        ground.kubectl("delete", "pod", leader.name(), "--force", "--grace-period=0", "--wait=false")
-                .mustSucceed();
+        ground.run("delete", "pod", leader.name(), "--force", "--grace-period=0", "--wait=false");
         Node successor = ground.awaitSuccessor(leader, READY_LIMIT);
         Awaitility.await()
                 .atMost(READY_LIMIT)
@@ -113,7 +111,7 @@ class AuthorityE2E {
     }
 
     /** The first of these nodes that reports itself as the leader; null if none does. */
-    private static @Nullable Node leader(AdminClient admin, List<Node> nodes) throws InterruptedException {
+    private static @Nullable Node leader(AdminClient admin, List<Node> nodes) {
         for (Node node : nodes) {
             String leader = ring(admin, node).path("leader").asText("");
             if (!leader.isEmpty() && leader.equals(id(admin, node))) {
@@ -123,24 +121,16 @@ class AuthorityE2E {
         return null;
     }
 
-    private static boolean follows(AdminClient admin, Node node) throws InterruptedException {
+    private static boolean follows(AdminClient admin, Node node) {
         return ring(admin, node).hasNonNull("leader");
     }
 
-    private static JsonNode ring(AdminClient admin, Node node) throws InterruptedException {
-        return look(admin, node, "/admin/v1/ring");
+    private static JsonNode ring(AdminClient admin, Node node) {
+        return admin.look(node, "/admin/v1/ring");
     }
 
-    private static String id(AdminClient admin, Node node) throws InterruptedException {
-        return look(admin, node, "/admin/v1/node").path("id").asText();
-    }
-
-    private static JsonNode look(AdminClient admin, Node node, String path) throws InterruptedException {
-        try {
-            return admin.get(node, path).body();
-        } catch (IOException notListening) {
-            return Ground.json("{}");
-        }
+    private static String id(AdminClient admin, Node node) {
+        return admin.look(node, "/admin/v1/node").path("id").asText();
     }
 
     private void judge(AdminClient admin, CommandLoad load) throws Exception {

@@ -106,7 +106,7 @@ class BackupE2E {
     }
 
     private void create(int nodes, String rate) throws IOException {
-        ground.kubectl("create", "namespace", NAMESPACE).mustSucceed();
+        ground.run("create", "namespace", NAMESPACE);
         ground.apply(S3Server.SECRETS, "-n", NAMESPACE);
         cluster.create("""
                 {'replicas':%d,'backup':{'store':%s,'bytesPerSecondPerNode':'%s'},
@@ -115,12 +115,7 @@ class BackupE2E {
     }
 
     private void ask(String kind, String name, String fields) {
-        ground.apply("""
-                apiVersion: kvorum.dev/v1alpha1
-                kind: %s
-                metadata: {name: %s, namespace: %s}
-                spec: {cluster: saved, %s}
-                """.formatted(kind, name, NAMESPACE, fields));
+        ground.declare(kind, name, "cluster: saved, " + fields, "-n", NAMESPACE);
     }
 
     private void awaitCompleted(String job) {
@@ -132,10 +127,7 @@ class BackupE2E {
     }
 
     private JsonNode status(String job) {
-        return Ground.json(ground.kubectl("get", job, "-n", NAMESPACE, "-o", "json")
-                        .mustSucceed()
-                        .out())
-                .path("status");
+        return ground.get(job, "-n", NAMESPACE).path("status");
     }
 
     /** Strikes when the running backup has made further progress. */

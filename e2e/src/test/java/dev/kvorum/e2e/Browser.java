@@ -86,7 +86,6 @@ final class Browser implements AutoCloseable {
     }
 
     private static File program(String name) {
-        return new File(
-                Shell.run("sh", "-c", "command -v " + name).mustSucceed().out().strip());
+        return Shell.find(name).orElseThrow().toFile();
     }
 }

@@ -7,12 +7,9 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
-import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,12 +31,11 @@ class ChartE2E {
         List<Node> nodes = ground.nodes("demo");
         String operator = ground.operator();
 
-        ground.helm("upgrade", RELEASE, chart, "-n", NAMESPACE, "--set", "polling.atRest=PT2S", "--wait")
-                .mustSucceed();
+        ground.upgradeOperator(ground.home(), "--set=polling.atRest=PT2S");
 
-        Awaitility.await().atMost(LIMIT).until(ground::operator, now -> !now.isEmpty() && !now.equals(operator));
-        ground.kubectl("delete", "service", "demo-kv").mustSucceed();
-        awaitService();
+        ground.awaitOperatorAfter(operator, LIMIT);
+        ground.run("delete", "service", "demo-kv");
+        ground.awaitObject("service/demo-kv", LIMIT);
         ground.awaitReady("demo", LIMIT);
         assertThat(ground.nodes("demo")).isEqualTo(nodes);
     }
@@ -47,39 +43,21 @@ class ChartE2E {
     @Test
     void clustersServeOnWhenTheReleaseIsUninstalledAndAreFoundWhenItIsBack() throws IOException {
         List<Node> nodes = ground.nodes("demo");
-        set(nodes.get(0), "before");
+        nodes.get(0).call("SET", "release", "before");
         ground.helm("uninstall", RELEASE, "-n", NAMESPACE, "--wait").mustSucceed();
         try {
-            ground.kubectl("get", "kvclusters,kvusers,kvbackups,kvrestores").mustSucceed();
-            ground.kubectl("get", "kvc/demo", "service/demo-kv").mustSucceed();
+            ground.run("get", "kvclusters,kvusers,kvbackups,kvrestores");
+            ground.run("get", "kvc/demo", "service/demo-kv");
             assertThat(ground.nodes("demo")).isEqualTo(nodes);
-            assertThat(get(nodes.get(1))).isEqualTo("before");
-            set(nodes.get(1), "meanwhile");
-            ground.kubectl("delete", "service", "demo-kv").mustSucceed();
+            assertThat(nodes.get(1).call("GET", "release")).isEqualTo("before");
+            nodes.get(1).call("SET", "release", "meanwhile");
+            ground.run("delete", "service", "demo-kv");
         } finally {
             ground.helm("install", RELEASE, chart, "-n", NAMESPACE, "--wait").mustSucceed();
         }
-        awaitService();
+        ground.awaitObject("service/demo-kv", LIMIT);
         ground.awaitReady("demo", LIMIT);
         assertThat(ground.nodes("demo")).isEqualTo(nodes);
-        assertThat(get(nodes.get(2))).isEqualTo("meanwhile");
-    }
-
-    private void awaitService() {
-        Awaitility.await()
-                .atMost(LIMIT)
-                .until(() -> ground.kubectl("get", "service", "demo-kv").code() == 0);
-    }
-
-    private static void set(Node node, String value) throws IOException {
-        try (RedisTalk resp = new RedisTalk(node.address(), Duration.ofSeconds(5))) {
-            resp.call("SET", "release", value);
-        }
-    }
-
-    private static @Nullable String get(Node node) throws IOException {
-        try (RedisTalk resp = new RedisTalk(node.address(), Duration.ofSeconds(5))) {
-            return resp.call("GET", "release");
-        }
+        assertThat(nodes.get(2).call("GET", "release")).isEqualTo("meanwhile");
     }
 }

@@ -124,7 +124,7 @@ class ClosedClusterE2E {
     private void restartEachNodeIfThereIsTime() {
         if ("all".equals(System.getenv("GROUNDS"))) {
             for (Node node : ground.nodes(cluster.name())) {
-                ground.kubectl("delete", "pod", node.name()).mustSucceed();
+                ground.run("delete", "pod", node.name());
                 ground.awaitAnother(cluster.name(), node, Duration.ofMinutes(3));
                 cluster.awaitClosed();
             }

@@ -54,12 +54,9 @@ final class Closing {
 
     /** The first user raises the feature level, for which the peer key waits. */
     private void addUser() {
-        ground.apply("""
-                apiVersion: kvorum.dev/v1alpha1
-                kind: KVUser
-                metadata: {name: shop}
-                spec: {cluster: {name: %s}, defaultBucket: default, password: {overlap: %ds}}
-                """.formatted(cluster.name(), OVERLAP.toSeconds()));
+        String password = "password: {overlap: " + OVERLAP.toSeconds() + "s}";
+        ground.declare(
+                "KVUser", "shop", "cluster: {name: " + cluster.name() + "}, defaultBucket: default, " + password);
         cluster.awaitUser();
         done("the first user is ready");
     }
@@ -78,9 +75,7 @@ final class Closing {
     }
 
     private void closeDoors() {
-        String spec = "{\"spec\":{\"security\":{\"tls\":\"Required\",\"anonymous\":false}}}";
-        ground.kubectl("patch", "kvc/" + cluster.name(), "--type=merge", "-p", spec)
-                .mustSucceed();
+        ground.patchSpec(cluster.name(), "{'security':{'tls':'Required','anonymous':false}}");
         cluster.awaitClosed();
         assertThat(ground.addresses(cluster.name())).allSatisfy(address -> {
             try (var plain = new RedisTalk(address, SecuredCluster.TIMEOUT)) {
@@ -134,8 +129,7 @@ final class Closing {
     }
 
     private void annotate(String wish) {
-        ground.kubectl("annotate", "kvc/" + cluster.name(), "kvorum.dev/" + wish + "=1")
-                .mustSucceed();
+        ground.run("annotate", "kvc/" + cluster.name(), "kvorum.dev/" + wish + "=1");
     }
 
     private void done(String step) {

@@ -17,11 +17,8 @@ record ClusterObjects(JsonNode items) {
 
     /** Needs one call of kubectl, for which the KVCluster itself must have the {@link #LABEL}. */
     static ClusterObjects of(Ground ground, String namespace, String cluster) {
-        String list = ground.kubectl(
-                        "get", "kvc,sts,pods,pvc", "-n", namespace, "-l", LABEL + "=" + cluster, "-o", "json")
-                .mustSucceed()
-                .out();
-        return new ClusterObjects(Ground.json(list).path("items"));
+        return new ClusterObjects(ground.get("kvc,sts,pods,pvc", "-n", namespace, "-l", LABEL + "=" + cluster)
+                .path("items"));
     }
 
     /** One field of each pod, by the pod's name. */
@@ -55,10 +52,7 @@ record ClusterObjects(JsonNode items) {
         return all("Pod")
                 .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
                 .filter(pod -> condition(pod, "Ready").path("status").asText().equals("True"))
-                .map(pod -> new Node(
-                        pod.at("/metadata/name").asText(),
-                        pod.at("/status/containerStatuses/0/containerID").asText(),
-                        pod.at("/status/podIP").asText()))
+                .map(Node::of)
                 .toList();
     }
 
@@ -75,7 +69,7 @@ record ClusterObjects(JsonNode items) {
                 : "";
     }
 
-    private static JsonNode condition(JsonNode object, String type) {
+    static JsonNode condition(JsonNode object, String type) {
         return object.at("/status/conditions")
                 .valueStream()
                 .filter(condition -> condition.path("type").asText().equals(type))

@@ -63,8 +63,7 @@ class DayTwoE2E {
         String pod = cluster.seen().cluster().requiredAt("/status/ring/leader").asText();
         ClusterObjects before = cluster.seen();
         cluster.underLoad("annotation", () -> {
-            ground.kubectl("annotate", "pvc", "data-" + pod, "kvorum.dev/replace=true")
-                    .mustSucceed();
+            ground.run("annotate", "pvc", "data-" + pod, "kvorum.dev/replace=true");
             cluster.awaitNewVolume(pod, before.volumeOf(pod));
             cluster.awaitWhole(3);
         });

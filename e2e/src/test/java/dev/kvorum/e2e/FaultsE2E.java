@@ -8,6 +8,7 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.testkit.Pause;
 import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.time.Duration;
@@ -54,13 +55,7 @@ class FaultsE2E {
         if (LOOPS != null) {
             Ground ground = Grounds.shared();
             List<Node> before = ground.nodes("demo");
-            ground.kubectl(
-                            "patch",
-                            "kvc/demo",
-                            "--type=merge",
-                            "-p",
-                            "{\"spec\":{\"config\":{\"loops\":" + LOOPS + "}}}")
-                    .mustSucceed();
+            ground.patchSpec("demo", "{'config':{'loops':" + LOOPS + "}}");
             before.forEach(node -> ground.awaitSuccessor(node, READY_LIMIT));
             ground.awaitReady("demo", READY_LIMIT);
         }
@@ -84,7 +79,7 @@ class FaultsE2E {
             System.out.println("a killed node was ready " + (readyMs - ground.startedMs(successor))
                     + " ms after its start and alive for its peers " + (aliveMs - readyMs) + " ms later");
             calm();
-            end(load, client, "kill -9 of one node");
+            load.endUnharmed("kill -9 of one node", KEYS);
         }
     }
 
@@ -97,12 +92,12 @@ class FaultsE2E {
             calm();
             ground.freeze(nodes.get(0));
             try {
-                pause(Duration.ofSeconds(20));
+                Pause.of(Duration.ofSeconds(20));
             } finally {
                 ground.thaw(nodes.get(0));
             }
-            pause(Duration.ofSeconds(10));
-            end(load, client, "SIGSTOP of a home for 20 s");
+            Pause.of(Duration.ofSeconds(10));
+            load.endUnharmed("SIGSTOP of a home for 20 s", KEYS);
         }
     }
 
@@ -114,7 +109,7 @@ class FaultsE2E {
             client.call("PING");
             ground.freeze(node);
             try {
-                pause(Duration.ofSeconds(3));
+                Pause.of(Duration.ofSeconds(3));
             } finally {
                 ground.thaw(node);
             }
@@ -160,7 +155,7 @@ class FaultsE2E {
             awaitSteady(client);
             ground.takeAway("zone-a");
             try {
-                pause(Duration.ofSeconds(30));
+                Pause.of(Duration.ofSeconds(30));
             } finally {
                 ground.bringBack("zone-a");
             }
@@ -168,7 +163,7 @@ class FaultsE2E {
                 ground.awaitAnother(SIX, node, READY_LIMIT);
             }
             calm();
-            end(load, client, "a zone of six nodes away for 30 s");
+            load.endUnharmed("a zone of six nodes away for 30 s", KEYS);
         } finally {
             leaveSix();
         }
@@ -190,15 +185,6 @@ class FaultsE2E {
         String config = LOOPS == null ? "" : "  config: {loops: " + LOOPS + "}\n";
         ground.apply(ground.example(SIX, 6).replace("\nspec:\n", "\nspec:\n" + config));
         ground.awaitReady(SIX, Duration.ofMinutes(2));
-    }
-
-    private void end(OpenLoad load, RetryingClient client, String what) throws Exception {
-        load.stop();
-        System.out.println(what + ": " + load.succeeded() + " operations, " + client.retries() + " tried twice, "
-                + load.failures().size() + " failed");
-        assertThat(load.failures()).isEmpty();
-        assertThat(load.succeeded()).isGreaterThan(KEYS);
-        assertThat(load.missing()).isEmpty();
     }
 
     private static void awaitReady(AdminClient admin, Node node) {
@@ -242,11 +228,6 @@ class FaultsE2E {
     }
 
     private static void calm() {
-        pause(Duration.ofSeconds(5));
-    }
-
-    /** Sleeps while the clients keep sending, for example to let a fault last for a fixed time. */
-    private static void pause(Duration length) {
-        java.util.concurrent.locks.LockSupport.parkNanos(length.toNanos());
+        Pause.of(Duration.ofSeconds(5));
     }
 }

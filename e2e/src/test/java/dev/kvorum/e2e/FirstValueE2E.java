@@ -7,9 +7,9 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.testkit.RedisTalk;
-import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,10 +35,9 @@ class FirstValueE2E {
 
     @BeforeEach
     void aRestrictedNamespaceWithAClient() {
-        ground.kubectl("create", "namespace", NAMESPACE).mustSucceed();
-        ground.kubectl("label", "namespace", NAMESPACE, "pod-security.kubernetes.io/enforce=restricted")
-                .mustSucceed();
-        there("apply", "-f", client).mustSucceed();
+        ground.run("create", "namespace", NAMESPACE);
+        ground.run("label", "namespace", NAMESPACE, "pod-security.kubernetes.io/enforce=restricted");
+        there("apply", "-f", client);
     }
 
     @AfterEach
@@ -67,7 +66,7 @@ class FirstValueE2E {
     }
 
     private void aPodReachesTheServiceByBothProtocols() {
-        there("wait", "pod/client", "--for=condition=Ready", "--timeout=60s").mustSucceed();
+        there("wait", "pod/client", "--for=condition=Ready", "--timeout=60s");
         String put = "PUT /v1/buckets/default/keys/user:1 HTTP/1.1\\r\\nHost: " + CLUSTER + "-kv\\r\\n"
                 + "Content-Length: 3\\r\\nConnection: close\\r\\n\\r\\nada";
         assertThat(told(8080, put)).startsWith("HTTP/1.1 201");
@@ -88,7 +87,7 @@ class FirstValueE2E {
     }
 
     private void descriptionTellsTheStory() {
-        String told = there("describe", "kvcluster", CLUSTER).mustSucceed().out();
+        String told = there("describe", "kvcluster", CLUSTER);
         assertThat(told)
                 .contains("Available", "Ready Replicas:", "Cluster Id:", "Epoch:", "Events:")
                 .containsPattern("Normal +\\S+ .*kvorum-operator");
@@ -108,25 +107,22 @@ class FirstValueE2E {
 
     private void withTheOtherPolicyNothingIsLeft() {
         there(
-                        "patch",
-                        "kvcluster",
-                        CLUSTER,
-                        "--type=merge",
-                        "-p",
-                        "{\"spec\":{\"storage\":{\"whenDeleted\":\"Delete\"}}}")
-                .mustSucceed();
+                "patch",
+                "kvcluster",
+                CLUSTER,
+                "--type=merge",
+                "-p",
+                "{\"spec\":{\"storage\":{\"whenDeleted\":\"Delete\"}}}");
         Awaitility.await()
                 .atMost(LIMIT)
                 .until(() -> there("get", "pvc", "-o", "jsonpath={.items[*].metadata.ownerReferences[*].kind}")
-                        .mustSucceed()
-                        .out()
                         .equals("KVCluster KVCluster KVCluster"));
         delete();
         Awaitility.await().atMost(LIMIT).until(() -> volumes().isEmpty());
     }
 
     private void delete() {
-        there("delete", "kvcluster", CLUSTER, "--timeout=60s").mustSucceed();
+        there("delete", "kvcluster", CLUSTER, "--timeout=60s");
         Awaitility.await()
                 .atMost(LIMIT)
                 .until(() -> there(
@@ -136,21 +132,16 @@ class FirstValueE2E {
                                 "kvorum.dev/cluster=" + CLUSTER,
                                 "-o",
                                 "name")
-                        .mustSucceed()
-                        .out()
                         .isBlank());
     }
 
     private void awaitAvailable() {
-        there("wait", "kvcluster/" + CLUSTER, "--for=condition=Available", "--timeout=" + AVAILABLE_SECONDS + "s")
-                .mustSucceed();
+        there("wait", "kvcluster/" + CLUSTER, "--for=condition=Available", "--timeout=" + AVAILABLE_SECONDS + "s");
     }
 
     /** Names and uids of the volume claims. */
     private String volumes() {
-        return there("get", "pvc", "-o", "jsonpath={.items[*]['metadata.name','metadata.uid']}")
-                .mustSucceed()
-                .out();
+        return there("get", "pvc", "-o", "jsonpath={.items[*]['metadata.name','metadata.uid']}");
     }
 
     /**
@@ -162,14 +153,12 @@ class FirstValueE2E {
     }
 
     private String inPod(String command) {
-        return there("exec", "client", "--", "sh", "-c", command).mustSucceed().out();
+        return there("exec", "client", "--", "sh", "-c", command);
     }
 
-    private Shell.Result there(String... arguments) {
-        String[] command = new String[arguments.length + 2];
-        command[0] = "-n";
-        command[1] = NAMESPACE;
-        System.arraycopy(arguments, 0, command, 2, arguments.length);
-        return ground.kubectl(command);
+    /** Runs kubectl in the namespace, and returns its output. */
+    private String there(String... arguments) {
+        return ground.run(
+                Stream.concat(Stream.of("-n", NAMESPACE), Stream.of(arguments)).toArray(String[]::new));
     }
 }

@@ -43,9 +43,7 @@ final class FromOutside implements AutoCloseable {
             proxy.forward(HOST, port, machines, Integer.parseInt(nodePort));
         }
         String status = "status: {loadBalancer: {ingress: [{ip: " + HOST + ", ipMode: Proxy}]}}";
-        cluster.ground()
-                .kubectl("patch", service, "--subresource=status", "--type=merge", "-p", status)
-                .mustSucceed();
+        cluster.ground().run("patch", service, "--subresource=status", "--type=merge", "-p", status);
         SecuredCluster.await().untilAsserted(() -> assertThat(published()).isEqualTo(HOST + ":6379"));
         Binding inside = cluster.binding();
         var outside = new Binding(HOST, inside.username(), inside.password(), inside.ca());
@@ -106,8 +104,7 @@ final class FromOutside implements AutoCloseable {
 
     private void ask(String external) {
         cluster.ground()
-                .kubectl("patch", "kvc/" + cluster.name(), "--type=merge", "-p", "spec: {external: " + external + "}")
-                .mustSucceed();
+                .run("patch", "kvc/" + cluster.name(), "--type=merge", "-p", "spec: {external: " + external + "}");
     }
 
     private String published() {
@@ -116,9 +113,7 @@ final class FromOutside implements AutoCloseable {
 
     private String read(String object, String path) {
         return cluster.ground()
-                .kubectl("get", object, "--ignore-not-found", "-o", "jsonpath={" + path + "}")
-                .mustSucceed()
-                .out()
+                .run("get", object, "--ignore-not-found", "-o", "jsonpath={" + path + "}")
                 .strip();
     }
 

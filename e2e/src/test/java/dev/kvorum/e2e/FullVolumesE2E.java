@@ -38,7 +38,7 @@ class FullVolumesE2E {
                 "{'storage':{'size':'512Mi','storageClassName':'local'},'resources':{'limits':{'memory':'2Gi'}}}");
         // This annotates the pod template. A StatefulSet that is made anew without it would restart the node.
         Map<String, String> before = cluster.seen().processes();
-        ground.kubectl("rollout", "restart", "statefulset/full-zone-a").mustSucceed();
+        ground.run("rollout", "restart", "statefulset/full-zone-a");
         cluster.await("the node has ended", now -> !now.processes().equals(before));
         cluster.awaitWhole(3);
     }

@@ -74,8 +74,6 @@ class HpaE2E {
     }
 
     private String hpa() {
-        return ground.kubectl("get", "hpa", "small", "--no-headers")
-                .mustSucceed()
-                .out();
+        return ground.run("get", "hpa", "small", "--no-headers");
     }
 }

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Release;
 import dev.kvorum.testkit.Shell;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +42,7 @@ class ImagesE2E {
     }
 
     @BeforeAll
-    void buildAndList() throws IOException {
+    void buildAndList() {
         assumeThat(Shell.has("apt-get") && Shell.has("dpkg-deb"))
                 .as("images are made on Debian or Ubuntu")
                 .isTrue();
@@ -53,7 +52,7 @@ class ImagesE2E {
     }
 
     @Test
-    void theProgramIsNobodySpecialAndSaysWhatItIs() throws IOException {
+    void theProgramIsNobodySpecialAndSaysWhatItIs() {
         for (Path tar : entriesByImage.keySet()) {
             JsonNode manifest = json(tar, "manifest.json").get(0);
             JsonNode config = json(tar, manifest.get("Config").asText()).get("config");
@@ -82,7 +81,7 @@ class ImagesE2E {
     }
 
     @Test
-    void nativeLibrariesAreUnpackedAndTheSizesAreKept() throws IOException {
+    void nativeLibrariesAreUnpackedAndTheSizesAreKept() {
         for (Path tar : entriesByImage.keySet()) {
             String name =
                     json(tar, "manifest.json").get(0).get("RepoTags").get(0).asText();
@@ -112,14 +111,12 @@ class ImagesE2E {
         return tars;
     }
 
-    private static JsonNode json(Path tar, String file) throws IOException {
-        return new ObjectMapper()
-                .readTree(Shell.run("tar", "-xOf", tar.toString(), file)
-                        .mustSucceed()
-                        .out());
+    private static JsonNode json(Path tar, String file) {
+        return Ground.json(
+                Shell.run("tar", "-xOf", tar.toString(), file).mustSucceed().out());
     }
 
-    private static List<Entry> entries(Path tar) throws IOException {
+    private static List<Entry> entries(Path tar) {
         List<Entry> entries = new ArrayList<>();
         for (JsonNode layer : json(tar, "manifest.json").get(0).get("Layers")) {
             Shell.run("sh", "-c", LIST_LAYER, "sh", tar.toString(), layer.asText())

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -113,12 +112,10 @@ class LastReleaseE2E {
     }
 
     private Shell.Result java(List<String> program, String... arguments) {
-        List<String> jvm = List.of(JDK.resolve("java").toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
-        return Shell.run(
-                Duration.ofMinutes(2),
-                Map.of("KUBECONFIG", ground.home().resolve(".kvorum/kubeconfig").toString()),
-                Stream.of(jvm, program, List.of(arguments))
-                        .flatMap(List::stream)
-                        .toList());
+        return Shell.of(Shell.JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
+                .arguments(program.toArray(String[]::new))
+                .arguments(arguments)
+                .environment(Map.of("KUBECONFIG", ground.home() + "/.kvorum/kubeconfig"))
+                .runWithin(Duration.ofMinutes(2));
     }
 }

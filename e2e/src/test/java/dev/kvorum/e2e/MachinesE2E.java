@@ -7,9 +7,9 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.testkit.Pause;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
@@ -30,11 +30,6 @@ class MachinesE2E {
 
     private final Ground ground = Grounds.shared();
 
-    @FunctionalInterface
-    private interface Fault {
-        void happen() throws Exception;
-    }
-
     @Test
     @Needs({Ability.ZONE_AWAY, Ability.CONTAINERS})
     void aMachineWithoutPowerForHalfAMinuteCostsNothing() throws Exception {
@@ -42,7 +37,7 @@ class MachinesE2E {
         underLoad("power", 11, () -> {
             ground.takeAway(ZONE);
             try {
-                pause(Duration.ofSeconds(30));
+                Pause.of(Duration.ofSeconds(30));
             } finally {
                 ground.bringBack(ZONE);
             }
@@ -56,7 +51,7 @@ class MachinesE2E {
         underLoad("cut", 12, () -> {
             ground.cutOff(ZONE);
             try {
-                pause(Duration.ofSeconds(30));
+                Pause.of(Duration.ofSeconds(30));
             } finally {
                 ground.heal();
             }
@@ -71,9 +66,9 @@ class MachinesE2E {
         underLoad("kubelet", 13, () -> {
             for (Node node : before) {
                 ground.restartKubelet(node.zone());
-                pause(Duration.ofSeconds(5));
+                Pause.of(Duration.ofSeconds(5));
             }
-            pause(Duration.ofSeconds(5));
+            Pause.of(Duration.ofSeconds(5));
         });
         assertThat(ground.nodes("demo")).isEqualTo(before);
     }
@@ -83,32 +78,27 @@ class MachinesE2E {
         Node first = ground.nodes("demo").getFirst();
         Node second = inZone();
         underLoad("deleted", 14, () -> {
-            ground.kubectl("delete", "service", "demo-kv").mustSucceed();
-            ground.kubectl("delete", "pod", first.name(), "--wait=false").mustSucceed();
+            ground.run("delete", "service", "demo-kv");
+            ground.run("delete", "pod", first.name(), "--wait=false");
             ground.awaitAnother("demo", first, READY_LIMIT);
-            pause(Duration.ofSeconds(5));
-            ground.kubectl("delete", "statefulset", "demo-" + ZONE).mustSucceed();
+            Pause.of(Duration.ofSeconds(5));
+            ground.run("delete", "statefulset", "demo-" + ZONE);
             ground.awaitAnother("demo", second, READY_LIMIT);
-            ground.kubectl("get", "service", "demo-kv").mustSucceed();
-            pause(Duration.ofSeconds(5));
+            ground.run("get", "service", "demo-kv");
+            Pause.of(Duration.ofSeconds(5));
         });
     }
 
-    private void underLoad(String name, long seed, Fault fault) throws Exception {
+    private void underLoad(String name, long seed, UnderLoad.Change fault) throws Exception {
         Awaitility.await().atMost(READY_LIMIT).until(() -> ground.nodes("demo").size() == 3);
         ground.awaitReady("demo", READY_LIMIT);
         try (RetryingClient client = new RetryingClient(() -> ground.addresses("demo"));
                 OpenLoad load = new OpenLoad(client, name + "-", KEYS, PER_SECOND, seed)) {
-            pause(Duration.ofSeconds(5));
+            Pause.of(Duration.ofSeconds(5));
             fault.happen();
             client.reconnect();
-            pause(Duration.ofSeconds(5));
-            load.stop();
-            System.out.println(name + ": " + load.succeeded() + " operations, " + client.retries() + " tried twice, "
-                    + load.failures().size() + " failed");
-            assertThat(load.failures()).isEmpty();
-            assertThat(load.succeeded()).isGreaterThan(FEWEST);
-            assertThat(load.missing()).isEmpty();
+            Pause.of(Duration.ofSeconds(5));
+            load.endUnharmed(name, FEWEST);
         }
     }
 
@@ -117,10 +107,5 @@ class MachinesE2E {
                 .filter(node -> node.zone().equals(ZONE))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    /** Sleeps while the clients keep sending, for example to let a fault last for a fixed time. */
-    private static void pause(Duration length) {
-        LockSupport.parkNanos(length.toNanos());
     }
 }

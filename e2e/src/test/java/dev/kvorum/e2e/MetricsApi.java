@@ -71,18 +71,14 @@ final class MetricsApi implements AutoCloseable {
 
     /** Tells the API server of both APIs, and waits until it reaches them. It fails where others serve them. */
     void register() {
-        if (ground.kubectl("get", "apiservices", "-o", "name")
-                .mustSucceed()
-                .out()
-                .contains("metrics.k8s.io")) {
+        if (ground.run("get", "apiservices", "-o", "name").contains("metrics.k8s.io")) {
             throw new AssertionError("this cluster has a metrics API already, which the test would replace");
         }
         InetSocketAddress own = server.getAddress();
         ground.apply(SERVICE.replace("HOST", own.getAddress().getHostAddress())
                 .replace("PORT", Integer.toString(own.getPort())));
         List.of(RESOURCES, CUSTOM).forEach(api -> ground.apply(apiService(api)));
-        ground.kubectl("wait", "--for=condition=Available", "apiservice", "-l", "test=metrics-api", "--timeout=90s")
-                .mustSucceed();
+        ground.run("wait", "--for=condition=Available", "apiservice", "-l", "test=metrics-api", "--timeout=90s");
     }
 
     private static String apiService(String api) {
@@ -127,24 +123,15 @@ final class MetricsApi implements AutoCloseable {
 
     private String list(String api, String kind, String query, BiFunction<Node, JsonNode, String> item) {
         String selector = URLDecoder.decode(query.replaceFirst(".*labelSelector=([^&]*).*", "$1"), UTF_8);
-        String items = Ground.json(ground.kubectl("get", "pods", "-l", selector, "-o", "json")
-                        .mustSucceed()
-                        .out())
+        String items = ground.get("pods", "-l", selector)
                 .path("items")
                 .valueStream()
-                .map(MetricsApi::node)
+                .map(Node::of)
                 .flatMap(node -> Stream.of(cluster.ask(node, "/admin/v1/stats"))
                         .filter(stats -> stats.has("uptimeMs"))
                         .map(stats -> item.apply(node, stats)))
                 .collect(Collectors.joining(","));
         return "{\"apiVersion\":\"%s\",\"kind\":\"%s\",\"items\":[%s]}".formatted(api, kind, items);
-    }
-
-    private static Node node(JsonNode pod) {
-        return new Node(
-                pod.at("/metadata/name").asText(),
-                pod.at("/status/containerStatuses/0/containerID").asText(),
-                pod.at("/status/podIP").asText());
     }
 
     private static String rate(Node node, JsonNode stats) {

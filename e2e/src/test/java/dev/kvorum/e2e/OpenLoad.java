@@ -1,5 +1,7 @@
 package dev.kvorum.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kvorum.testkit.Pace;
 import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
@@ -181,6 +183,16 @@ final class OpenLoad implements AutoCloseable {
         if (!threads.awaitTermination(30, TimeUnit.SECONDS)) {
             throw new IllegalStateException("operations did not end within 30 s");
         }
+    }
+
+    /** Stops the load and prints its totals. More than {@code fewest} operations must have run, none failed or lost. */
+    void endUnharmed(String title, int fewest) throws IOException, InterruptedException {
+        stop();
+        System.out.println(title + ": " + succeeded() + " operations, " + client.retries() + " tried twice, "
+                + failures().size() + " failed");
+        assertThat(failures()).isEmpty();
+        assertThat(succeeded()).isGreaterThan(fewest);
+        assertThat(missing()).isEmpty();
     }
 
     /** Reads every key and names those whose acknowledged value is gone. Call after {@link #stop}. */

@@ -40,9 +40,7 @@ class OperatorChurnE2E {
             int port = 9000 + round;
             ground.killOperator();
             changePort(port);
-            Awaitility.await()
-                    .atMost(TAKE_OVER_LIMIT)
-                    .until(ground::operator, name -> !name.isEmpty() && !name.equals(leader));
+            ground.awaitOperatorAfter(leader, TAKE_OVER_LIMIT);
             Awaitility.await().atMost(TAKE_OVER_LIMIT).until(() -> !ports().contains(Integer.toString(port)));
         }
         ground.awaitReady("demo", TAKE_OVER_LIMIT);
@@ -63,32 +61,21 @@ class OperatorChurnE2E {
     }
 
     private void changePort(int port) {
-        ground.kubectl(
-                        "patch",
-                        "service",
-                        "demo-kv",
-                        "--type=json",
-                        "-p",
-                        "[{\"op\":\"replace\",\"path\":\"/spec/ports/0/port\",\"value\":" + port + "}]")
-                .mustSucceed();
+        ground.edit("service/demo-kv", "{'op':'replace','path':'/spec/ports/0/port','value':" + port + "}");
     }
 
     private String ports() {
-        return ground.kubectl("get", "service", "demo-kv", "-o", "jsonpath={.spec.ports[*].port}")
-                .mustSucceed()
-                .out();
+        return ground.run("get", "service", "demo-kv", "-o", "jsonpath={.spec.ports[*].port}");
     }
 
     /** Kind, name and uid of each Kubernetes object that belongs to the test cluster, one per line. */
     private String objects() {
-        return ground.kubectl(
-                        "get",
-                        KINDS,
-                        "-l",
-                        "app.kubernetes.io/instance=demo",
-                        "-o",
-                        "jsonpath={range .items[*]}{.kind}/{.metadata.name}:{.metadata.uid}{\"\\n\"}{end}")
-                .mustSucceed()
-                .out();
+        return ground.run(
+                "get",
+                KINDS,
+                "-l",
+                "app.kubernetes.io/instance=demo",
+                "-o",
+                "jsonpath={range .items[*]}{.kind}/{.metadata.name}:{.metadata.uid}{\"\\n\"}{end}");
     }
 }

@@ -9,7 +9,6 @@ import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.e2e.ground.PodLog;
 import dev.kvorum.testkit.Http;
-import dev.kvorum.testkit.RedisTalk;
 import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,25 +33,19 @@ class OperatorE2E {
     @Test
     void aDeletedPodComesBackWithItsData() throws Exception {
         List<Node> nodes = ground.nodes("demo");
-        try (RedisTalk resp = new RedisTalk(nodes.get(1).address(), Duration.ofSeconds(5))) {
-            resp.call("SET", "before-delete", "kept");
-        }
+        nodes.get(1).call("SET", "before-delete", "kept");
 
-        ground.kubectl("delete", "pod", nodes.get(0).name()).mustSucceed();
+        ground.run("delete", "pod", nodes.get(0).name());
 
         Node back = ground.awaitAnother("demo", nodes.get(0), REPAIR_LIMIT);
-        try (RedisTalk resp = new RedisTalk(back.address(), Duration.ofSeconds(5))) {
-            assertThat(resp.call("GET", "before-delete")).isEqualTo("kept");
-        }
+        assertThat(back.call("GET", "before-delete")).isEqualTo("kept");
     }
 
     @Test
     void aDeletedServiceIsMadeAgain() {
-        ground.kubectl("delete", "service", "demo-kv").mustSucceed();
+        ground.run("delete", "service", "demo-kv");
 
-        Awaitility.await()
-                .atMost(REPAIR_LIMIT)
-                .until(() -> ground.kubectl("get", "service", "demo-kv").code() == 0);
+        ground.awaitObject("service/demo-kv", REPAIR_LIMIT);
     }
 
     @Test
@@ -60,25 +53,16 @@ class OperatorE2E {
         String claim = uid("pvc/data-demo-zone-b-0");
         Node former = ground.nodes("demo").get(1);
 
-        ground.kubectl("delete", "statefulset", "demo-zone-b").mustSucceed();
+        ground.run("delete", "statefulset", "demo-zone-b");
 
-        Awaitility.await()
-                .atMost(REPAIR_LIMIT)
-                .until(() -> ground.kubectl("get", "statefulset", "demo-zone-b").code() == 0);
+        ground.awaitObject("statefulset/demo-zone-b", REPAIR_LIMIT);
         ground.awaitAnother("demo", former, REPAIR_LIMIT);
         assertThat(uid("pvc/data-demo-zone-b-0")).isEqualTo(claim);
     }
 
     @Test
     void aHandEditedServiceIsPutRight() {
-        ground.kubectl(
-                        "patch",
-                        "service",
-                        "demo-kv",
-                        "--type=json",
-                        "-p",
-                        "[{\"op\":\"replace\",\"path\":\"/spec/ports/0/port\",\"value\":8099}]")
-                .mustSucceed();
+        ground.edit("service/demo-kv", "{'op':'replace','path':'/spec/ports/0/port','value':8099}");
 
         Awaitility.await()
                 .atMost(REPAIR_LIMIT)
@@ -96,7 +80,7 @@ class OperatorE2E {
 
         ground.killOperator();
 
-        Awaitility.await().atMost(REPAIR_LIMIT).until(ground::operator, now -> !now.isEmpty() && !now.equals(operator));
+        ground.awaitOperatorAfter(operator, REPAIR_LIMIT);
         ground.awaitReady("demo", REPAIR_LIMIT);
         assertThat(ground.nodes("demo")).isEqualTo(before);
         assertThat(versions()).isEqualTo(resources);
@@ -113,9 +97,9 @@ class OperatorE2E {
         PodLog log = ground.follow(OPERATORS, leader);
         long askedNs = System.nanoTime();
 
-        ground.kubectl("delete", "pod", leader, "-n", OPERATORS, "--wait=false").mustSucceed();
+        ground.run("delete", "pod", leader, "-n", OPERATORS, "--wait=false");
 
-        Awaitility.await().atMost(REPAIR_LIMIT).until(ground::operator, now -> !now.isEmpty() && !now.equals(leader));
+        ground.awaitOperatorAfter(leader, REPAIR_LIMIT);
         Duration took = Duration.ofNanos(System.nanoTime() - askedNs);
         System.out.println("another operator led " + took.toMillis() + " ms after the leader was asked to stop");
         assertThat(log.toItsEnd()).contains("released the Lease " + OPERATORS + "/kvorum-operator");
@@ -129,8 +113,7 @@ class OperatorE2E {
     private void tooFewZonesAreRefused() {
         List<Node> before = ground.nodes("demo");
 
-        ground.kubectl("patch", "kvc/demo", "--type=json", "-p", "[{\"op\":\"remove\",\"path\":\"/spec/zones/2\"}]")
-                .mustSucceed();
+        ground.edit("kvc/demo", "{'op':'remove','path':'/spec/zones/2'}");
         try {
             Awaitility.await()
                     .atMost(REPAIR_LIMIT)
@@ -151,18 +134,17 @@ class OperatorE2E {
     @Test
     void theOperatorHearsWhatIsWrittenInAnyLanguage() {
         for (String word : List.of("größer …", "größte …")) {
-            ground.kubectl("annotate", "--overwrite", "kvc/demo", "e2e/note=" + word)
-                    .mustSucceed();
+            ground.run("annotate", "--overwrite", "kvc/demo", "e2e/note=" + word);
         }
         tooFewZonesAreRefused();
-        ground.kubectl("annotate", "kvc/demo", "e2e/note-").mustSucceed();
+        ground.run("annotate", "kvc/demo", "e2e/note-");
     }
 
     @Test
     void durabilityAndTimeoutsChangeWithoutARestart() {
         List<Node> before = ground.nodes("demo");
         try {
-            patch("{\"replication\":{\"durability\":\"os\"},\"config\":{\"requestTimeoutMs\":1800}}");
+            ground.patchSpec("demo", "{'replication':{'durability':'os'},'config':{'requestTimeoutMs':1800}}");
             Awaitility.await()
                     .atMost(REPAIR_LIMIT)
                     .until(() ->
@@ -170,7 +152,7 @@ class OperatorE2E {
             ground.awaitReady("demo", REPAIR_LIMIT);
             assertThat(ground.nodes("demo")).isEqualTo(before);
         } finally {
-            patch("{\"replication\":{\"durability\":\"fsync\"},\"config\":null}");
+            ground.patchSpec("demo", "{'replication':{'durability':'fsync'},'config':null}");
         }
         Awaitility.await()
                 .atMost(REPAIR_LIMIT)
@@ -183,14 +165,7 @@ class OperatorE2E {
      * there, so that nodes that start later get it too.
      */
     private String files() {
-        return ground.kubectl("get", "configmaps", "-l", "kvorum.dev/cluster=demo", "-o", "yaml")
-                .mustSucceed()
-                .out();
-    }
-
-    private void patch(String spec) {
-        ground.kubectl("patch", "kvc/demo", "--type=merge", "-p", "{\"spec\":" + spec + "}")
-                .mustSucceed();
+        return ground.run("get", "configmaps", "-l", "kvorum.dev/cluster=demo", "-o", "yaml");
     }
 
     /**
@@ -237,9 +212,7 @@ class OperatorE2E {
     }
 
     private String uid(String object) {
-        return ground.kubectl("get", object, "-o", "jsonpath={.metadata.uid}")
-                .mustSucceed()
-                .out();
+        return ground.run("get", object, "-o", "jsonpath={.metadata.uid}");
     }
 
     /**
@@ -247,12 +220,10 @@ class OperatorE2E {
      * if one of them was recreated or its spec was changed.
      */
     private String versions() {
-        return ground.kubectl(
-                        "get",
-                        "statefulset,service,configmap,secret,pvc",
-                        "-o",
-                        "jsonpath={range .items[*]}{.kind}/{.metadata.name}:{.metadata.uid}:{.metadata.generation} {end}")
-                .mustSucceed()
-                .out();
+        return ground.run(
+                "get",
+                "statefulset,service,configmap,secret,pvc",
+                "-o",
+                "jsonpath={range .items[*]}{.kind}/{.metadata.name}:{.metadata.uid}:{.metadata.generation} {end}");
     }
 }

@@ -43,9 +43,8 @@ class OperatorSessionE2E {
     @AfterEach
     void nothingStays() {
         http.close();
-        ground.kubectl("delete", "kvc", CLUSTER, "--wait=false").mustSucceed();
-        ground.kubectl("delete", "pvc,secret", "-l", "kvorum.dev/cluster=" + CLUSTER, "--wait=false")
-                .mustSucceed();
+        ground.run("delete", "kvc", CLUSTER, "--wait=false");
+        ground.run("delete", "pvc,secret", "-l", "kvorum.dev/cluster=" + CLUSTER, "--wait=false");
     }
 
     /**
@@ -97,14 +96,7 @@ class OperatorSessionE2E {
         addBucket("typo");
         Awaitility.await().atMost(LIMIT).until(() -> put(node, "typo") < 300);
 
-        ground.kubectl(
-                        "patch",
-                        "kvc",
-                        CLUSTER,
-                        "--type=json",
-                        "-p",
-                        "[{\"op\":\"remove\",\"path\":\"/spec/buckets/2\"}]")
-                .mustSucceed();
+        ground.edit("kvc/" + CLUSTER, "{'op':'remove','path':'/spec/buckets/2'}");
         String unlisted = "jsonpath={.status.buckets[?(@.listed==false)].id}";
         String id = Awaitility.await()
                 .atMost(LIMIT)
@@ -115,8 +107,7 @@ class OperatorSessionE2E {
         ground.awaitReady(CLUSTER, LIMIT);
         assertThat(put(node, "typo")).isLessThan(300);
 
-        ground.kubectl("annotate", "kvc", CLUSTER, "kvorum.dev/delete-buckets=" + id)
-                .mustSucceed();
+        ground.run("annotate", "kvc", CLUSTER, "kvorum.dev/delete-buckets=" + id);
         Awaitility.await().atMost(LIMIT).until(() -> put(node, "typo") == BUCKET_UNKNOWN);
         // A deletion raises the ring's epoch, which the nodes report one by one.
         Awaitility.await()
@@ -144,14 +135,7 @@ class OperatorSessionE2E {
     }
 
     private void addBucket(String name) {
-        ground.kubectl(
-                        "patch",
-                        "kvc",
-                        CLUSTER,
-                        "--type=json",
-                        "-p",
-                        "[{\"op\":\"add\",\"path\":\"/spec/buckets/-\",\"value\":{\"name\":\"" + name + "\"}}]")
-                .mustSucceed();
+        ground.edit("kvc/" + CLUSTER, "{'op':'add','path':'/spec/buckets/-','value':{'name':'" + name + "'}}");
     }
 
     private int put(Node node, String bucket) throws IOException, InterruptedException {
@@ -160,18 +144,11 @@ class OperatorSessionE2E {
     }
 
     private JsonNode condition(String type) {
-        return status().path("conditions")
-                .valueStream()
-                .filter(condition -> condition.path("type").asText().equals(type))
-                .findFirst()
-                .orElseThrow();
+        return ClusterObjects.condition(ground.get("kvc", CLUSTER), type).require();
     }
 
     private JsonNode status() {
-        return Ground.json(ground.kubectl("get", "kvc", CLUSTER, "-o", "json")
-                        .mustSucceed()
-                        .out())
-                .path("status");
+        return ground.get("kvc", CLUSTER).path("status");
     }
 
     private static Set<String> texts(JsonNode array) {

@@ -77,15 +77,14 @@ final class OwnCluster implements AutoCloseable {
     }
 
     void patch(String spec) {
-        ground.kubectl(
-                        "patch",
-                        "kvc/" + name,
-                        "-n",
-                        namespace,
-                        "--type=merge",
-                        "-p",
-                        json("{'spec':" + spec + "}").toString())
-                .mustSucceed();
+        ground.run(
+                "patch",
+                "kvc/" + name,
+                "-n",
+                namespace,
+                "--type=merge",
+                "-p",
+                json("{'spec':" + spec + "}").toString());
     }
 
     /** The objects at the end of the last wait. */
@@ -221,8 +220,7 @@ final class OwnCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        ground.kubectl("delete", "kvc/" + name, "-n", namespace, "--ignore-not-found")
-                .mustSucceed();
+        ground.run("delete", "kvc/" + name, "-n", namespace, "--ignore-not-found");
         await("its objects are gone", now -> now.items().isEmpty());
     }
 }

@@ -69,7 +69,7 @@ class PodsE2E {
         Node node = ground.nodes("demo").get(2);
         long beganNs = System.nanoTime();
 
-        ground.kubectl("delete", "pod", node.name(), "--timeout=90s").mustSucceed();
+        ground.run("delete", "pod", node.name(), "--timeout=90s");
 
         Duration took = Duration.ofNanos(System.nanoTime() - beganNs);
         System.out.println("a deleted pod was gone after " + took.toMillis() + " ms");
@@ -82,22 +82,19 @@ class PodsE2E {
         Awaitility.await()
                 .atMost(LIMIT)
                 .until(
-                        () -> ground.kubectl(
+                        () -> ground.run(
                                         "get",
                                         "endpointslices",
                                         "-l",
                                         "kubernetes.io/service-name=demo-kv",
                                         "-o",
                                         "jsonpath={.items[*].endpoints[?(@.conditions.ready==true)].targetRef.name}")
-                                .mustSucceed()
-                                .out()
                                 .split(" ", -1)
                                 .length,
                         ready -> ready == 3);
     }
 
     private JsonNode pod(String name) {
-        return Ground.json(
-                ground.kubectl("get", "pod", name, "-o", "json").mustSucceed().out());
+        return ground.get("pod", name);
     }
 }

@@ -64,7 +64,7 @@ class ReplaceE2E {
     void aCordonedHostCausesNoDeletion() throws Exception {
         assertVolumesOutlast("cordoned", "its host is not proven gone", hosts -> {
             hosts.cordon(cluster.seen().hostOf(POD));
-            ground.kubectl("delete", "pod", POD, "--wait=false").mustSucceed();
+            ground.run("delete", "pod", POD, "--wait=false");
         });
     }
 

@@ -40,22 +40,20 @@ class RestrictedPodE2E {
 
     @BeforeAll
     void thePodIsThere() {
-        ground.kubectl("apply", "-f", manifest).mustSucceed();
-        ground.kubectl("-n", NAMESPACE, "wait", "pod/alone", "--for=condition=Ready", "--timeout=60s")
-                .mustSucceed();
+        ground.run("apply", "-f", manifest);
+        ground.run("-n", NAMESPACE, "wait", "pod/alone", "--for=condition=Ready", "--timeout=60s");
     }
 
     @AfterAll
     void nothingStays() {
-        ground.kubectl("delete", "-f", manifest, "--ignore-not-found").mustSucceed();
+        ground.run("delete", "-f", manifest, "--ignore-not-found");
     }
 
     @Test
     void theNodeStartsFastAndTakesItsWholeClassArchive() {
         assertThat(ask("/admin/v1/node")).contains("\"state\":\"empty\"");
 
-        String log =
-                ground.kubectl("-n", NAMESPACE, "logs", "alone").mustSucceed().out();
+        String log = ground.run("-n", NAMESPACE, "logs", "alone");
         assertThat(log).doesNotContain("[cds").doesNotContain("ERROR");
         Duration took = Duration.between(processStart(), upAt(log));
         System.out.println("a node in a container was up after " + took.toMillis() + " ms");
@@ -64,9 +62,7 @@ class RestrictedPodE2E {
 
     @Test
     void itsHeapIsAQuarterOfItsLimit() {
-        String flags = ground.kubectl("-n", NAMESPACE, "exec", "alone", "--", "jcmd", "1", "VM.flags")
-                .mustSucceed()
-                .out();
+        String flags = ground.run("-n", NAMESPACE, "exec", "alone", "--", "jcmd", "1", "VM.flags");
         long quarterOf640Mi = 160L << 20;
         assertThat(flags).contains("-XX:MaxHeapSize=" + quarterOf640Mi);
     }
@@ -78,9 +74,7 @@ class RestrictedPodE2E {
      */
     @Test
     void theClassListNamesNearlyAllOfOurClassesThatANodeLoads() throws IOException {
-        List<String> loaded = ground.kubectl("-n", NAMESPACE, "exec", "alone", "--", "jcmd", "1", "VM.classes")
-                .mustSucceed()
-                .out()
+        List<String> loaded = ground.run("-n", NAMESPACE, "exec", "alone", "--", "jcmd", "1", "VM.classes")
                 .lines()
                 .map(line -> line.strip().replaceAll(".* ", ""))
                 .filter(name -> name.matches("dev[.]kvorum[.][^/]*"))
@@ -109,6 +103,6 @@ class RestrictedPodE2E {
     }
 
     private String ask(String path) {
-        return ground.kubectl("get", "--raw", DOOR + path).mustSucceed().out();
+        return ground.run("get", "--raw", DOOR + path);
     }
 }

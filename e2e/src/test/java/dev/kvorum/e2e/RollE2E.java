@@ -30,7 +30,7 @@ class RollE2E {
     /** Restores the cluster's original spec and waits for the rolling restart, so that the next test starts clean. */
     @AfterEach
     void takeBack() {
-        patch("{\"config\":null,\"image\":null,\"resources\":" + resources + "}");
+        ground.patchSpec("demo", "{'config':null,'image':null,'resources':" + resources + "}");
         awaitRolled();
     }
 
@@ -38,8 +38,8 @@ class RollE2E {
     void anotherImageReachesAllNodesAndCostsNothing() throws Exception {
         List<Node> before = ground.nodes("demo");
         String image = anotherNameOfItsImage(before.getFirst());
-        underLoad("image", 20, () -> {
-            patch("{\"image\":\"" + image + "\"}");
+        UnderLoad.carryOut(ground, "image", 20, () -> {
+            ground.patchSpec("demo", "{'image':'" + image + "'}");
             awaitRolled();
         });
         assertThat(ground.nodes("demo")).hasSize(3).doesNotContainAnyElementsOf(before);
@@ -66,8 +66,8 @@ class RollE2E {
     @Test
     void changedSettingsAndLimitsReachAllNodesAndCostNothing() throws Exception {
         List<Node> before = ground.nodes("demo");
-        underLoad("setting", 21, () -> {
-            patch("{\"config\":{\"requestTimeoutMs\":1900},\"resources\":{\"limits\":{\"memory\":\"1100Mi\"}}}");
+        UnderLoad.carryOut(ground, "setting", 21, () -> {
+            ground.patchSpec("demo", "{'config':{'requestTimeoutMs':1900},'resources':{'limits':{'memory':'1100Mi'}}}");
             awaitRolled();
         });
         assertThat(ground.nodes("demo")).hasSize(3).doesNotContainAnyElementsOf(before);
@@ -86,8 +86,8 @@ class RollE2E {
 
     private void stopsAtOneNode(String name, long seed, String spec, String told) throws Exception {
         List<Node> before = ground.nodes("demo");
-        underLoad(name, seed, () -> {
-            patch(spec);
+        UnderLoad.carryOut(ground, name, seed, () -> {
+            ground.patchSpec("demo", spec);
             Awaitility.await()
                     .atMost(ROLL_LIMIT)
                     .pollInterval(Duration.ofSeconds(2))
@@ -98,7 +98,7 @@ class RollE2E {
             untouched.retainAll(before);
             assertThat(untouched).hasSize(2);
 
-            patch("{\"config\":null,\"image\":null}");
+            ground.patchSpec("demo", "{'config':null,'image':null}");
             awaitRolled();
         });
         assertThat(ground.nodes("demo")).hasSize(3).containsAnyElementsOf(before);
@@ -108,14 +108,13 @@ class RollE2E {
     @Needs({Ability.CONTAINERS, Ability.POD_NETWORK})
     void machinesDrainedOneAfterTheOtherCostNothing() throws Exception {
         List<Node> before = ground.nodes("demo");
-        underLoad("drained machines", 24, () -> {
+        UnderLoad.carryOut(ground, "drained machines", 24, () -> {
             for (Node node : before.subList(0, 2)) {
                 String machine = ground.kubectl("get", "pod", node.name(), "-o", "jsonpath={.spec.nodeName}")
                         .out()
                         .strip();
-                ground.kubectl("drain", machine, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=180s")
-                        .mustSucceed();
-                ground.kubectl("uncordon", machine).mustSucceed();
+                ground.run("drain", machine, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=180s");
+                ground.run("uncordon", machine);
                 ground.awaitAnother("demo", node, ROLL_LIMIT);
             }
         });
@@ -127,17 +126,8 @@ class RollE2E {
     void anUpdateOfTheOperatorRestartsNothing() throws Exception {
         List<Node> before = ground.nodes("demo");
         String operator = ground.operator();
-        underLoad("operator", 25, () -> {
-            ground.helm(
-                            "upgrade",
-                            "kvorum-operator",
-                            ground.home().resolve("charts/kvorum-operator").toString(),
-                            "-n",
-                            "kvorum-system",
-                            "--set",
-                            "polling.atRest=PT4S",
-                            "--wait")
-                    .mustSucceed();
+        UnderLoad.carryOut(ground, "operator", 25, () -> {
+            ground.upgradeOperator(ground.home(), "--set=polling.atRest=PT4S");
             Awaitility.await()
                     .atMost(ROLL_LIMIT)
                     .pollInterval(Duration.ofSeconds(2))
@@ -145,12 +135,6 @@ class RollE2E {
             awaitRolled();
         });
         assertThat(ground.nodes("demo")).isEqualTo(before);
-    }
-
-    private void underLoad(String name, long seed, UnderLoad.Change change) throws Exception {
-        UnderLoad.Met met = UnderLoad.carryOut(ground, name, seed, change);
-        assertThat(met.failures()).isEmpty();
-        assertThat(met.missing()).isEmpty();
     }
 
     /**
@@ -164,11 +148,6 @@ class RollE2E {
                 .until(() -> read("{.metadata.generation} {.status.observedGeneration}"
                                 + " {.status.conditions[?(@.type==\"Ready\")].status}")
                         .matches("(\\d+) \\1 True"));
-    }
-
-    private void patch(String spec) {
-        ground.kubectl("patch", "kvc/demo", "--type=merge", "-p", "{\"spec\":" + spec + "}")
-                .mustSucceed();
     }
 
     private String read(String path) {

@@ -68,19 +68,16 @@ final class ScaledCluster implements AutoCloseable {
     }
 
     void scale(int size) {
-        ground.kubectl("scale", "kvc/" + name, "--replicas=" + size).mustSucceed();
+        ground.run("scale", "kvc/" + name, "--replicas=" + size);
     }
 
     /** Applies a JSON merge patch to the KVCluster's spec. The JSON may use single quotes instead of double ones. */
     void patch(String spec) {
-        ground.kubectl("patch", "kvc/" + name, "--type=merge", "-p", ("{'spec':" + spec + "}").replace('\'', '"'))
-                .mustSucceed();
+        ground.patchSpec(name, spec);
     }
 
     String field(String path) {
-        return ground.kubectl("get", "kvc/" + name, "-o", "jsonpath={" + path + "}")
-                .mustSucceed()
-                .out();
+        return ground.run("get", "kvc/" + name, "-o", "jsonpath={" + path + "}");
     }
 
     /**
@@ -184,9 +181,7 @@ final class ScaledCluster implements AutoCloseable {
     /** The messages of the autoscaler's events. */
     List<String> decisions() {
         String own = "--field-selector=reason=AutoscalerDecided,involvedObject.uid=" + field(".metadata.uid");
-        return Ground.json(ground.kubectl("get", "events", own, "-o", "json")
-                        .mustSucceed()
-                        .out())
+        return ground.get("events", own)
                 .path("items")
                 .valueStream()
                 .map(event -> event.path("message").asText())
@@ -239,9 +234,7 @@ final class ScaledCluster implements AutoCloseable {
         Awaitility.await(count + " claims are left")
                 .atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
-                .until(() -> ground.kubectl("get", "pvc", "-l", "kvorum.dev/cluster=" + name, "-o", "name")
-                                .mustSucceed()
-                                .out()
+                .until(() -> ground.run("get", "pvc", "-l", "kvorum.dev/cluster=" + name, "-o", "name")
                                 .lines()
                                 .count()
                         == count);
@@ -255,7 +248,7 @@ final class ScaledCluster implements AutoCloseable {
     public void close() {
         admin.close();
         if (name.equals(SMALL)) {
-            ground.kubectl("delete", "kvc/" + name).mustSucceed();
+            ground.run("delete", "kvc/" + name);
             awaitClaims(0);
         }
     }

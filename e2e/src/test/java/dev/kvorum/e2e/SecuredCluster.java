@@ -60,7 +60,7 @@ record SecuredCluster(Ground ground, String name) {
     /** Asks for another password, and waits until the user's Secret has it. */
     Binding rotatePassword() {
         String former = binding().password();
-        ground.kubectl("annotate", USER, "kvorum.dev/rotate=1").mustSucceed();
+        ground.run("annotate", USER, "kvorum.dev/rotate=1");
         return await().until(this::binding, now -> !now.password().equals(former));
     }
 
@@ -98,9 +98,7 @@ record SecuredCluster(Ground ground, String name) {
     }
 
     private JsonNode secret(String secret) {
-        return Ground.json(ground.kubectl("get", "secret", secret, "-o", "jsonpath={.data}")
-                .mustSucceed()
-                .out());
+        return Ground.json(ground.run("get", "secret", secret, "-o", "jsonpath={.data}"));
     }
 
     private static String text(JsonNode secret, String key) {

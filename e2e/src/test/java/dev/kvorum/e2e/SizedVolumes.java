@@ -75,9 +75,6 @@ final class SizedVolumes implements AutoCloseable {
 
     @Override
     public void close() {
-        hostByClaim
-                .keySet()
-                .forEach(volume ->
-                        ground.kubectl("delete", "pv", volume, "--wait=false").mustSucceed());
+        hostByClaim.keySet().forEach(volume -> ground.run("delete", "pv", volume, "--wait=false"));
     }
 }

@@ -1,10 +1,7 @@
 package dev.kvorum.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kvorum.e2e.ground.Ground;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /** Runs an action of a test, such as a rolling update, while clients read and write on the shared test cluster. */
@@ -22,15 +19,8 @@ final class UnderLoad {
         void happen() throws Exception;
     }
 
-    /**
-     * The errors that the clients saw during the action under test.
-     *
-     * @param failures the requests that failed even after one retry, and the reads that missed an acknowledged write
-     * @param missing the acknowledged writes that are not there at the end
-     */
-    record Met(List<String> failures, List<String> missing) {}
-
-    static Met carryOut(Ground ground, String name, long seed, Change change) throws Exception {
+    /** Fails if a request fails even after one retry, or if an acknowledged write is lost. */
+    static void carryOut(Ground ground, String name, long seed, Change change) throws Exception {
         ground.awaitReady("demo", READY_LIMIT);
         try (RetryingClient client = new RetryingClient(() -> ground.doors("demo"));
                 OpenLoad load = new OpenLoad(client, name + "-", KEYS, Capacity.share(client, MAX_PER_SECOND), seed)) {
@@ -40,11 +30,7 @@ final class UnderLoad {
             long seconds = Duration.ofNanos(System.nanoTime() - begunNs).toSeconds();
             client.reconnect();
             LockSupport.parkNanos(CALM.toNanos());
-            load.stop();
-            System.out.println(name + ": " + seconds + " s, " + load.succeeded() + " operations, " + client.retries()
-                    + " tried twice, " + load.failures().size() + " failed");
-            assertThat(load.succeeded()).isGreaterThan(KEYS);
-            return new Met(load.failures(), load.missing());
+            load.endUnharmed(name + " in " + seconds + " s", KEYS);
         }
     }
 }

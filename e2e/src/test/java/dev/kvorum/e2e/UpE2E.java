@@ -51,7 +51,7 @@ class UpE2E {
 
     @Test
     void kubectlShowsTheClusterReady() {
-        assertThat(ground.kubectl("get", "kvc", "demo").mustSucceed().out()).contains("demo", "3/3");
+        assertThat(ground.run("get", "kvc", "demo")).contains("demo", "3/3");
         assertThat(ground.kubectl(
                                 "get", "kvc", "demo", "-o", "jsonpath={.status.conditions[?(@.type=='Ready')].status}")
                         .out())

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,10 +92,9 @@ class UpStandaloneE2E {
     }
 
     private Shell.Result launcher(String... arguments) {
-        return Shell.run(
-                Duration.ofMinutes(3),
-                environment,
-                Stream.concat(Stream.of(checkout.resolve("kvorum").toString()), Stream.of(arguments))
-                        .toList());
+        return Shell.of(checkout + "/kvorum")
+                .arguments(arguments)
+                .environment(environment)
+                .runWithin(Duration.ofMinutes(3));
     }
 }

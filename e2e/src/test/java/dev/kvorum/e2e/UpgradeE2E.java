@@ -93,7 +93,7 @@ class UpgradeE2E {
     }
 
     private RetryingClient userOverTls() {
-        apply("KVUser", "shop", "cluster: {name: " + CLUSTER + "}, defaultBucket: shop");
+        ground.declare("KVUser", "shop", "cluster: {name: " + CLUSTER + "}, defaultBucket: shop");
         SecuredCluster secured = new SecuredCluster(ground, CLUSTER);
         secured.awaitUser();
         secured.awaitNodes(node -> assertThat(node.at("/keys/use").asText())
@@ -105,20 +105,11 @@ class UpgradeE2E {
     }
 
     private void complete(String kind, String fields) {
-        apply(kind, CLUSTER, "cluster: " + CLUSTER + ", " + fields);
+        ground.declare(kind, CLUSTER, "cluster: " + CLUSTER + ", " + fields);
         await().untilAsserted(() -> assertThat(ground.kubectl("get", kind, CLUSTER, "-o", "jsonpath={.status}")
                         .out())
                 .contains("\"phase\":\"Completed\""));
         done("the " + kind + " is completed");
-    }
-
-    private void apply(String kind, String name, String spec) {
-        ground.apply("""
-                apiVersion: kvorum.dev/v1alpha1
-                kind: %s
-                metadata: {name: %s}
-                spec: {%s}
-                """.formatted(kind, name, spec));
     }
 
     private void upgradeAndDowngrade(Release last, UnderLoad.Change whileUpgraded) throws Exception {
@@ -189,7 +180,7 @@ class UpgradeE2E {
         List<Node> before = ground.nodes(CLUSTER);
         install(release);
         // Once it has made this object again, the new operator has seen the cluster.
-        ground.kubectl("delete", "pdb/" + CLUSTER).mustSucceed();
+        ground.run("delete", "pdb/" + CLUSTER);
         await().until(() -> ground.kubectl("get", "pdb/" + CLUSTER).code() == 0);
         ground.awaitReady(CLUSTER, LIMIT);
         // An older operator may restart nodes, to take out of their pods what it does not know.
@@ -202,9 +193,7 @@ class UpgradeE2E {
 
     private void install(Release release) {
         operator = release;
-        String chart = release.home().resolve("charts/kvorum-operator").toString();
-        ground.helm("upgrade", "kvorum-operator", chart, "-n", "kvorum-system", "--reset-values", "--wait")
-                .mustSucceed();
+        ground.upgradeOperator(release.home(), "--reset-values");
         await().until(() -> imageOfTheLeader().equals(release.operatorImage()));
         done("the operator of " + release.version() + " leads");
     }
@@ -228,8 +217,7 @@ class UpgradeE2E {
         List<Node> before = ground.nodes(CLUSTER);
         // The operator of the last release does not know spec.pod.env.
         String pod = IS_LARGE ? "{}" : ShortLivedNodes.POD;
-        String spec = "{\"spec\":{\"image\":\"" + release.nodeImage() + "\",\"pod\":" + pod + "}}";
-        ground.kubectl("patch", "kvc/" + CLUSTER, "--type=merge", "-p", spec).mustSucceed();
+        ground.patchSpec(CLUSTER, "{'image':'" + release.nodeImage() + "','pod':" + pod + "}");
         awaitReady(release);
         assertThat(ground.nodes(CLUSTER)).hasSize(NODES).doesNotContainAnyElementsOf(before);
         done("all nodes run " + release.version());

@@ -68,11 +68,7 @@ class VolumesE2E {
                 LockSupport.parkNanos(CALM.toNanos());
                 replacement.report(node, load.latencies(), load.failedTwice() - failedBefore);
             }
-            load.stop();
-            print("%d operations, %d tried twice, failed: %s", load.succeeded(), client.retries(), load.failures());
-            assertThat(load.succeeded()).isGreaterThan(LOAD_KEYS);
-            assertThat(load.failures()).isEmpty();
-            assertThat(load.missing()).isEmpty();
+            load.endUnharmed("volumes", LOAD_KEYS);
         }
     }
 
@@ -104,8 +100,8 @@ class VolumesE2E {
         String former = volume(admin, node);
         LockSupport.parkNanos(AT_REST.toNanos());
         long deletedNs = System.nanoTime();
-        ground.kubectl("delete", "pvc", "data-" + node.name(), "--wait=false").mustSucceed();
-        ground.kubectl("delete", "pod", node.name(), "--wait=false").mustSucceed();
+        ground.run("delete", "pvc", "data-" + node.name(), "--wait=false");
+        ground.run("delete", "pod", node.name(), "--wait=false");
         Node successor = awaitNewVolume(admin, node.name(), former);
         // Poll the admin API, because starting kubectl would take CPU from the clients whose latency the test measures.
         Awaitility.await()

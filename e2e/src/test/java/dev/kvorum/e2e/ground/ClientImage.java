@@ -77,20 +77,10 @@ final class ClientImage {
     }
 
     private static void tar(Path archive, Path directory, String... files) {
-        Shell.run(
-                        LIMIT,
-                        Map.of("LC_ALL", StandardCharsets.US_ASCII.name()),
-                        Stream.concat(
-                                        Stream.of(
-                                                "tar",
-                                                "--owner=0",
-                                                "--group=0",
-                                                "-C",
-                                                directory.toString(),
-                                                "-cf",
-                                                archive.toString()),
-                                        Stream.of(files))
-                                .toList())
+        Shell.of("tar", "--owner=0", "--group=0", "-C", directory.toString(), "-cf", archive.toString())
+                .arguments(files)
+                .environment(Map.of("LC_ALL", StandardCharsets.US_ASCII.name()))
+                .runWithin(LIMIT)
                 .mustSucceed();
     }
 }

@@ -4,7 +4,6 @@ import dev.kvorum.testkit.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A way to install the operator on a Kubernetes cluster and to remove it again: Helm or kustomize. */
 sealed interface Delivery {
@@ -38,10 +37,10 @@ sealed interface Delivery {
         }
 
         Shell.Result helm(String... arguments) {
-            return Shell.run(
-                    LIMIT,
-                    kubectl.environment(),
-                    Stream.concat(Stream.of("helm"), Stream.of(arguments)).toList());
+            return Shell.of("helm")
+                    .arguments(arguments)
+                    .environment(kubectl.environment())
+                    .runWithin(LIMIT);
         }
 
         String chart() {
@@ -60,14 +59,12 @@ sealed interface Delivery {
         @Override
         public void install() {
             kubectl.run("apply", "--server-side", "-k", base()).mustSucceed();
-            for (List<String> wait : List.of(
-                    List.of("wait", "--for=condition=Established", "crd/kvclusters.kvorum.dev", "--timeout=30s"),
-                    List.of("wait", "--for=condition=Established", "crd/kvusers.kvorum.dev", "--timeout=30s"),
-                    List.of("wait", "--for=condition=Established", "crd/kvbackups.kvorum.dev", "--timeout=30s"),
-                    List.of("wait", "--for=condition=Established", "crd/kvrestores.kvorum.dev", "--timeout=30s"),
-                    List.of("rollout", "status", "deployment/" + RELEASE, "-n", NAMESPACE, "--timeout=120s"))) {
-                kubectl.run(wait.toArray(String[]::new)).mustSucceed();
+            for (String plural : List.of("kvclusters", "kvusers", "kvbackups", "kvrestores")) {
+                kubectl.run("wait", "--for=condition=Established", "crd/" + plural + ".kvorum.dev", "--timeout=30s")
+                        .mustSucceed();
             }
+            kubectl.run("rollout", "status", "deployment/" + RELEASE, "-n", NAMESPACE, "--timeout=120s")
+                    .mustSucceed();
         }
 
         @Override

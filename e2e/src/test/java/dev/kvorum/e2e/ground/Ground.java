@@ -28,9 +28,38 @@ public interface Ground extends AutoCloseable {
 
     Shell.Result kubectl(String... arguments);
 
+    /** Runs kubectl, which must succeed, and returns its standard output. */
+    default String run(String... arguments) {
+        return kubectl(arguments).mustSucceed().out();
+    }
+
+    /** What {@code kubectl get} finds, as JSON. */
+    default JsonNode get(String... arguments) {
+        return json(run(Stream.of(List.of("get"), List.of(arguments), List.of("-o", "json"))
+                .flatMap(List::stream)
+                .toArray(String[]::new)));
+    }
+
+    /** Applies a JSON merge patch to the spec of a KVCluster. The JSON may use single quotes instead of double ones. */
+    default void patchSpec(String cluster, String spec) {
+        run("patch", "kvc/" + cluster, "--type=merge", "-p", ("{'spec':" + spec + "}").replace('\'', '"'));
+    }
+
+    /** Applies one operation of a JSON Patch, which may also use single quotes. */
+    default void edit(String object, String operation) {
+        run("patch", object, "--type=json", "-p", "[" + operation.replace('\'', '"') + "]");
+    }
+
     /** Runs helm against this cluster. Needs {@link Ability#CHART}. */
     default Shell.Result helm(String... arguments) {
         throw lacks(Ability.CHART);
+    }
+
+    /** Upgrades the operator's Helm release to the chart of a checkout, and waits for it. */
+    default void upgradeOperator(Path checkout, String option) {
+        String chart = checkout.resolve("charts/kvorum-operator").toString();
+        helm("upgrade", Delivery.RELEASE, chart, "-n", Delivery.NAMESPACE, option, "--wait")
+                .mustSucceed();
     }
 
     /** Puts the image of this archive onto all hosts. Needs {@link Ability#LOAD_IMAGES}. */
@@ -39,19 +68,41 @@ public interface Ground extends AutoCloseable {
     }
 
     /** The example KVCluster manifest that suits this ground, changed to the given name and size. */
-    String example(String cluster, int replicas);
+    default String example(String cluster, int replicas) {
+        try {
+            return Files.readString(home().resolve("examples").resolve(exampleFile()))
+                    .replace("name: demo", "name: " + cluster)
+                    .replaceFirst("replicas: 3", "replicas: " + replicas);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The name of that example. Most grounds have hosts in three zones. */
+    default String exampleFile() {
+        return "kvcluster.yaml";
+    }
 
     default void apply(String manifest, String... options) {
         try {
             Path file = Files.createTempFile("kvorum-e2e-", ".yaml");
             Files.writeString(file, manifest);
-            kubectl(Stream.concat(Stream.of("apply", "-f", file.toString()), Stream.of(options))
-                            .toArray(String[]::new))
-                    .mustSucceed();
+            run(Stream.concat(Stream.of("apply", "-f", file.toString()), Stream.of(options))
+                    .toArray(String[]::new));
             Files.delete(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Applies one of Kvorum's custom resources. The spec is the inside of a YAML flow mapping. */
+    default void declare(String kind, String name, String spec, String... options) {
+        apply("""
+                apiVersion: kvorum.dev/v1alpha1
+                kind: %s
+                metadata: {name: %s}
+                spec: {%s}
+                """.formatted(kind, name, spec), options);
     }
 
     /**
@@ -59,8 +110,7 @@ public interface Ground extends AutoCloseable {
      * only after half their grace period, or when the namespace changes. So this method keeps changing it.
      */
     default void deleteNamespace(String name) {
-        kubectl("delete", "namespace", name, "--ignore-not-found", "--wait=false")
-                .mustSucceed();
+        run("delete", "namespace", name, "--ignore-not-found", "--wait=false");
         Awaitility.await("namespace " + name + " is gone")
                 .atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofSeconds(1))
@@ -91,23 +141,28 @@ public interface Ground extends AutoCloseable {
     /** When the node's process started, in milliseconds since 1970. */
     long startedMs(Node node);
 
+    /** Sends a signal to the processes of all these nodes at once. Needs {@link Ability#KILL_NODE}. */
+    default void signal(String name, List<Node> nodes) {
+        throw lacks(Ability.KILL_NODE);
+    }
+
     /** Kills all these nodes at once. Needs {@link Ability#KILL_NODE}. */
     default void kill(List<Node> nodes) {
-        throw lacks(Ability.KILL_NODE);
+        signal("KILL", nodes);
     }
 
     /** Sends SIGTERM to the node. Needs {@link Ability#KILL_NODE}. */
     default void askToEnd(Node node) {
-        throw lacks(Ability.KILL_NODE);
+        signal("TERM", List.of(node));
     }
 
     /** Suspends the node's process until {@link #thaw}. Needs {@link Ability#FREEZE_NODE}. */
     default void freeze(Node node) {
-        throw lacks(Ability.FREEZE_NODE);
+        signal("STOP", List.of(node));
     }
 
     default void thaw(Node node) {
-        throw lacks(Ability.FREEZE_NODE);
+        signal("CONT", List.of(node));
     }
 
     /** Kills everything in the zone, and keeps it down until {@link #bringBack}. Needs {@link Ability#ZONE_AWAY}. */
@@ -169,8 +224,7 @@ public interface Ground extends AutoCloseable {
 
     /** Waits until the KVCluster has the condition Ready for the current generation of its spec. */
     default void awaitReady(String cluster, Duration limit) {
-        kubectl("wait", "--for=condition=Ready", "kvc/" + cluster, "--timeout=" + limit.toSeconds() + "s")
-                .mustSucceed();
+        run("wait", "--for=condition=Ready", "kvc/" + cluster, "--timeout=" + limit.toSeconds() + "s");
     }
 
     /**
@@ -179,10 +233,18 @@ public interface Ground extends AutoCloseable {
      */
     default Node awaitAnother(String cluster, Node former, Duration limit) {
         Node another = awaitSuccessor(former, limit);
-        kubectl("wait", "--for=condition=Ready", "pod/" + former.name(), "--timeout=" + limit.toSeconds() + "s")
-                .mustSucceed();
+        run("wait", "--for=condition=Ready", "pod/" + former.name(), "--timeout=" + limit.toSeconds() + "s");
         awaitReady(cluster, limit);
         return another;
+    }
+
+    /** Waits until another operator than this one leads. */
+    default void awaitOperatorAfter(String former, Duration limit) {
+        Awaitility.await().atMost(limit).until(this::operator, now -> !now.isEmpty() && !now.equals(former));
+    }
+
+    default void awaitObject(String object, Duration limit) {
+        Awaitility.await().atMost(limit).until(() -> kubectl("get", object).code() == 0);
     }
 
     default Node awaitSuccessor(Node former, Duration limit) {

@@ -23,8 +23,7 @@ public final class Grounds {
         Ground ground = started();
         if (!hasDemo) {
             ground.apply(ground.example("demo", 3));
-            ground.kubectl("wait", "--for=condition=Available", "kvc/demo", "--timeout=3m")
-                    .mustSucceed();
+            ground.run("wait", "--for=condition=Available", "kvc/demo", "--timeout=3m");
             ground.awaitReady("demo", Duration.ofMinutes(3));
             hasDemo = true;
         }
@@ -35,9 +34,8 @@ public final class Grounds {
     public static synchronized Ground empty() {
         Ground ground = started();
         if (hasDemo) {
-            ground.kubectl("delete", "kvc/demo").mustSucceed();
-            ground.kubectl("delete", "pvc,secret", "-l", "kvorum.dev/cluster=demo", "--wait=false")
-                    .mustSucceed();
+            ground.run("delete", "kvc/demo");
+            ground.run("delete", "pvc,secret", "-l", "kvorum.dev/cluster=demo", "--wait=false");
             hasDemo = false;
         }
         return ground;

@@ -22,18 +22,17 @@ final class K3sGround implements InstalledGround {
     private final Path home;
     private final K3sContainer k3s = new K3sContainer(IMAGE);
     private final Forwards forwards;
-    private final Installation installation;
+    private final Kubectl kubectl;
 
     K3sGround(Path home) {
         this.home = home;
-        Installation.images(home)
+        InstalledGround.images(home)
                 .forEach(image -> k3s.withCopyFileToContainer(
                         MountableFile.forHostPath(image), IMAGES_TO_LOAD + image.getFileName()));
         k3s.start();
-        Kubectl kubectl = new Kubectl(kubeconfig(k3s));
+        this.kubectl = new Kubectl(kubeconfig(k3s));
         this.forwards = new Forwards(kubectl);
-        this.installation = new Installation(kubectl, new Delivery.Kustomize(kubectl, home), forwards::address);
-        installation.install();
+        install(new Delivery.Kustomize(kubectl, home));
     }
 
     /** Why K3s cannot start; empty if a Docker daemon is available. */
@@ -54,8 +53,13 @@ final class K3sGround implements InstalledGround {
     }
 
     @Override
-    public Installation installation() {
-        return installation;
+    public Kubectl cli() {
+        return kubectl;
+    }
+
+    @Override
+    public String door(Node node) {
+        return forwards.address(node);
     }
 
     @Override
@@ -64,8 +68,8 @@ final class K3sGround implements InstalledGround {
     }
 
     @Override
-    public String example(String cluster, int replicas) {
-        return Example.ONE_HOST.manifest(home, cluster, replicas);
+    public String exampleFile() {
+        return "one-node.yaml";
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,11 +23,7 @@ record Machines(String command, Kubectl kubectl) {
     private static final Pattern CONTAINER_ID = Pattern.compile("[0-9a-f]{64}");
 
     void tell(String... arguments) {
-        Shell.run(
-                        LIMIT,
-                        Map.of(),
-                        Stream.concat(Stream.of(command), Stream.of(arguments)).toList())
-                .mustSucceed();
+        Shell.of(command).arguments(arguments).runWithin(LIMIT).mustSucceed();
     }
 
     List<String> inZone(String zone) {
@@ -98,12 +94,8 @@ record Machines(String command, Kubectl kubectl) {
         return file(pid, "cmdline").split("\0", -1)[0].endsWith("java");
     }
 
-    private interface Choice {
-        boolean takes(long pid);
-    }
-
-    private static Stream<Long> processes(Choice choice) {
-        return ProcessHandle.allProcesses().map(ProcessHandle::pid).filter(choice::takes);
+    private static Stream<Long> processes(LongPredicate choice) {
+        return ProcessHandle.allProcesses().map(ProcessHandle::pid).filter(choice::test);
     }
 
     /** Reads a process's file under {@code /proc}; empty if the process is gone. */

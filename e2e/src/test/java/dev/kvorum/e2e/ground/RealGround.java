@@ -16,7 +16,7 @@ final class RealGround implements InstalledGround {
     private final Path home;
     private final Machines machines;
     private final Delivery.Chart chart;
-    private final Installation installation;
+    private final Delivery delivery;
 
     RealGround(Path home) {
         this.home = home;
@@ -24,17 +24,21 @@ final class RealGround implements InstalledGround {
                 new Kubectl(Path.of(GroundKind.setting("KVORUM_E2E_KUBECONFIG").orElseThrow()));
         this.machines = new Machines(GroundKind.setting(FAULTS).orElse("false"), kubectl);
         this.chart = new Delivery.Chart(kubectl, home);
-        this.installation = new Installation(
-                kubectl, Delivery.Chart.isHere() ? chart : new Delivery.Kustomize(kubectl, home), Node::address);
+        this.delivery = Delivery.Chart.isHere() ? chart : new Delivery.Kustomize(kubectl, home);
         if (GroundKind.setting(FAULTS).isPresent()) {
-            Installation.images(home).forEach(this::load);
+            InstalledGround.images(home).forEach(this::load);
         }
-        installation.install();
+        install(delivery);
     }
 
     @Override
-    public Installation installation() {
-        return installation;
+    public Kubectl cli() {
+        return machines.kubectl();
+    }
+
+    @Override
+    public String door(Node node) {
+        return node.address();
     }
 
     @Override
@@ -52,38 +56,16 @@ final class RealGround implements InstalledGround {
         machines.tell("load", archive.toString());
     }
 
-    @Override
-    public String example(String cluster, int replicas) {
-        return Example.THREE_ZONES.manifest(home, cluster, replicas);
-    }
-
     /** Clients connect through the KVCluster's Service here, because a replaced pod gets a new address. */
     @Override
     public List<String> doors(String cluster) {
-        return List.of(kubectl("get", "service", cluster + "-kv", "-o", "jsonpath={.spec.clusterIP}")
-                .mustSucceed()
-                .out()
+        return List.of(run("get", "service", cluster + "-kv", "-o", "jsonpath={.spec.clusterIP}")
                 .strip());
     }
 
     @Override
-    public void kill(List<Node> nodes) {
-        machines.signal("KILL", nodes.stream().map(Node::process).toList());
-    }
-
-    @Override
-    public void askToEnd(Node node) {
-        machines.signal("TERM", List.of(node.process()));
-    }
-
-    @Override
-    public void freeze(Node node) {
-        machines.signal("STOP", List.of(node.process()));
-    }
-
-    @Override
-    public void thaw(Node node) {
-        machines.signal("CONT", List.of(node.process()));
+    public void signal(String name, List<Node> nodes) {
+        machines.signal(name, nodes.stream().map(Node::process).toList());
     }
 
     @Override
@@ -118,6 +100,6 @@ final class RealGround implements InstalledGround {
 
     @Override
     public void close() {
-        installation.remove();
+        remove(delivery);
     }
 }

@@ -5,7 +5,6 @@ import dev.kvorum.testkit.Shell;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +35,7 @@ public final class StandInGround implements Ground {
         this.home = home;
         launcher("down", "--purge").mustSucceed();
         long beganNs = System.nanoTime();
-        this.upOutput = Shell.run(UP_LIMIT, Map.of("NO_COLOR", "1"), command("up"))
-                .mustSucceed()
-                .both();
+        this.upOutput = command("up").runWithin(UP_LIMIT).mustSucceed().both();
         this.upTook = Duration.ofNanos(System.nanoTime() - beganNs);
     }
 
@@ -56,7 +53,7 @@ public final class StandInGround implements Ground {
     }
 
     public Shell.Result launcher(String... arguments) {
-        return Shell.run(COMMAND_LIMIT, Map.of("NO_COLOR", "1"), command(arguments));
+        return command(arguments).runWithin(COMMAND_LIMIT);
     }
 
     @Override
@@ -64,15 +61,8 @@ public final class StandInGround implements Ground {
         return new Kubectl(home.resolve(".kvorum/kubeconfig")).run(arguments);
     }
 
-    @Override
-    public String example(String cluster, int replicas) {
-        return Example.THREE_ZONES.manifest(home, cluster, replicas);
-    }
-
-    private List<String> command(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(home.resolve("kvorum").toString()));
-        command.addAll(Arrays.asList(arguments));
-        return command;
+    private Shell command(String... arguments) {
+        return Shell.of(home + "/kvorum").arguments(arguments).environment(Map.of("NO_COLOR", "1"));
     }
 
     /**
@@ -132,28 +122,13 @@ public final class StandInGround implements Ground {
     }
 
     @Override
-    public void kill(List<Node> nodes) {
-        Shell.signal("KILL", nodes.stream().map(StandInGround::pid).toList());
-    }
-
-    @Override
-    public void askToEnd(Node node) {
-        Shell.signal("TERM", pid(node));
-    }
-
-    @Override
-    public void freeze(Node node) {
-        Shell.signal("STOP", pid(node));
-    }
-
-    @Override
-    public void thaw(Node node) {
-        Shell.signal("CONT", pid(node));
+    public void signal(String name, List<Node> nodes) {
+        Shell.signal(name, nodes.stream().map(StandInGround::pid).toList());
     }
 
     @Override
     public void takeAway(String zone) {
-        kubectl("cordon", zone).mustSucceed();
+        run("cordon", zone);
         List<Long> there = new ArrayList<>();
         for (JsonNode process : processes()) {
             if (process.get("name").asText().contains("-" + zone + "-")
@@ -166,7 +141,7 @@ public final class StandInGround implements Ground {
 
     @Override
     public void bringBack(String zone) {
-        kubectl("uncordon", zone).mustSucceed();
+        run("uncordon", zone);
     }
 
     @Override
