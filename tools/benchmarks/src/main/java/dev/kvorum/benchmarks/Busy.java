@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "busy",
         mixinStandardHelpOptions = true,
+        showDefaultValues = true,
         description = "Measures how scaling, a rebuild, a backup and a rolling"
                 + " restart affect clients that saturate the cluster.")
 final class Busy implements Callable<Integer> {
@@ -29,37 +30,29 @@ final class Busy implements Callable<Integer> {
             split = ",",
             paramLabel = "SCENE",
             defaultValue = "grow,shrink,rebuild,backup,restart",
+            showDefaultValue = Visibility.NEVER,
             description = "scenarios to run, in this order, on one cluster (default: ${DEFAULT-VALUE})")
     private List<String> scenes = List.of();
 
-    @Option(names = "--keys", showDefaultValue = Visibility.ALWAYS, description = "values in each of three buckets")
+    @Option(names = "--keys", description = "values in each of three buckets")
     private int keys = 50_000;
 
-    @Option(names = "--value", showDefaultValue = Visibility.ALWAYS, description = "bytes of each value")
+    @Option(names = "--value", description = "bytes of each value")
     private int value = 1_000;
 
-    @Option(
-            names = "--clients",
-            showDefaultValue = Visibility.ALWAYS,
-            description = "clients, each with one request in flight")
+    @Option(names = "--clients", description = "clients, each with one request in flight")
     private int clients = 24;
 
-    @Option(names = "--warm-up", showDefaultValue = Visibility.ALWAYS, description = "seconds of load at the start")
+    @Option(names = "--warm-up", description = "seconds of load at the start")
     private int warmUp = 20;
 
-    @Option(names = "--settle", showDefaultValue = Visibility.ALWAYS, description = "seconds of load after a scenario")
+    @Option(names = "--settle", description = "seconds of load after a scenario")
     private int settle = 20;
 
-    @Option(
-            names = "--seconds",
-            showDefaultValue = Visibility.ALWAYS,
-            description = "seconds of baseline before a scenario")
+    @Option(names = "--seconds", description = "seconds of baseline before a scenario")
     private int seconds = 10;
 
-    @Option(
-            names = "--give-up",
-            showDefaultValue = Visibility.ALWAYS,
-            description = "seconds after which a move, rebuild or backup fails the run")
+    @Option(names = "--give-up", description = "seconds after which a move, rebuild or backup fails the run")
     private int giveUp = 600;
 
     @Override

@@ -1,26 +1,20 @@
 package dev.kvorum.benchmarks;
 
-import dev.kvorum.benchmarks.load.Client;
+import dev.kvorum.benchmarks.clients.Clients;
 import dev.kvorum.benchmarks.load.Operation;
-import dev.kvorum.benchmarks.load.Recorder;
-import dev.kvorum.benchmarks.load.RespClient;
-import dev.kvorum.benchmarks.load.Sender;
 import dev.kvorum.benchmarks.load.VolumeFiller;
 import dev.kvorum.benchmarks.load.Workload;
 import dev.kvorum.benchmarks.servers.LoneNode;
 import dev.kvorum.benchmarks.servers.ProcessUsage;
 import dev.kvorum.benchmarks.servers.Servers;
 import dev.kvorum.testkit.Pause;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
@@ -61,19 +55,6 @@ final class LookUpCost implements Callable<Integer> {
     @Option(names = "--seconds", description = "seconds recorded for each row")
     private int seconds = 10;
 
-    /** A client of a node that has all keys already. */
-    private record Filled(Client client) implements Client {
-        @Override
-        public Future<Void> fill(Workload workload) {
-            return Future.succeededFuture();
-        }
-
-        @Override
-        public Future<List<Sender>> open(Workload workload, Recorder recorder, SplittableRandom random) {
-            return client.open(workload, recorder, random);
-        }
-    }
-
     private long peakMib;
     private boolean isClean = true;
 
@@ -88,9 +69,7 @@ final class LookUpCost implements Callable<Integer> {
             throw new IllegalArgumentException("--keys and --seconds start at 1, --warm-up at 0, --limit at 512;"
                     + " --value is 1 to " + Main.MAX_VALUE_BYTES);
         }
-        Path jar = new Subject()
-                .shape(Path.of(System.getProperty("kvorum.home", ".")))
-                .jar();
+        Path jar = new Subject().shape(Subject.home()).jar();
         Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setPreferNativeTransport(true));
         try (var node =
                 new LoneNode(jar, limitMib * MIB, hasNoCgroup ? LoneNode.Limit.TOLD : LoneNode.Limit.ENFORCED)) {
@@ -127,13 +106,11 @@ final class LookUpCost implements Callable<Integer> {
             throws InterruptedException, ExecutionException {
         try (node) {
             awaitQuiet(node);
-            Meter meter = new Meter(name, vertx, node, new Filled(new RespClient(vertx, node.addresses())));
+            Meter meter = new Meter(
+                    name, vertx, node, new Clients(vertx, node.addresses(), node.entrance()).respWithoutFilling());
             Row row = meter.measure(operation.word(), workload(operation), warmUp);
             System.out.println(row.line());
-            if (!row.isClean()) {
-                System.out.println("  " + row.recorder().firstError());
-                isClean = false;
-            }
+            isClean &= row.check();
             peakMib = Math.max(peakMib, ProcessUsage.peakRssMib(node.pids().getFirst()));
             return row;
         }

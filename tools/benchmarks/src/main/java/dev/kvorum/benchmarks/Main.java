@@ -243,10 +243,7 @@ public final class Main implements Callable<Integer> {
     private void report(Row row) {
         System.out.println(row.line());
         row.detail().ifPresent(System.out::println);
-        if (!row.isClean()) {
-            System.out.println("  " + row.recorder().firstError());
-            isClean = false;
-        }
+        isClean &= row.check();
         append(row);
     }
 

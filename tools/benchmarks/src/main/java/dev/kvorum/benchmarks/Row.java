@@ -83,8 +83,13 @@ record Row(
                         100 * parts.missShare()));
     }
 
-    boolean isClean() {
-        return recorder.misses() == 0 && recorder.errors() == 0 && operations() > 0;
+    /** Returns whether there were answers, and neither errors nor misses. Otherwise prints the first error. */
+    boolean check() {
+        boolean isClean = recorder.misses() == 0 && recorder.errors() == 0 && operations() > 0;
+        if (!isClean) {
+            System.out.println("  " + recorder.firstError());
+        }
+        return isClean;
     }
 
     String line() {

@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "scale",
         mixinStandardHelpOptions = true,
+        showDefaultValues = true,
         description = "Measures the throughput by number of nodes, each under the same CPU quota. Needs root.")
 final class ScaleOut implements Callable<Integer> {
 
@@ -59,28 +60,23 @@ final class ScaleOut implements Callable<Integer> {
             split = ",",
             paramLabel = "NODES",
             defaultValue = "3,6",
+            showDefaultValue = Visibility.NEVER,
             description = "sizes of the clusters; ratios refer to the first (default: ${DEFAULT-VALUE})")
     private List<Integer> sizes = List.of();
 
-    @Option(
-            names = "--cpu-limit",
-            showDefaultValue = Visibility.ALWAYS,
-            description = "CPU quota of each node, in cores or millicores")
+    @Option(names = "--cpu-limit", description = "CPU quota of each node, in cores or millicores")
     private String cpuLimit = "200m";
 
-    @Option(names = "--keys", showDefaultValue = Visibility.ALWAYS, description = "values in each of three buckets")
+    @Option(names = "--keys", description = "values in each of three buckets")
     private int keys = 20_000;
 
-    @Option(
-            names = "--warm-up",
-            showDefaultValue = Visibility.ALWAYS,
-            description = "seconds of load without a quota, multiplied by the number of nodes")
+    @Option(names = "--warm-up", description = "seconds of load without a quota, multiplied by the number of nodes")
     private int warmUp = 24;
 
-    @Option(names = "--settle", showDefaultValue = Visibility.ALWAYS, description = "seconds per row before recording")
+    @Option(names = "--settle", description = "seconds per row before recording")
     private int settle = 10;
 
-    @Option(names = "--seconds", showDefaultValue = Visibility.ALWAYS, description = "seconds recorded for each row")
+    @Option(names = "--seconds", description = "seconds recorded for each row")
     private int seconds = 10;
 
     private final Map<Kind, Row> firstRows = new HashMap<>();
@@ -146,10 +142,7 @@ final class ScaleOut implements Callable<Integer> {
             for (Kind kind : KINDS) {
                 Row row = measure(meters, kind, size, settle, seconds);
                 System.out.println(line(size, millicores(cpuLimit), row, firstRows.computeIfAbsent(kind, _ -> row)));
-                if (!row.isClean()) {
-                    System.out.println("  " + row.recorder().firstError());
-                    isClean = false;
-                }
+                isClean &= row.check();
             }
         } finally {
             Meter.await(vertx.close());

@@ -16,51 +16,55 @@ class MainTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --target mongo                       | --target takes kvorum, redis, redis-fsync, etcd, cassandra
-            --target etcd --server 127.0.0.1:1   | --server takes RESP servers
-            --target etcd --client               | --client takes no other --target
-            --target etcd --overload 2           | --overload uses plain RESP
-            --target redis --library jedis       | --library needs --target kvorum
-            --target redis --read one            | --read one needs a cluster
-            --target redis --nodes 6             | --nodes, --loops and --jar take neither
-            --server 127.0.0.1:1 --jar a.jar     | --nodes, --loops and --jar take neither
-            --server 127.0.0.1:1 --read one      | --read one needs a cluster
-            --cassandra-java java                | --cassandra-java needs --target cassandra
-            --library lettuce                    | --library takes vertx-redis, jedis, jedis-pipeline
-            --library jedis --client             | give one of them
-            --library jedis-pipeline --rate 100  | --rate cannot be kept with Jedis
-            --client --overload 2                | --overload uses plain RESP
-            --read all                           | --read takes quorum and one
-            --nodes 2                            | --nodes is 3 to 30
-            --loops 0                            | --loops is 1 to 64
-            --value 10225                        | --value is 1 to 10224
-            --keys 0                             | --keys and --seconds start at 1
+            --target mongo                              | --target takes kvorum, redis, redis-fsync, etcd, cassandra
+            --target etcd --server 127.0.0.1:1          | --server takes RESP servers
+            --target etcd --client                      | --client takes no other --target
+            --target etcd --overload 2                  | --overload uses plain RESP
+            --target redis --library jedis              | --library needs --target kvorum
+            --target redis --read one                   | --read one needs a cluster
+            --target redis --nodes 6                    | --nodes, --loops and --jar take neither
+            --server 127.0.0.1:1 --jar a.jar            | --nodes, --loops and --jar take neither
+            --server 127.0.0.1:1 --read one             | --read one needs a cluster
+            --cassandra-java java                       | --cassandra-java needs --target cassandra
+            --library lettuce                           | --library takes vertx-redis, jedis, jedis-pipeline
+            --library jedis --client                    | give one of them
+            --library jedis-pipeline --rate 100         | --rate cannot be kept with Jedis
+            --client --overload 2                       | --overload uses plain RESP
+            --read all                                  | --read takes quorum and one
+            --nodes 2                                   | --nodes is 3 to 30
+            --loops 0                                   | --loops is 1 to 64
+            --value 10225                               | --value is 1 to 10224
+            --keys 0                                    | --keys and --seconds start at 1
+            --target etcd --against old.jar             | --against is only for Kvorum nodes
+            --against old.jar --overload 2              | it takes no --against
+            --against old.jar --pairs 0                 | --pairs starts at 1
+            --pairs 3                                   | needs --against
+            --against valkey --cold                     | --cold compares only builds of Kvorum
+            --against valkey --copy move                | --copy compares only builds of Kvorum
+            --copy split                                | --copy takes rebuild and move
+            --copy move --nodes 6                       | --copy takes no --nodes
+            --copy move --read one                      | it takes no --read one
+            --copy move --value 1,2                     | --copy takes one --value
+            --copy move --give-up soon                  | --give-up takes seconds
+            --copy move --give-up 6x                    | a multiple needs --against
+            --give-up 60                                | --give-up needs --copy
+            --cold --value 1,2                          | --cold takes one --value
+            --http --client                             | --http takes neither
+            --http --target redis                       | --http is only for Kvorum
+            --target valkey --overload 2                | --overload takes no --http
+            --against open                              | --against open needs --closed
+            --against quorum                            | --against quorum needs --leader
+            --closed --leader                           | --leader takes no --closed
+            --closed --server 127.0.0.1:1               | --closed is only for Kvorum nodes that the bench starts
+            --closed --library jedis                    | --closed takes neither
+            --closed --cold                             | --closed takes neither
+            --closed --copy move                        | --copy takes no --closed
+            --closed --overload 2                       | --overload takes no --closed
+            --failing-logins 5                          | --failing-logins needs --closed
+            --closed --against open --failing-logins 5  | takes no --against
+            --closed --failing-logins 0                 | --failing-logins is 1 to 3000
             """)
     void optionsThatMakeNoSenseAreRefused(String arguments, String message) {
-        assertThatIllegalArgumentException().isThrownBy(parse(arguments)::check).withMessageContaining(message);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            --target etcd --against old.jar      | --against is only for Kvorum nodes
-            --against old.jar --overload 2       | it takes no --against
-            --against old.jar --pairs 0          | --pairs starts at 1
-            --pairs 3                            | needs --against
-            --against valkey --cold              | --cold compares only builds of Kvorum
-            --against valkey --copy move         | --copy compares only builds of Kvorum
-            --copy split                         | --copy takes rebuild and move
-            --copy move --nodes 6                | --copy takes no --nodes
-            --copy move --read one               | it takes no --read one
-            --copy move --value 1,2              | --copy takes one --value
-            --copy move --give-up soon           | --give-up takes seconds
-            --copy move --give-up 6x             | a multiple needs --against
-            --give-up 60                         | --give-up needs --copy
-            --cold --value 1,2                   | --cold takes one --value
-            --http --client                      | --http takes neither
-            --http --target redis                | --http is only for Kvorum
-            --target valkey --overload 2         | --overload takes no --http
-            """)
-    void comparisonsThatMakeNoSenseAreRefused(String arguments, String message) {
         assertThatIllegalArgumentException().isThrownBy(parse(arguments)::check).withMessageContaining(message);
     }
 
@@ -81,24 +85,6 @@ class MainTest {
         assertThat(main.subject().name()).isEqualTo(target);
         assertThat(main.subject().nameOf(Operation.GET)).isEqualTo(read);
         assertThat(main.subject().nameOf(Operation.PUT)).isEqualTo("put");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            --against open                              | --against open needs --closed
-            --against quorum                            | --against quorum needs --leader
-            --closed --leader                           | --leader takes no --closed
-            --closed --server 127.0.0.1:1               | --closed is only for Kvorum nodes that the bench starts
-            --closed --library jedis                    | --closed takes neither
-            --closed --cold                             | --closed takes neither
-            --closed --copy move                        | --copy takes no --closed
-            --closed --overload 2                       | --overload takes no --closed
-            --failing-logins 5                          | --failing-logins needs --closed
-            --closed --against open --failing-logins 5  | takes no --against
-            --closed --failing-logins 0                 | --failing-logins is 1 to 3000
-            """)
-    void whatAClosedClusterCannotMeasureIsRefused(String arguments, String message) {
-        assertThatIllegalArgumentException().isThrownBy(parse(arguments)::check).withMessageContaining(message);
     }
 
     @Test

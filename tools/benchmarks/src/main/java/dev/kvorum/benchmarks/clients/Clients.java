@@ -5,7 +5,6 @@ import dev.kvorum.benchmarks.load.ReadLevel;
 import dev.kvorum.benchmarks.load.Recorder;
 import dev.kvorum.benchmarks.load.RespClient;
 import dev.kvorum.benchmarks.load.Sender;
-import dev.kvorum.benchmarks.load.ValkeyClient;
 import dev.kvorum.benchmarks.load.Workload;
 import dev.kvorum.benchmarks.servers.Entrance;
 import dev.kvorum.client.ClientOptions;
@@ -48,7 +47,7 @@ public final class Clients {
     public Clients(Vertx vertx, List<SocketAddress> servers, Entrance entrance) {
         this.vertx = vertx;
         this.servers = servers;
-        this.resp = new RespClient(vertx, servers, entrance);
+        this.resp = new RespClient(vertx, servers, entrance, 0);
         this.entrance = entrance;
     }
 
@@ -56,12 +55,19 @@ public final class Clients {
         return resp;
     }
 
+    /** Plain connections to servers that have all keys already. */
+    public Client respWithoutFilling() {
+        return new Library(_ -> Future.succeededFuture(), resp::open);
+    }
+
     public Client http() {
         return new Library(resp::fill, senderOf(() -> Future.succeededFuture(new HttpStore(vertx, servers, entrance))));
     }
 
     public Client valkey(int mostConnections) {
-        return new ValkeyClient(vertx, servers, mostConnections);
+        return new Library(
+                resp::fill,
+                (workload, recorder, random) -> resp.openConfirmed(mostConnections, workload, recorder, random));
     }
 
     public Client kvorum(ClientOptions options) {

@@ -90,11 +90,6 @@ final class JedisSender implements Sender {
     }
 
     @Override
-    public void flush() {
-        // Nothing to flush: each sending thread writes its own requests to the socket.
-    }
-
-    @Override
     public void stop() {
         stopped = true;
     }

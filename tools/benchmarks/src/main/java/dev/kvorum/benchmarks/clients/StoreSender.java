@@ -51,11 +51,6 @@ final class StoreSender implements Sender {
     }
 
     @Override
-    public void flush() {
-        // The library flushes by itself.
-    }
-
-    @Override
     public void stop() {
         stopped = true;
     }

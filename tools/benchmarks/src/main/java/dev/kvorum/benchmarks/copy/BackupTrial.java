@@ -5,12 +5,12 @@ import dev.kvorum.benchmarks.dataset.Filling;
 import dev.kvorum.benchmarks.servers.Backups;
 import dev.kvorum.benchmarks.servers.KvorumCluster;
 import dev.kvorum.benchmarks.servers.ProcessUsage;
+import dev.kvorum.testkit.Directories;
 import dev.kvorum.testkit.Pause;
 import dev.kvorum.testkit.Sweep;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** Measures a full backup under load, an increment of 1 % of the keys, and a cluster founded from them. */
@@ -130,8 +129,9 @@ final class BackupTrial {
 
     /** The size of the table files. The write-ahead logs would count some objects twice. */
     private static long storedBytes(Path volume) {
-        try (Stream<Path> files = Files.walk(volume)) {
-            return files.filter(file -> file.toString().endsWith(".sst"))
+        try {
+            return Directories.files(volume).stream()
+                    .filter(file -> file.toString().endsWith(".sst"))
                     .mapToLong(file -> file.toFile().length())
                     .sum();
         } catch (IOException unread) {

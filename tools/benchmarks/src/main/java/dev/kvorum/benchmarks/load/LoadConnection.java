@@ -1,42 +1,42 @@
 package dev.kvorum.benchmarks.load;
 
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetSocket;
-import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * One client connection. In a closed loop it sends a new request for each answer; in an open loop it sends requests on
  * schedule, whether or not earlier ones were answered. Runs on the client's event loop.
  */
-final class LoadConnection implements Sender, Replies.Listener {
+sealed class LoadConnection implements Sender, Replies.Listener permits ConfirmedConnection {
 
-    private final NetSocket socket;
-    private final Requests requests;
+    /** What the sender needs of a socket. */
+    record Wire(Consumer<Buffer> write, Runnable close) {}
+
+    final Wire wire;
+    final Requests requests;
+    final Recorder recorder;
     private final Replies replies = new Replies();
-    private final Recorder recorder;
-    private final Workload workload;
     private final int outstanding;
+
+    /** Whether a write has been started since {@link ConfirmedConnection} last reset this. */
+    boolean hasUnsentWrite;
+
     private long[] startedNs = new long[1_024];
     private int head;
     private int waiting;
+    private boolean isClosedLoop;
     private boolean stopped;
 
-    LoadConnection(NetSocket socket, int number, Workload workload, Recorder recorder, SplittableRandom random) {
-        this.socket = socket;
-        this.outstanding = workload.outstandingOn(number);
-        this.workload = workload;
+    LoadConnection(Wire wire, Requests requests, Recorder recorder, int outstanding) {
+        this.wire = wire;
+        this.requests = requests;
         this.recorder = recorder;
-        this.requests = new Requests(workload, random);
-        socket.handler(this::onBytes);
-        socket.closeHandler(closed -> {
-            if (!stopped) {
-                recorder.lost(waiting);
-            }
-        });
+        this.outstanding = outstanding;
     }
 
     @Override
     public void begin() {
+        isClosedLoop = true;
         for (int i = 0; i < outstanding; i++) {
             start(System.nanoTime());
         }
@@ -45,7 +45,7 @@ final class LoadConnection implements Sender, Replies.Listener {
 
     @Override
     public void start(long dueNs) {
-        requests.next();
+        hasUnsentWrite |= !requests.next();
         if (waiting == startedNs.length) {
             grow();
         }
@@ -55,7 +55,7 @@ final class LoadConnection implements Sender, Replies.Listener {
     @Override
     public void flush() {
         if (!requests.isEmpty()) {
-            socket.write(Buffer.buffer(requests.take()));
+            wire.write().accept(Buffer.buffer(requests.take()));
         }
     }
 
@@ -71,37 +71,43 @@ final class LoadConnection implements Sender, Replies.Listener {
 
     @Override
     public void close() {
-        socket.close();
+        wire.close().run();
     }
 
-    private void onBytes(Buffer piece) {
+    void onBytes(Buffer piece) {
         replies.feed(piece.getBytes(), this);
         flush();
     }
 
+    void onClosed() {
+        if (!stopped) {
+            recorder.lost(waiting);
+        }
+    }
+
     @Override
     public void onValue() {
-        answered();
+        answered(System.nanoTime());
     }
 
     @Override
     public void onMiss() {
         recorder.missed();
-        answered();
+        onValue();
     }
 
     @Override
     public void onError(String message) {
         recorder.failed(message);
-        answered();
+        onValue();
     }
 
-    private void answered() {
-        long now = System.nanoTime();
+    /** Records the answer to the oldest request. */
+    void answered(long now) {
         recorder.answered(now - startedNs[head]);
         head = (head + 1) & (startedNs.length - 1);
         waiting--;
-        if (workload.perSecond() == 0 && !stopped) {
+        if (isClosedLoop && !stopped) {
             start(now);
         }
     }

@@ -26,18 +26,14 @@ public final class RespClient implements Client {
     /** Keeps the data in flight below a few megabytes, since newly started nodes let large pipelines time out. */
     private static final int MAX_FILL_PIPELINE_BYTES = 64 << 10;
 
+    private interface Kind {
+        LoadConnection create(LoadConnection.Wire wire, Requests requests, Recorder recorder, int outstanding);
+    }
+
     private final NetClient client;
     private final List<SocketAddress> servers;
     private final Entrance entrance;
     private final int database;
-
-    public RespClient(Vertx vertx, List<SocketAddress> servers) {
-        this(vertx, servers, Entrance.OPEN);
-    }
-
-    public RespClient(Vertx vertx, List<SocketAddress> servers, Entrance entrance) {
-        this(vertx, servers, entrance, 0);
-    }
 
     public RespClient(Vertx vertx, List<SocketAddress> servers, Entrance entrance, int database) {
         this.database = database;
@@ -65,16 +61,38 @@ public final class RespClient implements Client {
 
     @Override
     public Future<List<Sender>> open(Workload workload, Recorder recorder, SplittableRandom random) {
+        return open(workload.connections(), LoadConnection::new, workload, recorder, random);
+    }
+
+    /**
+     * Opens {@link ConfirmedConnection}s to a Valkey primary.
+     *
+     * @param mostConnections fewer connections make longer pipelines, which share one {@code WAITAOF}
+     */
+    public Future<List<Sender>> openConfirmed(
+            int mostConnections, Workload workload, Recorder recorder, SplittableRandom random) {
+        int connections = Math.min(mostConnections, workload.connections());
+        return open(connections, ConfirmedConnection::new, workload, recorder, random);
+    }
+
+    /** If the requests in flight do not divide evenly, the last connections get one more. */
+    private Future<List<Sender>> open(
+            int connections, Kind kind, Workload workload, Recorder recorder, SplittableRandom random) {
         List<Future<Sender>> opening = new ArrayList<>();
-        for (int i = 0; i < workload.connections(); i++) {
-            int number = i;
-            SplittableRandom own = random.split();
-            opening.add(connect(i).map(socket -> new LoadConnection(socket, number, workload, recorder, own)));
+        for (int number = 0; number < connections; number++) {
+            int outstanding = (workload.outstanding() + number) / connections;
+            Requests requests = new Requests(workload, random.split());
+            opening.add(connect(number).map(socket -> {
+                var wire = new LoadConnection.Wire(socket::write, socket::close);
+                LoadConnection connection = kind.create(wire, requests, recorder, outstanding);
+                socket.handler(connection::onBytes).closeHandler(closed -> connection.onClosed());
+                return connection;
+            }));
         }
         return Future.all(opening).map(opened -> opened.list());
     }
 
-    Future<NetSocket> connect(int number) {
+    private Future<NetSocket> connect(int number) {
         return client.connect(servers.get(number % servers.size()))
                 .compose(entrance::logIn)
                 .compose(this::select);

@@ -12,8 +12,8 @@ public interface Sender {
      */
     void start(long dueNs);
 
-    /** Writes the requests that {@link #start} has buffered to the network. */
-    void flush();
+    /** Writes the requests that {@link #start} has buffered to the network. Libraries do that by themselves. */
+    default void flush() {}
 
     /** Ends the closed loop: answers start no more requests. */
     void stop();

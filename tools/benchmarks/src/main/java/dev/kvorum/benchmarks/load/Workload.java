@@ -16,9 +16,4 @@ public record Workload(Operation operation, int outstanding, int valueBytes, int
     int connections() {
         return Math.max(1, outstanding / PER_CONNECTION);
     }
-
-    /** The requests in flight on one connection. If they do not divide evenly, the last connections get one more. */
-    int outstandingOn(int connection) {
-        return (outstanding + connection) / connections();
-    }
 }

@@ -2,8 +2,6 @@ package dev.kvorum.benchmarks.servers;
 
 import dev.kvorum.testkit.Pause;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -16,15 +14,13 @@ final class Http {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(1))
-            .build();
+    private final dev.kvorum.testkit.Http client =
+            dev.kvorum.testkit.Http.within(Duration.ofSeconds(1), Duration.ofSeconds(15));
 
     /** The body of the answer. Empty if the server is not there yet, or answers with an error. */
     Optional<String> get(String url) {
         try {
-            return Optional.of(send(request(url).GET()));
+            return Optional.of(send(request("GET", url, "")));
         } catch (IOException notYet) {
             return Optional.empty();
         }
@@ -33,7 +29,7 @@ final class Http {
     /** Whether the server answers with an error that has this code. */
     boolean refuses(String url, String code) {
         try {
-            send(request(url).GET());
+            send(request("GET", url, ""));
             return false;
         } catch (IOException failed) {
             return String.valueOf(failed.getMessage()).contains(code);
@@ -63,9 +59,9 @@ final class Http {
         }
     }
 
-    private String send(HttpRequest.Builder request) throws IOException {
+    private String send(HttpRequest request) throws IOException {
         try {
-            HttpResponse<String> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> answer = client.call(request);
             if (answer.statusCode() != OK) {
                 throw new IOException(answer.statusCode() + " " + answer.body());
             }
@@ -76,13 +72,7 @@ final class Http {
         }
     }
 
-    private static HttpRequest.Builder request(String method, String url, String json) {
-        return request(url)
-                .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(json));
-    }
-
-    private static HttpRequest.Builder request(String url) {
-        return HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(15));
+    private static HttpRequest request(String method, String url, String json) {
+        return dev.kvorum.testkit.Http.request(method, url, json, "Content-Type", "application/json");
     }
 }

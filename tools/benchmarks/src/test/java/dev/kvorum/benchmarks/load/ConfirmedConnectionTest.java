@@ -36,7 +36,7 @@ class ConfirmedConnectionTest {
 
     private ConfirmedConnection begin(Operation operation) {
         Requests requests = new Requests(new Workload(operation, 2, 1, 10, 0, 1), new SplittableRandom(1));
-        var wire = new ConfirmedConnection.Wire(pipeline -> sent.add(pipeline.toString()), () -> {});
+        var wire = new LoadConnection.Wire(pipeline -> sent.add(pipeline.toString()), () -> {});
         ConfirmedConnection connection = new ConfirmedConnection(wire, requests, recorder, 2);
         recorder.record();
         connection.begin();
