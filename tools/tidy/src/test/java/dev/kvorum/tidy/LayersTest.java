@@ -2,6 +2,7 @@ package dev.kvorum.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -16,7 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the dependency rules on this checkout, and that each rule catches a class written to break it. */
@@ -47,16 +50,48 @@ class LayersTest {
         assertThat(CHECKOUT).anyMatch(type -> type.getPackageName().equals("dev.kvorum.tidy"));
     }
 
-    @Test
-    void coreMayNotUseALibrary() throws IOException {
-        planted.with("com.example.Library").with("dev.kvorum.core.ring.Ring", "com.example.Library library;");
-        breaks(Layers.CORE_KNOWS_ONLY_THE_JDK);
+    /** A rule, a class, and a class that the rule forbids it to use. */
+    static Stream<Arguments> forbiddenUses() {
+        return Stream.of(
+                arguments(Layers.CORE_KNOWS_ONLY_THE_JDK, "dev.kvorum.core.ring.Ring", "com.example.Library"),
+                arguments(Layers.TESTKIT_IS_NOT_SHIPPED, "dev.kvorum.server.Main", "dev.kvorum.testkit.Shell"),
+                arguments(
+                        Layers.FEATURES_DO_NOT_KNOW_EACH_OTHER,
+                        "dev.kvorum.core.replication.Coordinator",
+                        "dev.kvorum.core.membership.Membership"),
+                arguments(
+                        Layers.VALUES_DO_NOT_KNOW_FEATURES,
+                        "dev.kvorum.core.ring.Ring",
+                        "dev.kvorum.core.membership.Membership"),
+                arguments(
+                        Layers.ONLY_NODE_KNOWS_NODE,
+                        "dev.kvorum.core.membership.Membership",
+                        "dev.kvorum.core.node.Node"),
+                arguments(Layers.STEP_STANDS_ALONE, "dev.kvorum.core.step.Machine", "dev.kvorum.core.ring.Ring"),
+                arguments(
+                        Layers.REQUESTS_KNOW_NO_COMMANDS, "dev.kvorum.core.request.Step", "dev.kvorum.core.redis.Spec"),
+                arguments(Layers.SIM_STANDS_ON_CORE_ALONE, "dev.kvorum.sim.World", "dev.kvorum.storage.Store"),
+                arguments(Layers.CLIENT_STANDS_ON_VERTX_ALONE, "dev.kvorum.client.Bucket", "dev.kvorum.core.ring.Ring"),
+                arguments(Layers.VERTX_STAYS_IN_ITS_SHELLS, "dev.kvorum.operator.act.Writer", "io.vertx.core.Vertx"),
+                arguments(Layers.ROCKSDB_STAYS_IN_STORAGE, "dev.kvorum.server.Node", "org.rocksdb.RocksDB"),
+                arguments(
+                        Layers.STORE_KNOWS_NO_KUBERNETES,
+                        "dev.kvorum.server.Node",
+                        "io.fabric8.kubernetes.client.Client"),
+                arguments(
+                        Layers.KUBERNETES_SIDE_KNOWS_NO_STORE,
+                        "dev.kvorum.operator.plan.step.Plan",
+                        "dev.kvorum.core.ring.Ring"),
+                arguments(Layers.STORAGE_STANDS_ON_CORE, "dev.kvorum.storage.Store", "dev.kvorum.server.Node"),
+                arguments(Layers.LUA_STANDS_ON_CORE, "dev.kvorum.lua.Engine", "dev.kvorum.storage.Store"));
     }
 
-    @Test
-    void aNodeMayNotUseTheTestKit() throws IOException {
-        planted.with("dev.kvorum.testkit.Shell").with("dev.kvorum.server.Main", "dev.kvorum.testkit.Shell shell;");
-        breaks(Layers.TESTKIT_IS_NOT_SHIPPED);
+    @ParameterizedTest(name = "{1} may not use {2}")
+    @MethodSource("forbiddenUses")
+    void aForbiddenUseIsFound(ArchRule rule, String user, String used) throws IOException {
+        planted.with(used).with(user, used + " used;");
+
+        breaks(rule);
     }
 
     @Test
@@ -72,64 +107,11 @@ class LayersTest {
     }
 
     @Test
-    void aFeatureMayNotKnowAnother() throws IOException {
-        planted.with("dev.kvorum.core.membership.Membership")
-                .with("dev.kvorum.core.replication.Coordinator", "dev.kvorum.core.membership.Membership members;");
-        breaks(Layers.FEATURES_DO_NOT_KNOW_EACH_OTHER);
-    }
-
-    @Test
     void nodeMayKnowAllFeatures() throws IOException {
         planted.with("dev.kvorum.core.membership.Membership")
                 .with("dev.kvorum.core.node.Node", "dev.kvorum.core.membership.Membership members;");
         JavaClasses classes = planted.compile();
         RULES.forEach(rule -> rule.check(classes));
-    }
-
-    @Test
-    void aValueMayNotKnowAFeature() throws IOException {
-        planted.with("dev.kvorum.core.membership.Membership")
-                .with("dev.kvorum.core.ring.Ring", "dev.kvorum.core.membership.Membership members;");
-        breaks(Layers.VALUES_DO_NOT_KNOW_FEATURES);
-    }
-
-    @Test
-    void aFeatureMayNotKnowNode() throws IOException {
-        planted.with("dev.kvorum.core.node.Node")
-                .with("dev.kvorum.core.membership.Membership", "dev.kvorum.core.node.Node node;");
-        breaks(Layers.ONLY_NODE_KNOWS_NODE);
-    }
-
-    @Test
-    void stepMayNotKnowAValue() throws IOException {
-        planted.with("dev.kvorum.core.ring.Ring")
-                .with("dev.kvorum.core.step.Machine", "dev.kvorum.core.ring.Ring ring;");
-        breaks(Layers.STEP_STANDS_ALONE);
-    }
-
-    @Test
-    void aRequestMayNotKnowACommand() throws IOException {
-        planted.with("dev.kvorum.core.redis.Spec")
-                .with("dev.kvorum.core.request.Step", "dev.kvorum.core.redis.Spec spec;");
-        breaks(Layers.REQUESTS_KNOW_NO_COMMANDS);
-    }
-
-    @Test
-    void simMayNotUseStorage() throws IOException {
-        planted.with("dev.kvorum.storage.Store").with("dev.kvorum.sim.World", "dev.kvorum.storage.Store store;");
-        breaks(Layers.SIM_STANDS_ON_CORE_ALONE);
-    }
-
-    @Test
-    void theClientMayNotUseTheCore() throws IOException {
-        planted.with("dev.kvorum.core.ring.Ring").with("dev.kvorum.client.Bucket", "dev.kvorum.core.ring.Ring ring;");
-        breaks(Layers.CLIENT_STANDS_ON_VERTX_ALONE);
-    }
-
-    @Test
-    void vertxMayNotReachTheOperator() throws IOException {
-        planted.with("io.vertx.core.Vertx").with("dev.kvorum.operator.act.Writer", "io.vertx.core.Vertx vertx;");
-        breaks(Layers.VERTX_STAYS_IN_ITS_SHELLS);
     }
 
     @ParameterizedTest
@@ -150,38 +132,6 @@ class LayersTest {
         Layers.ONLY_ENDPOINTS_OPENS_SOCKETS.check(planted.compile());
         planted.with("dev.kvorum.server.peer.Link", method);
         breaks(Layers.ONLY_ENDPOINTS_OPENS_SOCKETS);
-    }
-
-    @Test
-    void rocksDbMayNotReachTheServer() throws IOException {
-        planted.with("org.rocksdb.RocksDB").with("dev.kvorum.server.Node", "org.rocksdb.RocksDB database;");
-        breaks(Layers.ROCKSDB_STAYS_IN_STORAGE);
-    }
-
-    @Test
-    void aNodeMayNotKnowKubernetes() throws IOException {
-        planted.with("io.fabric8.kubernetes.client.Client")
-                .with("dev.kvorum.server.Node", "io.fabric8.kubernetes.client.Client client;");
-        breaks(Layers.STORE_KNOWS_NO_KUBERNETES);
-    }
-
-    @Test
-    void theOperatorMayNotKnowTheCore() throws IOException {
-        planted.with("dev.kvorum.core.ring.Ring")
-                .with("dev.kvorum.operator.plan.step.Plan", "dev.kvorum.core.ring.Ring ring;");
-        breaks(Layers.KUBERNETES_SIDE_KNOWS_NO_STORE);
-    }
-
-    @Test
-    void storageMayNotKnowTheServer() throws IOException {
-        planted.with("dev.kvorum.server.Node").with("dev.kvorum.storage.Store", "dev.kvorum.server.Node node;");
-        breaks(Layers.STORAGE_STANDS_ON_CORE);
-    }
-
-    @Test
-    void scriptsMayNotKnowTheStore() throws IOException {
-        planted.with("dev.kvorum.storage.Store").with("dev.kvorum.lua.Engine", "dev.kvorum.storage.Store store;");
-        breaks(Layers.LUA_STANDS_ON_CORE);
     }
 
     @Test

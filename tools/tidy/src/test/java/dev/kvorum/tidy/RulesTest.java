@@ -51,12 +51,9 @@ class RulesTest {
 
     @Test
     void aPackageInfoThatIsNotNullMarkedOrSaysNothingIsFound() {
-        assertThat(PackageInfoRule.check(withPackageInfo("/** Rings. */ package dev.kvorum.a;")))
-                .hasSize(1);
-        assertThat(PackageInfoRule.check(withPackageInfo("@NullMarked package dev.kvorum.a;")))
-                .hasSize(1);
-        assertThat(PackageInfoRule.check(withPackageInfo("/** Rings. */ @NullMarked package dev.kvorum.a;")))
-                .isEmpty();
+        findsOne(PackageInfoRule::check, MAIN + "package-info.java", "/** Rings. */ package dev.kvorum.a;");
+        findsOne(PackageInfoRule::check, MAIN + "package-info.java", "@NullMarked package dev.kvorum.a;");
+        passes(PackageInfoRule::check, MAIN + "package-info.java", "/** Rings. */ @NullMarked package dev.kvorum.a;");
     }
 
     @Test
@@ -80,12 +77,9 @@ class RulesTest {
     @Test
     void testsThatNobodyRunsAreFound() {
         String text = "class A {\n    @Test\n    void holds() {}\n}";
-        assertThat(JavaRules.found(Tree.of(TreeFile.of(TEST + "RingChecks.java", text))))
-                .hasSize(1);
-        assertThat(JavaRules.found(Tree.of(TreeFile.of(TEST + "RingTest.java", text))))
-                .isEmpty();
-        assertThat(JavaRules.found(Tree.of(TreeFile.of(TEST + "Ring.java", "class Ring {}"))))
-                .isEmpty();
+        findsOne(JavaRules::found, TEST + "RingChecks.java", text);
+        passes(JavaRules::found, TEST + "RingTest.java", text);
+        passes(JavaRules::found, TEST + "Ring.java", "class Ring {}");
     }
 
     @Test
@@ -102,60 +96,46 @@ class RulesTest {
     @Test
     void floatingPointInTheCoreIsFound() {
         String path = "kv-node/core/src/main/java/dev/kvorum/core/ring/Load.java";
-        assertThat(JavaRules.integers(Tree.of(TreeFile.of(path, "class Load { double share; }"))))
-                .hasSize(1);
-        assertThat(JavaRules.integers(Tree.of(TreeFile.of(path, "class Load { void f() { float x = 1; } }"))))
-                .hasSize(1);
-        assertThat(JavaRules.integers(Tree.of(TreeFile.of(path, "class Load { int perMille; }"))))
-                .isEmpty();
+        findsOne(JavaRules::integers, path, "class Load { double share; }");
+        findsOne(JavaRules::integers, path, "class Load { void f() { float x = 1; } }");
+        passes(JavaRules::integers, path, "class Load { int perMille; }");
     }
 
     @Test
     void registryHostsAreFound() {
         for (String host :
                 List.of("repo1.ma" + "ven.org", "registry.np" + "mjs.org", "ghcr" + ".io/a/b", "py" + "pi.org")) {
-            assertThat(TextRules.registryHosts(Tree.of(TreeFile.of("a.txt", "see " + host))))
-                    .as(host)
-                    .hasSize(1);
+            findsOne(TextRules::registryHosts, "a.txt", "see " + host);
         }
-        assertThat(TextRules.registryHosts(Tree.of(TreeFile.of("a.yaml", "topology.kubernetes.io/zone"))))
-                .isEmpty();
+        passes(TextRules::registryHosts, "a.yaml", "topology.kubernetes.io/zone");
     }
 
     @Test
     void pathsOfOneMachineAreFound() {
         for (String path : List.of("/wo" + "rk/main", "/ro" + "ot/.m2", "/tmp/" + "k/src", "/ho" + "me/ada/x")) {
-            assertThat(TextRules.machinePaths(Tree.of(TreeFile.of("a.sh", "cd " + path))))
-                    .as(path)
-                    .hasSize(1);
+            findsOne(TextRules::machinePaths, "a.sh", "cd " + path);
         }
-        assertThat(TextRules.machinePaths(Tree.of(TreeFile.of("a.sh", "cd target/work/x /var/lib/kvorum"))))
-                .isEmpty();
+        passes(TextRules::machinePaths, "a.sh", "cd target/work/x /var/lib/kvorum");
     }
 
     @Test
     void onlyCiAndEndToEndTestsMayLookOutside() {
         String outside = "../sha" + "red/kube";
-        assertThat(TextRules.neighbours(Tree.of(TreeFile.of("kvorum", outside))))
-                .hasSize(1);
+        findsOne(TextRules::neighbours, "kvorum", outside);
         assertThat(TextRules.neighbours(Tree.of(TreeFile.of(".ci/run", outside), TreeFile.of("e2e/a.sh", outside))))
                 .isEmpty();
     }
 
     @Test
     void openEndsWithoutAnIssueAreFound() {
-        assertThat(TextRules.openEnds(Tree.of(TreeFile.of("A.java", "// TO" + "DO later"))))
-                .hasSize(1);
-        assertThat(TextRules.openEnds(Tree.of(TreeFile.of("a.sh", "# FIX" + "ME"))))
-                .hasSize(1);
-        assertThat(TextRules.openEnds(Tree.of(TreeFile.of("A.java", "// TO" + "DO(#12): split"))))
-                .isEmpty();
+        findsOne(TextRules::openEnds, "A.java", "// TO" + "DO later");
+        findsOne(TextRules::openEnds, "a.sh", "# FIX" + "ME");
+        passes(TextRules::openEnds, "A.java", "// TO" + "DO(#12): split");
     }
 
     @Test
     void authorTagsAreFound() {
-        assertThat(TextRules.authors(Tree.of(TreeFile.of("A.java", "/**\n * @auth" + "or Ada\n */"))))
-                .hasSize(1);
+        findsOne(TextRules::authors, "A.java", "/**\n * @auth" + "or Ada\n */");
     }
 
     @Test
@@ -204,10 +184,8 @@ class RulesTest {
 
     @Test
     void leftoversAndEmptyFilesAreFound() {
-        assertThat(DeadFileRule.check(Tree.of(TreeFile.of("a/Ring.java.orig", "x"))))
-                .hasSize(1);
-        assertThat(DeadFileRule.check(Tree.of(TreeFile.of("a/empty.txt", " \n"))))
-                .hasSize(1);
+        findsOne(DeadFileRule::check, "a/Ring.java.orig", "x");
+        findsOne(DeadFileRule::check, "a/empty.txt", " \n");
     }
 
     @Test
@@ -230,8 +208,7 @@ class RulesTest {
     void resourcesThatNothingNamesAreFound() {
         TreeFile resource = TreeFile.of("a/src/test/resources/talk.txt", "ping");
         assertThat(DeadFileRule.check(Tree.of(resource))).hasSize(1);
-        assertThat(DeadFileRule.check(Tree.of(TreeFile.of(MAIN + "resources/Ring.java", "class Ring {}"))))
-                .isEmpty();
+        passes(DeadFileRule::check, MAIN + "resources/Ring.java", "class Ring {}");
         assertThat(DeadFileRule.check(Tree.of(resource, TreeFile.of(TEST + "A.java", "read(\"talk.txt\")"))))
                 .isEmpty();
     }
@@ -243,8 +220,7 @@ class RulesTest {
                 .isEmpty();
         assertThat(DeadFileRule.check(Tree.of(opens, TreeFile.of("a/src/main/resources/old.zip", ""))))
                 .hasSize(1);
-        assertThat(DeadFileRule.check(Tree.of(TreeFile.of("a/src/test/resources/old.zip", ""))))
-                .hasSize(1);
+        findsOne(DeadFileRule::check, "a/src/test/resources/old.zip", "");
     }
 
     @Test
@@ -259,8 +235,7 @@ class RulesTest {
 
     @Test
     void scriptsThatCannotBeStartedAreFound() {
-        assertThat(ScriptRule.executable(Tree.of(TreeFile.of("run", "#!/bin/sh\n"))))
-                .hasSize(1);
+        findsOne(ScriptRule::executable, "run", "#!/bin/sh\n");
         assertThat(ScriptRule.executable(Tree.of(new TreeFile("a.txt", "text", Mode.EXECUTABLE))))
                 .hasSize(1);
         assertThat(ScriptRule.executable(Tree.of(new TreeFile("run", "#!/bin/sh\n", Mode.EXECUTABLE))))
@@ -273,18 +248,23 @@ class RulesTest {
                 .isTrue();
         assertThat(ScriptRule.shellcheck(Tree.of(TreeFile.of("run", "#!/bin/sh\necho $1\n"))))
                 .isNotEmpty();
-        assertThat(ScriptRule.shellcheck(Tree.of(TreeFile.of("run", "#!/bin/sh\necho \"$1\"\n"))))
-                .isEmpty();
+        passes(ScriptRule::shellcheck, "run", "#!/bin/sh\necho \"$1\"\n");
     }
 
     @Test
     void unwantedLibrariesAndLiteralVersionsAreFound() {
         String literal = "<dependency><artifactId>a</artifactId><version>1.2</version></dependency>";
-        assertThat(PomRule.check(Tree.of(TreeFile.of("a/pom.xml", "<artifactId>mockito-core</artifactId>"))))
-                .hasSize(1);
-        assertThat(PomRule.versions(Tree.of(TreeFile.of("a/pom.xml", literal)))).hasSize(1);
-        assertThat(PomRule.versions(Tree.of(TreeFile.of("a/pom.xml", literal.replace("1.2", "${a.version}")))))
-                .isEmpty();
+        findsOne(PomRule::check, "a/pom.xml", "<artifactId>mockito-core</artifactId>");
+        findsOne(PomRule::versions, "a/pom.xml", literal);
+        passes(PomRule::versions, "a/pom.xml", literal.replace("1.2", "${a.version}"));
+    }
+
+    private static void findsOne(Rule rule, String path, String text) {
+        assertThat(rule.check(Tree.of(TreeFile.of(path, text)))).as(text).hasSize(1);
+    }
+
+    private static void passes(Rule rule, String path, String text) {
+        assertThat(rule.check(Tree.of(TreeFile.of(path, text)))).as(text).isEmpty();
     }
 
     private static List<Finding> typesNamed(String... names) {
@@ -296,10 +276,6 @@ class RulesTest {
 
     private static Tree packaged(String name) {
         return Tree.of(TreeFile.of("a/src/main/java/A.java", "package " + name + "; class A {}"));
-    }
-
-    private static Tree withPackageInfo(String text) {
-        return Tree.of(TreeFile.of(MAIN + "package-info.java", text));
     }
 
     private static Tree main(String types) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 /** Runs all rules over this checkout. */
 class TidyTest {
@@ -17,84 +19,29 @@ class TidyTest {
         assertThat(TREE.java()).hasSizeGreaterThan(20);
     }
 
-    @Test
-    void typesAreNamedAfterWhatTheyAre() {
-        keeps(NameRules::types);
-    }
-
-    @Test
-    void packagesAreNamedAfterWhatTheyDo() {
-        keeps(NameRules::packages);
-    }
-
-    @Test
-    void packagesSayWhatTheyAreForAndAreNullMarked() {
-        keeps(PackageInfoRule::check);
-    }
-
-    @Test
-    void publicTypesSayWhatTheyAreFor() {
-        keeps(JavaRules::documented);
-    }
-
-    @Test
-    void testsAreFoundByTheBuild() {
-        keeps(JavaRules::found);
-    }
-
-    @Test
-    void testsDoNotSleep() {
-        keeps(JavaRules::awake);
-    }
-
-    @Test
-    void protocolsCountInIntegers() {
-        keeps(JavaRules::integers);
-    }
-
-    @Test
-    void noRegistryIsNamed() {
-        keeps(TextRules::registryHosts);
-    }
-
-    @Test
-    void noDirectoryOfOneMachineIsNamed() {
-        keeps(TextRules::machinePaths);
-    }
-
-    @Test
-    void onlyCiAndEndToEndTestsLookOutsideTheCheckout() {
-        keeps(TextRules::neighbours);
-    }
-
-    @Test
-    void openEndsHaveAnIssue() {
-        keeps(TextRules::openEnds);
-    }
-
-    @Test
-    void nobodySignsCode() {
-        keeps(TextRules::authors);
-    }
-
-    @Test
-    void usersReadStandardTerms() {
-        keeps(WordRule::check);
-    }
-
-    @Test
-    void linksLeadSomewhere() {
-        keeps(LinkRule::check);
-    }
-
-    @Test
-    void nothingIsKeptThatNobodyReads() {
-        keeps(DeadFileRule::check);
-    }
-
-    @Test
-    void scriptsCanBeStartedAndNothingElse() {
-        keeps(ScriptRule::executable);
+    @TestFactory
+    List<DynamicTest> theCheckoutKeepsItsRules() {
+        return List.of(
+                rule("types are named after what they are", NameRules::types),
+                rule("packages are named after what they do", NameRules::packages),
+                rule("packages say what they are for and are @NullMarked", PackageInfoRule::check),
+                rule("public types say what they are for", JavaRules::documented),
+                rule("tests are found by the build", JavaRules::found),
+                rule("tests do not sleep", JavaRules::awake),
+                rule("protocols count in integers", JavaRules::integers),
+                rule("no registry is named", TextRules::registryHosts),
+                rule("no directory of one machine is named", TextRules::machinePaths),
+                rule("only CI and end-to-end tests look outside the checkout", TextRules::neighbours),
+                rule("open ends have an issue", TextRules::openEnds),
+                rule("nobody signs code", TextRules::authors),
+                rule("users read standard terms", WordRule::check),
+                rule("links lead somewhere", LinkRule::check),
+                rule("nothing is kept that nobody reads", DeadFileRule::check),
+                rule("scripts can be started and nothing else", ScriptRule::executable),
+                rule("POMs bring in what we want", PomRule::check),
+                rule("versions stand in one place", PomRule::versions),
+                rule("the version is not a released one", VersionRule::unreleased),
+                rule("jars, images and chart have the version of the root POM", VersionRule::followed));
     }
 
     @Test
@@ -106,30 +53,14 @@ class TidyTest {
     }
 
     @Test
-    void pomsBringInWhatWeWant() {
-        keeps(PomRule::check);
-    }
-
-    @Test
-    void versionsStandInOnePlace() {
-        keeps(PomRule::versions);
-    }
-
-    @Test
-    void theVersionIsNotAReleasedOne() {
-        keeps(VersionRule::unreleased);
-    }
-
-    @Test
-    void jarsImagesAndChartHaveTheVersionOfTheRootPom() {
-        keeps(VersionRule::followed);
-    }
-
-    @Test
     void whatIsAboveTheMarksOnlyShrinks() {
         Sizes.crowdedPackages(TREE).forEach(crowded -> System.out.println("advice: " + crowded));
         String committed = TREE.file(Ratchet.PATH).map(TreeFile::text).orElse("");
         keeps(tree -> Ratchet.parse(committed).check(Sizes.aboveTheMarks(tree)));
+    }
+
+    private static DynamicTest rule(String name, Rule rule) {
+        return DynamicTest.dynamicTest(name, () -> keeps(rule));
     }
 
     private static void keeps(Rule rule) {
