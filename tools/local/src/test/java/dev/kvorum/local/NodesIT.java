@@ -106,8 +106,8 @@ final class NodesIT {
     }
 
     @Test
-    void aKilledProcessIsStartedAgainOnItsDataUnlessItsZoneIsCordoned() {
-        startZoneUnchecked();
+    void aKilledProcessIsStartedAgainOnItsDataUnlessItsZoneIsCordoned() throws IOException {
+        startZone();
         ask(FIRST + "crash");
         Awaitility.await().until(() -> ask(FIRST + "starts").equals("xx"));
         Awaitility.await()
@@ -129,8 +129,8 @@ final class NodesIT {
     }
 
     @Test
-    void aDeletedPodComesBackUnderItsNameWithItsVolume() {
-        startZoneUnchecked();
+    void aDeletedPodComesBackUnderItsNameWithItsVolume() throws IOException {
+        startZone();
         String uid = pod("demo-zone-b-0", ".metadata.uid");
         cluster.kubectl("delete", "pod", "demo-zone-b-0", "--timeout=10s");
         Awaitility.await().until(() -> ask(FIRST + "starts").equals("xx"));
@@ -140,8 +140,8 @@ final class NodesIT {
     }
 
     @Test
-    void deletingTheClusterEndsItsProcessesAndKeepsItsClaims() {
-        startZoneUnchecked();
+    void deletingTheClusterEndsItsProcessesAndKeepsItsClaims() throws IOException {
+        startZone();
         cluster.kubectl("delete", "kvc", "demo");
         Awaitility.await().until(() -> cluster.kubectl("get", "sts,pods").isEmpty());
         assertThat(cluster.children().running()).isEmpty();
@@ -149,8 +149,8 @@ final class NodesIT {
     }
 
     @Test
-    void scalingRunsMoreAndFewerProcessesAndABudgetStopsEvictions() {
-        startZoneUnchecked();
+    void scalingRunsMoreAndFewerProcessesAndABudgetStopsEvictions() throws IOException {
+        startZone();
         cluster.kubectl("scale", "sts", "demo-zone-b", "--replicas=3");
         awaitReady(3);
         assertThat(pod("demo-zone-b-2", ".status.podIP")).isEqualTo("127.1.2.3");
@@ -222,13 +222,5 @@ final class NodesIT {
         assertThat(new Children(directory).running())
                 .extracting(Children.Child::address)
                 .contains("127.1.2.1");
-    }
-
-    private void startZoneUnchecked() {
-        try {
-            startZone();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
     }
 }
