@@ -54,13 +54,12 @@ public class ClusterMeter {
     private Shown begin(Place place, KVClusterStatus status) {
         Shown begun = new Shown(status);
         Tags tags = Tags.of("namespace", place.namespace(), "cluster", place.name());
-        begun.gauges.add(gauge("nodes", "Desired number of nodes", tags, begun, now -> number(now.replicas())));
-        begun.gauges.add(
-                gauge("ready.nodes", "Number of ready nodes", tags, begun, now -> number(now.readyReplicas())));
+        begun.gauge("nodes", "Desired number of nodes", tags, now -> number(now.replicas()));
+        begun.gauge("ready.nodes", "Number of ready nodes", tags, now -> number(now.readyReplicas()));
         for (Condition condition : status.conditions()) {
             String type = condition.type();
             Tags named = tags.and("condition", type);
-            begun.gauges.add(gauge("condition", "Whether a condition is True", named, begun, now -> isTrue(now, type)));
+            begun.gauge("condition", "Whether a condition is True", named, now -> isTrue(now, type));
         }
         addScaling(begun, tags);
         if (status.backup() != null) {
@@ -70,53 +69,46 @@ public class ClusterMeter {
     }
 
     private void addScaling(Shown begun, Tags tags) {
-        begun.gauges.add(gauge(
+        begun.gauge(
                 "remaining.moves",
                 "Shard moves remaining in the current ring change",
                 tags,
-                begun,
-                now -> now.ring() == null ? 0 : number(now.ring().movesRemaining())));
-        begun.gauges.add(gauge(
+                now -> now.ring() == null ? 0 : number(now.ring().movesRemaining()));
+        begun.gauge(
                 "autoscaler.nodes",
                 "Number of nodes that the autoscaler wants or recommends",
                 tags,
-                begun,
-                now -> now.autoscaler() == null ? 0 : number(now.autoscaler().targetReplicas())));
+                now -> now.autoscaler() == null ? 0 : number(now.autoscaler().targetReplicas()));
         for (Cause cause : Cause.values()) {
-            begun.gauges.add(gauge(
+            begun.gauge(
                     "autoscaler.reason",
                     "Whether this is the autoscaler's reason",
                     tags.and("reason", cause.word()),
-                    begun,
-                    now -> isReason(now, cause)));
+                    now -> isReason(now, cause));
         }
     }
 
     private void addBackups(Shown begun, Tags tags) {
-        begun.gauges.add(gauge(
+        begun.gauge(
                 "backup.timestamp.seconds",
                 "When the newest completed backup started",
                 tags,
-                begun,
-                time(BackupStatus::lastCompleted)));
-        begun.gauges.add(gauge(
+                time(BackupStatus::lastCompleted));
+        begun.gauge(
                 "backup.overdue.timestamp.seconds",
                 "When the next backup becomes overdue",
                 tags,
-                begun,
-                time(BackupStatus::overdueAt)));
-        begun.gauges.add(gauge(
+                time(BackupStatus::overdueAt));
+        begun.gauge(
                 "rehearsal.timestamp.seconds",
                 "When the last successful restore test (rehearsal) started",
                 tags,
-                begun,
-                time(BackupStatus::lastRehearsed)));
-        begun.gauges.add(gauge(
+                time(BackupStatus::lastRehearsed));
+        begun.gauge(
                 "rehearsal.failed",
                 "Whether the last rehearsal failed",
                 tags,
-                begun,
-                now -> now.backup() == null || now.backup().rehearsalFailure() == null ? 0 : 1));
+                now -> now.backup() == null || now.backup().rehearsalFailure() == null ? 0 : 1);
     }
 
     private static ToDoubleFunction<KVClusterStatus> time(Function<BackupStatus, @Nullable String> field) {
@@ -133,14 +125,6 @@ public class ClusterMeter {
                 : 0;
     }
 
-    private Meter gauge(String name, String help, Tags tags, Shown shown, ToDoubleFunction<KVClusterStatus> figure) {
-        return Gauge.builder("kvorum.cluster." + name, shown, now -> figure.applyAsDouble(now.status))
-                .description(help)
-                .tags(tags)
-                .strongReference(true)
-                .register(meters);
-    }
-
     private static double number(@Nullable Integer nodes) {
         return nodes == null ? 0 : nodes;
     }
@@ -155,12 +139,20 @@ public class ClusterMeter {
 
     private record Place(String namespace, String name) {}
 
-    private static final class Shown {
+    private final class Shown {
         private final List<Meter> gauges = new ArrayList<>();
         private volatile KVClusterStatus status;
 
         private Shown(KVClusterStatus status) {
             this.status = status;
+        }
+
+        void gauge(String name, String help, Tags tags, ToDoubleFunction<KVClusterStatus> figure) {
+            gauges.add(Gauge.builder("kvorum.cluster." + name, this, now -> figure.applyAsDouble(now.status))
+                    .description(help)
+                    .tags(tags)
+                    .strongReference(true)
+                    .register(meters));
         }
     }
 }

@@ -60,59 +60,34 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
 
     @Override
     public long openSession(Door door, String operator) {
-        String body = send(
-                door,
-                post(door, "/admin/v1/operator/sessions", Map.of("operator", operator))
-                        .build());
-        return read(door, "/admin/v1/operator/sessions", body, Opened.class).session();
+        return ask(door, post(door, "/admin/v1/operator/sessions", Map.of("operator", operator)), Opened.class)
+                .session();
     }
 
     @Override
     public void declareBucket(Door door, long session, BootstrapDocument.Bucket bucket) {
-        send(
-                door,
-                post(door, "/admin/v1/buckets", bucket)
-                        .header("Kvorum-Operator-Session", Long.toString(session))
-                        .build());
+        send(door, inSession(session, post(door, "/admin/v1/buckets", bucket)));
     }
 
     @Override
     public void alterBucket(Door door, long session, BootstrapDocument.Bucket bucket) {
-        send(
-                door,
-                request(door, "/admin/v1/buckets/" + bucket.name())
-                        .header("Content-Type", "application/json")
-                        .header("Kvorum-Operator-Session", Long.toString(session))
-                        .PUT(HttpRequest.BodyPublishers.ofString(write(bucket)))
-                        .build());
+        send(door, inSession(session, request(door, "PUT", "/admin/v1/buckets/" + bucket.name(), bucket)));
     }
 
     @Override
     public void changeSettings(Door door, Map<String, @Nullable String> settings) {
-        send(
-                door,
-                request(door, "/admin/v1/settings")
-                        .header("Content-Type", "application/json")
-                        .method("PATCH", HttpRequest.BodyPublishers.ofString(write(settings)))
-                        .build());
+        send(door, request(door, "PATCH", "/admin/v1/settings", settings));
     }
 
     @Override
     public void found(Door door, BootstrapDocument document) {
-        send(door, post(door, "/admin/v1/cluster", document).build());
+        send(door, post(door, "/admin/v1/cluster", document));
     }
 
     @Override
     public Optional<TransitionReport> transitions(Door door) {
-        try {
-            return Optional.of(get(door, "/admin/v1/transitions", TransitionReport.class))
-                    .filter(report -> !report.owners().isEmpty());
-        } catch (NodeAdminException e) {
-            if (e.isNotFound()) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return find(door, "/admin/v1/transitions", TransitionReport.class)
+                .filter(report -> !report.owners().isEmpty());
     }
 
     @Override
@@ -127,20 +102,12 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
 
     @Override
     public PlanReport plan(Door door, RingOrder.Change change) {
-        String path = "/admin/v1/ring/plans";
-        return read(
-                door,
-                path,
-                send(door, post(door, path, change).timeout(PLANNING).build()),
-                PlanReport.class);
+        return ask(door, post(door, "/admin/v1/ring/plans", change).timeout(PLANNING), PlanReport.class);
     }
 
     @Override
     public void join(Door member, Door empty) {
-        send(
-                empty,
-                post(empty, "/admin/v1/join", get(member, "/admin/v1/invitation", JsonNode.class))
-                        .build());
+        send(empty, post(empty, "/admin/v1/join", get(member, "/admin/v1/invitation", JsonNode.class)));
     }
 
     @Override
@@ -149,12 +116,12 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
             case LoadOrder.Search _ -> "/admin/v1/cluster/search";
             case LoadOrder.Load _ -> "/admin/v1/cluster/load";
         };
-        send(empty, post(empty, path, order).build());
+        send(empty, post(empty, path, order));
     }
 
     @Override
     public void drain(Door door) {
-        send(door, post(door, "/admin/v1/drain", Map.of()).build());
+        send(door, post(door, "/admin/v1/drain", Map.of()));
     }
 
     @Override
@@ -171,15 +138,9 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
             case RingOrder.LoseIfSafe lose -> lostIfSafe(door, lose);
             case RingOrder.DeleteBucket(String id) ->
                 request(door, "/admin/v1/buckets/" + id).DELETE();
-            case RingOrder.Throttle _ ->
-                request(door, "/admin/v1/ring/settings")
-                        .header("Content-Type", "application/json")
-                        .method("PATCH", HttpRequest.BodyPublishers.ofString(write(order)));
+            case RingOrder.Throttle _ -> request(door, "PATCH", "/admin/v1/ring/settings", order);
         };
-        send(
-                door,
-                request.header("Kvorum-Operator-Session", Long.toString(session))
-                        .build());
+        send(door, inSession(session, request));
     }
 
     @Override
@@ -201,16 +162,12 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
 
     @Override
     public UserReport putUser(Door door, long session, String name, UserDocument user) {
-        HttpRequest request = user(door, session, name)
-                .header("Content-Type", "application/json")
-                .PUT(HttpRequest.BodyPublishers.ofString(write(user)))
-                .build();
-        return read(door, request.uri().getPath(), send(door, request), UserReport.class);
+        return ask(door, inSession(session, request(door, "PUT", "/admin/v1/users/" + name, user)), UserReport.class);
     }
 
     @Override
     public void deleteUser(Door door, long session, String name) {
-        send(door, user(door, session, name).DELETE().build());
+        send(door, inSession(session, request(door, "/admin/v1/users/" + name).DELETE()));
     }
 
     @Override
@@ -227,13 +184,11 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
             case JobOrder.Cancel(String id) ->
                 request(door, "/admin/v1/jobs/" + id).DELETE();
         };
-        HttpRequest request =
-                asking.header("Kvorum-Operator-Session", Long.toString(session)).build();
-        return read(door, request.uri().getPath(), send(door, request), JobReport.class);
+        return ask(door, inSession(session, asking), JobReport.class);
     }
 
-    private static HttpRequest.Builder user(Door door, long session, String name) {
-        return request(door, "/admin/v1/users/" + name).header("Kvorum-Operator-Session", Long.toString(session));
+    private static HttpRequest.Builder inSession(long session, HttpRequest.Builder request) {
+        return request.header("Kvorum-Operator-Session", Long.toString(session));
     }
 
     /** A node that does not know {@code onlyIfSafe} refuses the request, as it does for any unknown field. */
@@ -252,7 +207,7 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
      */
     private String registeredVolume(Door door, String id) {
         try {
-            send(door, lost(door, id, NO_VOLUME).build());
+            send(door, lost(door, id, NO_VOLUME));
             return NO_VOLUME;
         } catch (NodeAdminException e) {
             return REGISTERED
@@ -265,22 +220,28 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
     }
 
     private <T> T get(Door door, String path, Class<T> type) {
-        return read(door, path, send(door, request(door, path).GET().build()), type);
+        return ask(door, request(door, path).GET(), type);
     }
 
-    private <T> T read(Door door, String path, String body, Class<T> type) {
+    private <T> T ask(Door door, HttpRequest.Builder request, Class<T> type) {
+        String body = send(door, request);
         try {
             return json.readValue(body, type);
         } catch (JsonProcessingException e) {
+            String path = request.build().uri().getPath();
             throw new NodeAdminException(
                     door + path + " did not return a valid " + type.getSimpleName() + ": " + brief(body), 0);
         }
     }
 
     private HttpRequest.Builder post(Door door, String path, Object document) {
+        return request(door, "POST", path, document);
+    }
+
+    private HttpRequest.Builder request(Door door, String method, String path, Object document) {
         return request(door, path)
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(write(document)));
+                .method(method, HttpRequest.BodyPublishers.ofString(write(document)));
     }
 
     private static HttpRequest.Builder request(Door door, String path) {
@@ -289,7 +250,8 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
         return door.token().isEmpty() ? request : request.header("Authorization", "Bearer " + door.token());
     }
 
-    private String send(Door door, HttpRequest request) {
+    private String send(Door door, HttpRequest.Builder builder) {
+        HttpRequest request = builder.build();
         try {
             HttpResponse<String> answer = connections.send(door, request);
             if (answer.statusCode() == 200) {
