@@ -9,10 +9,7 @@ import dev.kvorum.operator.desired.ClusterSecrets;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +24,8 @@ record BackupGround(Ground ground) {
         var made = new BackupGround(ground.runUntilIdle());
         ground.api.install(KVBackup.class);
         ground.api.install(KVRestore.class);
-        made.secret("s3-keys", Map.of("AWS_ACCESS_KEY_ID", "made-up", "AWS_SECRET_ACCESS_KEY", PASSWORD));
-        made.secret("backup-key", Map.of("current", "ab".repeat(32), "former", "cd".repeat(32)));
+        ground.api.putSecret("s3-keys", Map.of("AWS_ACCESS_KEY_ID", "made-up", "AWS_SECRET_ACCESS_KEY", PASSWORD));
+        ground.api.putSecret("backup-key", Map.of("current", "ab".repeat(32), "former", "cd".repeat(32)));
         return made;
     }
 
@@ -36,16 +33,8 @@ record BackupGround(Ground ground) {
         return of(Ground.of("replicas: 1\nshards: 1\nzones: [{name: zone-a}]\nreplication: {factor: 1}"));
     }
 
-    void secret(String name, Map<String, String> texts) {
-        var secret = new SecretBuilder().withNewMetadata().withName(name).endMetadata();
-        texts.forEach((key, text) ->
-                secret.addToData(key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
-        ground.api.put(secret.build());
-    }
-
     BackupGround backUpTo(String store, String fields) {
-        ground.change("backup: {store: {" + store + "}, " + fields + "}");
-        ground.runUntilIdle();
+        ground.apply("backup: {store: {" + store + "}, " + fields + "}");
         return this;
     }
 

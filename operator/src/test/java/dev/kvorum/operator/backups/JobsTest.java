@@ -119,8 +119,7 @@ class JobsTest {
         assertThat(demo.backup("now")).isEqualTo("WAITING PausedBySpec");
 
         ground.jobs.beTooOld();
-        ground.change("paused: false");
-        ground.runUntilIdle();
+        ground.apply("paused: false");
         assertThat(demo.backedUp()).startsWith("False NodesTooOld");
         assertThat(ground.jobs.accepted()).isEmpty();
     }

@@ -25,7 +25,7 @@ class StoresTest {
 
     @Test
     void bucketReachesTheNodesWithoutARestart() {
-        List<String> before = podUids();
+        List<String> before = ground.podUids();
 
         demo.backUpTo(ENCRYPTED, "keep: 2d, fullEvery: 90m, bytesPerSecondPerNode: 3Mi");
 
@@ -35,7 +35,7 @@ class StoresTest {
         assertThat(settings.store().keys()).containsOnlyKeys("current", "former");
         assertThat(((Place.S3) settings.store().place()).credentials())
                 .isEqualTo(new AccessKey("made-up", BackupGround.PASSWORD, null));
-        assertThat(podUids()).isEqualTo(before);
+        assertThat(ground.podUids()).isEqualTo(before);
         assertThat(ground.cluster().toString() + ground.api.all(Event.class).toList())
                 .doesNotContain(BackupGround.PASSWORD);
 
@@ -66,17 +66,17 @@ class StoresTest {
         demo.backUpTo(BackupGround.S3 + ", encryptionSecret: late", "");
         assertThat(demo.backedUp())
                 .isEqualTo("False StoreMisconfigured: spec.backup.store: Secret late: it does not exist");
-        assertThat(podUids()).hasSize(6);
+        assertThat(ground.podUids()).hasSize(6);
 
         for (Map<String, String> bad : List.of(Map.<String, String>of(), Map.of("current", "too-short"))) {
-            demo.secret("late", bad);
+            ground.api.putSecret("late", bad);
             ground.runAfter(Duration.ofMinutes(1));
             assertThat(demo.backedUp()).contains("Secret late", "current").doesNotContain("too-short");
             assertThat(demo.files().backup()).isEmpty();
         }
         assertThat(ground.jobs.accepted()).isEmpty();
 
-        demo.secret("late", Map.of("current", "ef".repeat(32)));
+        ground.api.putSecret("late", Map.of("current", "ef".repeat(32)));
         ground.runAfter(Duration.ofMinutes(1));
         assertThat(demo.backup("now")).isEqualTo("RUNNING JobRuns");
     }
@@ -111,20 +111,15 @@ class StoresTest {
 
     @Test
     void identityOfTheAccountComesWithNewPods() {
-        List<String> before = podUids();
+        List<String> before = ground.podUids();
 
-        ground.change("pod: {serviceAccountAnnotations: {role: backups}}");
-        ground.runUntilIdle();
+        ground.apply("pod: {serviceAccountAnnotations: {role: backups}}");
 
         assertThat(ground.api
                         .get(ServiceAccount.class, "demo-nodes")
                         .getMetadata()
                         .getAnnotations())
                 .containsEntry("role", "backups");
-        assertThat(podUids()).hasSize(3).doesNotContainAnyElementsOf(before);
-    }
-
-    private List<String> podUids() {
-        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
+        assertThat(ground.podUids()).hasSize(3).doesNotContainAnyElementsOf(before);
     }
 }

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
@@ -107,8 +108,7 @@ class ClusterObjectsTest {
     /** OpenShift assigns user and group ids from a range of the namespace, and refuses a pod that names others. */
     @Test
     void podNamesNoUserWhereThePlatformAssignsOne() {
-        var pod = ((StatefulSet) find(objects(THREE, Users.ASSIGNED), "StatefulSet", "demo-zone-a"))
-                .getSpec()
+        var pod = set(objects(THREE, Users.ASSIGNED), "demo-zone-a")
                 .getTemplate()
                 .getSpec()
                 .getSecurityContext();
@@ -121,9 +121,7 @@ class ClusterObjectsTest {
 
     @Test
     void hostOfANodeCanBeRemovedByAnAutoscaler() {
-        var template = ((StatefulSet) find(objects(THREE), "StatefulSet", "demo-zone-a"))
-                .getSpec()
-                .getTemplate();
+        var template = set(objects(THREE), "demo-zone-a").getTemplate();
 
         assertThat(template.getMetadata().getAnnotations())
                 .containsEntry("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes", "tmp");
@@ -135,10 +133,7 @@ class ClusterObjectsTest {
      */
     @Test
     void claimsDoNotCarryTheLabelOfAnInstance() {
-        var claim = ((StatefulSet) find(objects(THREE), "StatefulSet", "demo-zone-a"))
-                .getSpec()
-                .getVolumeClaimTemplates()
-                .getFirst();
+        var claim = set(objects(THREE), "demo-zone-a").getVolumeClaimTemplates().getFirst();
 
         assertThat(claim.getMetadata().getLabels())
                 .containsEntry(ClusterRef.CLUSTER, "demo")
@@ -203,10 +198,11 @@ class ClusterObjectsTest {
     }
 
     private static PodSpec pod(String spec, String set) {
-        return ((StatefulSet) find(objects(spec), "StatefulSet", set))
-                .getSpec()
-                .getTemplate()
-                .getSpec();
+        return set(objects(spec), set).getTemplate().getSpec();
+    }
+
+    private static StatefulSetSpec set(List<HasMetadata> objects, String name) {
+        return ((StatefulSet) find(objects, "StatefulSet", name)).getSpec();
     }
 
     private static String stamp(List<HasMetadata> objects, String service) {

@@ -48,14 +48,7 @@ final class Controllers {
             .endLastState()
             .build();
 
-    private static final PodStatus PENDING = new PodStatusBuilder()
-            .addNewCondition()
-            .withType("PodScheduled")
-            .withStatus("False")
-            .withMessage("0/3 nodes are available")
-            .withLastTransitionTime("2026-01-01T00:00:00Z")
-            .endCondition()
-            .build();
+    private static final PodStatus PENDING = unscheduled("0/3 nodes are available", "2026-01-01T00:00:00Z");
 
     private final FakeCluster api;
     private final FakeNodes nodes;
@@ -337,6 +330,17 @@ final class Controllers {
 
     private static ContainerStatus container(String name, ContainerState state) {
         return new ContainerStatusBuilder().withName(name).withState(state).build();
+    }
+
+    static PodStatus unscheduled(String why, String since) {
+        return new PodStatusBuilder()
+                .addNewCondition()
+                .withType("PodScheduled")
+                .withStatus("False")
+                .withMessage(why)
+                .withLastTransitionTime(since)
+                .endCondition()
+                .build();
     }
 
     private static ContainerState waiting(String reason) {

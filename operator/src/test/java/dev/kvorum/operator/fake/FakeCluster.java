@@ -12,11 +12,14 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Preconditions;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -345,6 +348,29 @@ public final class FakeCluster implements Api, ClusterView {
 
     public void delete(Class<? extends HasMetadata> type, String name) {
         drop(key(type, name));
+    }
+
+    public void deleteAll(Class<? extends HasMetadata> type) {
+        shared(type).forEach(object -> drop(key(object)));
+    }
+
+    /** Stores a Secret with these files, as a user does. */
+    public void putSecret(String name, Map<String, String> files) {
+        var secret = new SecretBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName(name)
+                .endMetadata();
+        files.forEach((file, text) ->
+                secret.addToData(file, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+        put(secret.build());
+    }
+
+    /** The uid and generation of each object of this kind. */
+    public Stream<String> generations(Class<? extends HasMetadata> type) {
+        return shared(type)
+                .map(HasMetadata::getMetadata)
+                .map(meta -> meta.getUid() + " generation " + meta.getGeneration());
     }
 
     /** Returns the operator's writes since the last call of this method, and clears the list. */

@@ -3,7 +3,6 @@ package dev.kvorum.operator.fake;
 import dev.kvorum.operator.desired.ClusterRef;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -46,7 +45,7 @@ public record FakeHosts(Ground ground) {
                   nodeAffinity:
                     required: {nodeSelectorTerms: [{matchExpressions: [{key: %s, operator: In, values: [%s]}]}]}
                 """.formatted(pod, label, value), PersistentVolume.class));
-        ground.api.edit(PersistentVolumeClaim.class, "data-" + pod, claim -> {
+        ground.editClaim(pod, claim -> {
             claim.getSpec().setVolumeName(pod);
             claim.getMetadata().setFinalizers(List.of(IN_USE));
         });

@@ -1,5 +1,7 @@
 package dev.kvorum.operator.fake;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.crds.KVBackup;
@@ -35,9 +37,12 @@ import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.reconcile.ClusterLoop;
 import dev.kvorum.operator.reconcile.PassFailedException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -63,6 +68,12 @@ import java.util.stream.Stream;
  */
 public final class Ground {
 
+    public static final String THREE = """
+            replicas: 3
+            shards: 16
+            zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
+            """;
+
     private static final int MANY_PASSES = 60;
 
     public final FakeCluster api = new FakeCluster();
@@ -73,7 +84,7 @@ public final class Ground {
     public final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private boolean leads = true;
-    private String standardImage = "kvorum/kv-node:0.1.0";
+    private String standardImage = FakeSettings.IMAGE;
     private LoadPoller load = new LoadPoller(nodes);
     private long sampledMs;
     private ClusterLoop loop = operator();
@@ -114,11 +125,12 @@ public final class Ground {
     }
 
     public static Ground ofThree() {
-        return of("""
-                replicas: 3
-                shards: 16
-                zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
-                """);
+        return of(THREE);
+    }
+
+    /** The spec of this many nodes in three zones, with this image. */
+    public static String spec(int replicas, String image) {
+        return THREE.replace("replicas: 3", "replicas: " + replicas) + "image: " + image;
     }
 
     /** Creates the KVCluster, as {@code kubectl apply} does. */
@@ -148,6 +160,27 @@ public final class Ground {
             spec.setAll((ObjectNode) Serialization.unmarshal(fragment, JsonNode.class));
             cluster.setSpec(Serialization.unmarshal(spec.toString(), KVClusterSpec.class));
         });
+    }
+
+    /** Changes the spec as {@link #change} does, and then runs until nothing changes. */
+    public Ground apply(String fragment) {
+        change(fragment);
+        return runUntilIdle();
+    }
+
+    /** Applies an autoscaler that wants a node for each 100 requests a second, and decides within seconds. */
+    public void autoscale(String mode, int maxReplicas) {
+        apply("""
+                autoscaling: {mode: "%s", minReplicas: 3, maxReplicas: %d, targets: {opsPerNode: 100},
+                  scaleUp: {stabilizationSeconds: 10}, scaleDown: {stabilizationSeconds: 20}}
+                """.formatted(mode, maxReplicas));
+    }
+
+    /** Deletes the KVCluster and all objects that it owns. The volume claims stay. */
+    public void deleteCluster() {
+        Observer.OWNED.forEach(api::deleteAll);
+        api.delete(KVCluster.class, "demo");
+        stopPods();
     }
 
     /** Sets the annotation {@code kvorum.dev/<name>} of the KVCluster. */
@@ -187,6 +220,38 @@ public final class Ground {
                 .filter(condition -> condition.type().equals(type.word()))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Asserts that the condition has this reason, and that its message contains these words. */
+    public void assertCondition(ConditionType type, String reason, String... words) {
+        assertThat(condition(type).reason()).isEqualTo(reason);
+        assertThat(condition(type).message()).contains(words);
+    }
+
+    public List<String> podUids() {
+        return api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
+    }
+
+    /** The image of each pod, in the order of the pods' names. */
+    public List<String> images() {
+        return api.all(Pod.class)
+                .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
+                .toList();
+    }
+
+    /** The uid and generation of each pod and StatefulSet, to show later that none was replaced or changed. */
+    public List<String> running() {
+        return Stream.concat(api.generations(Pod.class), api.generations(StatefulSet.class))
+                .toList();
+    }
+
+    /** The Events of the type {@code Normal} or {@code Warning}. */
+    public Stream<Event> events(String type) {
+        return api.all(Event.class).filter(event -> event.getType().equals(type));
+    }
+
+    public void editClaim(String pod, Consumer<PersistentVolumeClaim> change) {
+        api.edit(PersistentVolumeClaim.class, "data-" + pod, change);
     }
 
     public String claimUid(String pod) {
@@ -247,12 +312,14 @@ public final class Ground {
         Stream.of(pods).forEach(controllers::keepPending);
     }
 
+    /** Shows these words of the scheduler in the pod's status, until the controllers run again. */
+    public void showUnscheduled(String pod, String why, String since) {
+        api.edit(Pod.class, pod, live -> live.setStatus(Controllers.unscheduled(why, since)));
+    }
+
     /** Annotates the claim of this pod, as a person does to give its node up. */
     public void giveUp(String pod) {
-        api.edit(
-                PersistentVolumeClaim.class,
-                "data-" + pod,
-                claim -> claim.getMetadata().getAnnotations().put(ClusterRef.REPLACE, "true"));
+        editClaim(pod, claim -> claim.getMetadata().getAnnotations().put(ClusterRef.REPLACE, "true"));
     }
 
     public void start(String... pods) {
@@ -349,6 +416,13 @@ public final class Ground {
         return wakes.get();
     }
 
+    /** As {@link #sample}, while the members share this many requests a second evenly. */
+    public int serve(double perSecond, int seconds) {
+        nodes.report(() ->
+                FakeStats.serving(perSecond / nodes.authority().ring().members().size()));
+        return sample(seconds);
+    }
+
     /** What the operator would tell the console about the load. */
     public JsonNode history() {
         return load.histories().document(cluster().getMetadata().getUid()).orElseThrow();
@@ -369,7 +443,7 @@ public final class Ground {
     }
 
     private ClusterLoop operator() {
-        OperatorSettings settings = new FakeSettings(Duration.ZERO, Duration.ofSeconds(10), standardImage);
+        OperatorSettings settings = FakeSettings.of(Duration.ZERO, Duration.ofSeconds(10), standardImage);
         load = new LoadPoller(nodes);
         sampledMs = 0;
         meters.clear();

@@ -3,7 +3,6 @@ package dev.kvorum.operator.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.kvorum.operator.fake.FakeStats;
 import dev.kvorum.operator.fake.Ground;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,8 +17,8 @@ class RecordingTest {
 
     @Test
     void growthIsRecordedWithItsCause() {
-        mode("Auto");
-        serve(480, 90);
+        ground.autoscale("Auto", 6);
+        ground.serve(480, 90);
 
         assertThat(rows("nodes", "wanted", "reason", "ops", "opsTarget"))
                 .containsSubsequence("3 6 OpsHigh 480.0 100", "6 6 Steady 480.0 100");
@@ -30,7 +29,7 @@ class RecordingTest {
     void theLoadIsRecordedWhileAutoscalingIsOffAndNothingIsWritten() {
         ground.api.takeWrites();
 
-        assertThat(serve(480, 60)).isZero();
+        assertThat(ground.serve(480, 60)).isZero();
 
         assertThat(rows("nodes", "wanted", "reason", "ops")).hasSize(6).containsOnly("3 3 null 480.0");
         assertThat(ground.api.takeWrites()).isEmpty();
@@ -38,13 +37,13 @@ class RecordingTest {
 
     @Test
     void theHistoryOutlastsChangesOfTheModeButTheLookBackDoesNot() {
-        mode("Auto");
-        serve(480, 90);
+        ground.autoscale("Auto", 6);
+        ground.serve(480, 90);
         ground.change("replicas: 6");
-        mode("Off");
-        serve(30, 90);
-        mode("Auto");
-        serve(30, 15);
+        ground.autoscale("Off", 6);
+        ground.serve(30, 90);
+        ground.autoscale("Auto", 6);
+        ground.serve(30, 15);
 
         assertThat(rows("nodes", "reason", "ops"))
                 .containsSubsequence("6 Steady 480.0", "6 null 30.0", "6 Steady 30.0")
@@ -53,8 +52,8 @@ class RecordingTest {
 
     @Test
     void silentNodesAreCountedAndOldFiguresAreNotRepeated() {
-        mode("Auto");
-        serve(90, 30);
+        ground.autoscale("Auto", 6);
+        ground.serve(90, 30);
         ground.end("demo-zone-a-0", "demo-zone-b-0");
         ground.runUntilIdle().sample(30);
 
@@ -63,26 +62,12 @@ class RecordingTest {
 
     @Test
     void aNodeThatHasJustMissedASampleIsNotSilentAndLeavesNoGap() {
-        mode("Auto");
-        serve(90, 30);
+        ground.autoscale("Auto", 6);
+        ground.serve(90, 30);
         ground.nodes.links.hide(ground.address("demo-zone-c-0"));
         ground.runUntilIdle().sample(60);
 
         assertThat(rows("silent", "ops")).containsOnly("0 90.0", "1 60.0");
-    }
-
-    private void mode(String mode) {
-        ground.change("""
-                autoscaling: {mode: "%s", minReplicas: 3, maxReplicas: 6, targets: {opsPerNode: 100},
-                  scaleUp: {stabilizationSeconds: 10}, scaleDown: {stabilizationSeconds: 20}}
-                """.formatted(mode));
-        ground.runUntilIdle();
-    }
-
-    private int serve(double perSecond, int seconds) {
-        ground.nodes.report(() -> FakeStats.serving(
-                perSecond / ground.nodes.authority().ring().members().size()));
-        return ground.sample(seconds);
     }
 
     private List<String> rows(String... names) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
  */
 class LeaseDoorIT {
 
-    private static final OperatorSettings SETTINGS = new FakeSettings(Duration.ZERO, Duration.ofSeconds(2));
+    private static final OperatorSettings SETTINGS = FakeSettings.of(Duration.ZERO, Duration.ofSeconds(2));
     private static final String LEASE = """
             {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease",
              "metadata": {"name": "kvorum-operator", "namespace": "kvorum-system"}}

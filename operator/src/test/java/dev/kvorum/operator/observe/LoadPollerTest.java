@@ -18,8 +18,7 @@ class LoadPollerTest {
                 .isEqualTo(6);
 
         ground.sample(2);
-        ground.change("storage: {autoGrow: {maxSize: 20Gi}}");
-        ground.runUntilIdle();
+        ground.apply("storage: {autoGrow: {maxSize: 20Gi}}");
 
         assertThat(requestsToEachNodeIn(1)).as("the disks at once").isEqualTo(1);
         assertThat(requestsToEachNodeIn(60)).as("and then every 5 s").isEqualTo(12);

@@ -40,7 +40,8 @@ class NodePollerTest {
 
     private final Node node = new Node();
     private volatile Instant now = Instant.EPOCH;
-    private final NodePoller poller = new NodePoller(node, new FakeSettings(Duration.ofMillis(1)), () -> now);
+    private final NodePoller poller =
+            new NodePoller(node, FakeSettings.of(Duration.ofMillis(1), Duration.ofSeconds(10)), () -> now);
     private final ConcurrentLinkedQueue<ClusterRef> woken = new ConcurrentLinkedQueue<>();
 
     NodePollerTest() {

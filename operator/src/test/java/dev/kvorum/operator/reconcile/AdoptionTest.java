@@ -6,10 +6,8 @@ import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.BootstrapDocument;
-import dev.kvorum.operator.observe.Observer;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
@@ -32,7 +30,7 @@ class AdoptionTest {
         Ground ground = Ground.of(THREE).runUntilIdle();
         var documents = ground.nodes.accepted();
 
-        deleteCluster(ground);
+        ground.deleteCluster();
         ground.ask("uid-second", THREE);
         ground.runUntilIdle();
 
@@ -45,7 +43,7 @@ class AdoptionTest {
     void clusterMadeAgainWithAnotherSizeStartsTheNodesOfItsRing() {
         Ground ground = Ground.of(THREE).runUntilIdle();
 
-        deleteCluster(ground);
+        ground.deleteCluster();
         ground.ask("uid-second", THREE.replace("replicas: 3", "replicas: 6"));
         ground.runOnce();
         ground.stopPods();
@@ -59,7 +57,7 @@ class AdoptionTest {
         Ground ground = Ground.of(THREE).runUntilIdle();
         ground.change("replicas: 6");
         ground.runUntilIdle().change("replicas: 4");
-        deleteCluster(ground.runUntilIdle());
+        ground.runUntilIdle().deleteCluster();
 
         ground.ask("uid-second", THREE);
         ground.runOnce();
@@ -123,9 +121,11 @@ class AdoptionTest {
 
         ground.runUntilIdle();
 
-        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("ForeignVolumes");
-        assertThat(ground.condition(ConditionType.DEGRADED).message())
-                .contains("demo-zone-a-0 says uid-other", "demo-zone-b-0 says uid-third");
+        ground.assertCondition(
+                ConditionType.DEGRADED,
+                "ForeignVolumes",
+                "demo-zone-a-0 says uid-other",
+                "demo-zone-b-0 says uid-third");
         assertThat(ground.nodes.sent()).isZero();
         assertThat(claims(ground))
                 .allSatisfy(claim ->
@@ -161,22 +161,20 @@ class AdoptionTest {
         ground.nodes.fence(ground.claimUid("demo-zone-c-0"), "000017.sst is damaged");
         ground.runUntilIdle();
 
-        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodeFenced");
-        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("demo-zone-c-0", "000017.sst");
+        ground.assertCondition(ConditionType.DEGRADED, "NodeFenced", "demo-zone-c-0", "000017.sst");
     }
 
     @Test
     void keptVolumesWaitForAQuorumOfTheirVoters() {
         Ground ground = Ground.of(THREE).runUntilIdle();
-        deleteCluster(ground);
+        ground.deleteCluster();
         ground.ask("uid-second", THREE);
         ground.nodes.stop(ground.address("demo-zone-a-0"));
         ground.nodes.stop(ground.address("demo-zone-b-0"));
 
         ground.runUntilIdle();
 
-        assertThat(ground.condition(ConditionType.PROGRESSING).reason()).isEqualTo("VotersMissing");
-        assertThat(ground.condition(ConditionType.PROGRESSING).message()).contains("demo-zone-a-0", "demo-zone-b-0");
+        ground.assertCondition(ConditionType.PROGRESSING, "VotersMissing", "demo-zone-a-0", "demo-zone-b-0");
     }
 
     @Test
@@ -189,16 +187,6 @@ class AdoptionTest {
         ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
-    }
-
-    /** Deletes the KVCluster and all objects that it owns. The volume claims stay. */
-    private static void deleteCluster(Ground ground) {
-        List<? extends HasMetadata> owned =
-                Observer.OWNED.stream().flatMap(type -> ground.api.all(type)).toList();
-        owned.forEach(object ->
-                ground.api.delete(object.getClass(), object.getMetadata().getName()));
-        ground.api.delete(KVCluster.class, "demo");
-        ground.stopPods();
     }
 
     private static List<PersistentVolumeClaim> claims(Ground ground) {

@@ -9,7 +9,6 @@ import dev.kvorum.operator.fake.FakeStats;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Event;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +23,12 @@ class AutoscalingTest {
 
     @Test
     void autoFollowsTheLoadAndLeavesTheSpecAlone() {
-        mode("Auto");
+        ground.autoscale("Auto", 6);
         KVClusterSpec spec = ground.cluster().getSpec();
 
-        serve(480);
+        ground.serve(480, 90);
         assertThat(status().nodes()).isEqualTo("6/6");
-        serve(30);
+        ground.serve(30, 90);
         assertThat(status().nodes()).isEqualTo("3/3");
 
         assertThat(ground.cluster().getSpec()).isEqualTo(spec);
@@ -40,28 +39,28 @@ class AutoscalingTest {
 
     @Test
     void otherFiguresWithTheSameDecisionWakeNobody() {
-        mode("Auto");
-        assertThat(serve(100)).isPositive();
+        ground.autoscale("Auto", 6);
+        assertThat(ground.serve(100, 90)).isPositive();
 
-        assertThat(serve(90)).isZero();
+        assertThat(ground.serve(90, 90)).isZero();
     }
 
     @Test
     void recommendChangesOnlyTheStatus() {
-        mode("Recommend");
-        serve(480);
+        ground.autoscale("Recommend", 6);
+        ground.serve(480, 90);
         assertThat(status().autoscaler()).extracting("targetReplicas").isEqualTo(6);
         assertThat(status().nodes()).isEqualTo("3/3");
 
-        mode("Off");
+        ground.autoscale("Off", 6);
         assertThat(status().autoscaler()).isNull();
-        assertThat(serve(30)).isZero();
+        assertThat(ground.serve(30, 90)).isZero();
     }
 
     @Test
     void sizeOutlivesTheOperatorAndTheStatus() {
-        mode("Auto");
-        serve(480);
+        ground.autoscale("Auto", 6);
+        ground.serve(480, 90);
 
         ground.restartOperator();
         ground.api.edit(KVCluster.class, "demo", cluster -> cluster.setStatus(null));
@@ -73,18 +72,18 @@ class AutoscalingTest {
 
     @Test
     void growthThatIsHeldUpIsTakenBackWhenTheLoadFalls() {
-        mode("Auto");
+        ground.autoscale("Auto", 6);
         ground.refusePods("exceeded quota");
-        serve(480);
+        ground.serve(480, 90);
         assertThat(status().nodes()).isEqualTo("3/6");
 
-        serve(30);
+        ground.serve(30, 90);
         assertThat(status().nodes()).isEqualTo("3/3");
     }
 
     @Test
     void ignoredReplicasAndTheMaximumAreReported() {
-        mode("Auto");
+        ground.autoscale("Auto", 6);
         ground.change("replicas: 9");
         assertThat(ground.runUntilIdle()
                         .condition(ConditionType.SCALING_LIMITED)
@@ -92,7 +91,7 @@ class AutoscalingTest {
                 .isEqualTo("ReplicasIgnored");
         assertThat(status().nodes()).isEqualTo("3/3");
 
-        serve(900);
+        ground.serve(900, 90);
         assertThat(ground.condition(ConditionType.SCALING_LIMITED).message()).contains("raise maxReplicas");
     }
 
@@ -107,9 +106,8 @@ class AutoscalingTest {
         assertThat(status().autoscaler()).extracting("targetReplicas").isEqualTo(6);
 
         for (String zone : List.of("a", "b", "c")) {
-            ground.api.edit(
-                    PersistentVolumeClaim.class,
-                    "data-demo-zone-" + zone + "-0",
+            ground.editClaim(
+                    "demo-zone-" + zone + "-0",
                     claim -> claim.getSpec().getResources().setRequests(Map.of("storage", new Quantity("20Gi"))));
         }
         ground.runUntilIdle().sample(90);
@@ -118,9 +116,9 @@ class AutoscalingTest {
 
     @Test
     void figuresInTheStatusNameTheirTime() {
-        mode("Auto");
-        serve(100);
-        serve(10);
+        ground.autoscale("Auto", 6);
+        ground.serve(100, 90);
+        ground.serve(10, 90);
         var shown = Objects.requireNonNull(status().autoscaler());
         assertThat(shown.reason()).contains("(at " + shown.since() + ": 100 ops/s");
     }
@@ -136,20 +134,6 @@ class AutoscalingTest {
         ground.nodes.report(() -> FakeStats.onHostsDisk(20L << 30, 1L << 30));
         ground.sample(120);
         assertThat(status().autoscaler()).extracting("targetReplicas").isEqualTo(6);
-    }
-
-    private void mode(String mode) {
-        ground.change("""
-                autoscaling: {mode: "%s", minReplicas: 3, maxReplicas: 6, targets: {opsPerNode: 100},
-                  scaleUp: {stabilizationSeconds: 10}, scaleDown: {stabilizationSeconds: 20}}
-                """.formatted(mode));
-        ground.runUntilIdle();
-    }
-
-    private int serve(double perSecond) {
-        ground.nodes.report(() -> FakeStats.serving(
-                perSecond / ground.nodes.authority().ring().members().size()));
-        return ground.sample(90);
     }
 
     private KVClusterStatus status() {

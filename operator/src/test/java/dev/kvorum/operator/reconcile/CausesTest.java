@@ -9,10 +9,11 @@ import dev.kvorum.operator.observe.Observer;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodStatus;
-import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,8 +30,7 @@ class CausesTest {
         ground.refusePods(QUOTA);
         ground.runUntilIdle();
 
-        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("PodsRefused");
-        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("cannot be created: " + QUOTA);
+        ground.assertCondition(ConditionType.DEGRADED, "PodsRefused", "cannot be created: " + QUOTA);
         assertThat(ground.condition(ConditionType.PROGRESSING).message()).contains(QUOTA);
 
         ground.allowPods();
@@ -46,16 +46,16 @@ class CausesTest {
         ground.end("demo-zone-a-0");
         ground.runUntilIdle();
 
-        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodeFails");
-        assertThat(ground.condition(ConditionType.DEGRADED).message())
-                .contains("demo-zone-a-0 crashes right after starting with exit code 2: kv-node: colour is no setting");
+        ground.assertCondition(
+                ConditionType.DEGRADED,
+                "NodeFails",
+                "demo-zone-a-0 crashes right after starting with exit code 2: kv-node: colour is no setting");
     }
 
     @Test
     void readyNamesTheFaultOfAnInvalidSpecOnce() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        ground.change("replaceAfter: soon");
-        ground.runUntilIdle();
+        ground.apply("replaceAfter: soon");
 
         assertThat(ground.condition(ConditionType.READY).message()).containsOnlyOnce("spec.replaceAfter");
     }
@@ -71,19 +71,18 @@ class CausesTest {
         Ground ground = Ground.ofThree();
         ground.runOnce();
         ground.stopPods();
-        ground.api.edit(Pod.class, "demo-zone-a-0", pod -> pod.setStatus(unscheduled(words)));
+        ground.showUnscheduled("demo-zone-a-0", words, "2025-12-31T23:00:00Z");
         ground.letTimePass(now -> now.plus(Duration.ofMinutes(1)));
 
         ground.passOnce();
 
-        assertThat(ground.condition(ConditionType.AVAILABLE).reason()).isEqualTo(reason);
-        assertThat(ground.condition(ConditionType.AVAILABLE).message()).contains(remedy, words);
+        ground.assertCondition(ConditionType.AVAILABLE, reason, remedy, words);
     }
 
     @Test
     void hostThatIsGoneWithItsVolumeIsNotCalledAnotherZone() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        ground.api.edit(Pod.class, "demo-zone-c-0", pod -> pod.setStatus(unscheduled("volume node affinity conflict")));
+        ground.showUnscheduled("demo-zone-c-0", "volume node affinity conflict", "2025-12-31T23:00:00Z");
 
         ground.passOnce();
 
@@ -97,8 +96,7 @@ class CausesTest {
     void zoneThatLeavesMayShareAHostWithItsSuccessor() {
         Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.authority().ring().hold();
-        ground.change("zones: [{name: zone-a}, {name: zone-b}, {name: zone-x}]");
-        ground.runUntilIdle();
+        ground.apply("zones: [{name: zone-a}, {name: zone-b}, {name: zone-x}]");
         for (String pod : List.of("demo-zone-c-0", "demo-zone-x-0")) {
             ground.api.edit(Pod.class, pod, live -> live.getSpec().setNodeName("host-1"));
         }
@@ -124,17 +122,15 @@ class CausesTest {
                         live -> live.getSpec().setNodeName("host-1")));
         ground.runUntilIdle();
 
-        assertThat(ground.condition(ConditionType.SCALING_LIMITED).reason()).isEqualTo("ZonesShareAHost");
-        assertThat(ground.condition(ConditionType.SCALING_LIMITED).message())
-                .contains("zone-a and zone-b and zone-c are both on host-1");
+        ground.assertCondition(
+                ConditionType.SCALING_LIMITED, "ZonesShareAHost", "zone-a and zone-b and zone-c are both on host-1");
     }
 
     @Test
     void otherDurabilityIsNotTakenForWhatRuns() {
         Ground ground = Ground.ofThree().runUntilIdle();
 
-        ground.change("replication: {factor: 3, durability: os}");
-        ground.runUntilIdle();
+        ground.apply("replication: {factor: 3, durability: os}");
 
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
                 .contains("replication.durability fsync → os");
@@ -144,15 +140,15 @@ class CausesTest {
     @Test
     void objectsLeftByAnEarlierKVClusterOfThisNameAreTakenOver() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        List<String> pods = uids(ground);
+        List<String> pods = ground.podUids();
         Observer.OWNED.forEach(type -> ground.api.all(type).forEach(object -> orphan(ground, object)));
         ground.api.delete(KVCluster.class, "demo");
 
-        ground.ask("uid-second", "replicas: 3\nshards: 16\nzones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]\n");
+        ground.ask("uid-second", Ground.THREE);
         ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
-        assertThat(uids(ground)).isEqualTo(pods);
+        assertThat(ground.podUids()).isEqualTo(pods);
         assertThat(Observer.OWNED.stream().flatMap(type -> ground.api.all(type)))
                 .filteredOn(object -> !object.getMetadata().getName().equals("demo-ca"))
                 .allSatisfy(object -> assertThat(object.getMetadata()
@@ -205,15 +201,51 @@ class CausesTest {
         assertThat(ground.condition(ConditionType.SCALING_LIMITED).message()).contains("at least 8 shards");
     }
 
-    private static PodStatus unscheduled(String why) {
-        return new PodStatusBuilder()
-                .addNewCondition()
-                .withType("PodScheduled")
-                .withStatus("False")
-                .withMessage(why)
-                .withLastTransitionTime("2025-12-31T23:00:00Z")
-                .endCondition()
-                .build();
+    @Test
+    void aLastingNoticeDoesNotHideAnUnlistedBucketOrAFailedRequest() {
+        Ground ground = Ground.ofThree();
+        ground.change("buckets: [{name: default}, {name: orders, write: all}]");
+        ground.api.volumes.limitTo("1Ti");
+        ground.runUntilIdle().updateOperator("kvorum/kv-node:9.9.9");
+        ground.change("storage: {size: 200Ti}");
+        ground.runUntilIdle().change("storage: {size: 10Gi}\nbuckets: [{name: default}]");
+
+        assertThat(ground.runUntilIdle()
+                        .condition(ConditionType.UPDATE_AVAILABLE)
+                        .message())
+                .contains("9.9.9", "requests 200Ti", "kvorum.dev/delete-buckets=orders.00000000");
+    }
+
+    @Test
+    void beforeTheFirstLeaderNothingIsWrong() {
+        Ground ground = Ground.ofThree();
+        ground.nodes.loseLeaders();
+
+        ground.runUntilIdle();
+
+        assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
+        assertThat(Objects.requireNonNull(ground.cluster().getStatus().ring()).leader())
+                .isNull();
+    }
+
+    @Test
+    void objectOfAnotherOwnerIsNotWrittenOver() {
+        Ground ground = Ground.ofThree();
+        ground.api.put(new ServiceBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName("demo-kv")
+                .endMetadata()
+                .withNewSpec()
+                .addToSelector("app", "shop")
+                .endSpec()
+                .build());
+
+        ground.runUntilIdle();
+
+        ground.assertCondition(ConditionType.DEGRADED, "NameTaken", "Service demo-kv");
+        assertThat(ground.api.get(Service.class, "demo-kv").getSpec().getSelector())
+                .containsOnlyKeys("app");
     }
 
     private static <T extends HasMetadata> void orphan(Ground ground, T object) {
@@ -221,9 +253,5 @@ class CausesTest {
         Class<T> type = (Class<T>) object.getClass();
         ground.api.edit(
                 type, object.getMetadata().getName(), live -> live.getMetadata().setOwnerReferences(List.of()));
-    }
-
-    private static List<String> uids(Ground ground) {
-        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
     }
 }

@@ -67,9 +67,7 @@ class ClusterLoopTest {
 
         ground.nodes.stop(ground.address("demo-zone-a-0"));
         ground.runUntilIdle();
-        assertThat(ground.api.all(Event.class).filter(event -> event.getType().equals("Warning")))
-                .extracting(Event::getReason)
-                .contains("NodeDown", "NodesMissing");
+        assertThat(ground.events("Warning")).extracting(Event::getReason).contains("NodeDown", "NodesMissing");
     }
 
     @Test
@@ -87,15 +85,13 @@ class ClusterLoopTest {
     void claimsBelongToTheClusterExactlyWhileTheyAreToGoWithIt() {
         Ground ground = Ground.ofThree().runUntilIdle();
 
-        ground.change("storage: {whenDeleted: Delete}");
-        ground.runUntilIdle();
+        ground.apply("storage: {whenDeleted: Delete}");
         assertThat(ground.api.all(PersistentVolumeClaim.class))
                 .flatExtracting(claim -> claim.getMetadata().getOwnerReferences())
                 .extracting(OwnerReference::getUid)
                 .containsExactly("uid-first", "uid-first", "uid-first");
 
-        ground.change("storage: {whenDeleted: Retain}");
-        ground.runUntilIdle();
+        ground.apply("storage: {whenDeleted: Retain}");
         assertThat(ground.api.all(PersistentVolumeClaim.class))
                 .flatExtracting(claim -> claim.getMetadata().getOwnerReferences())
                 .isEmpty();
@@ -158,8 +154,7 @@ class ClusterLoopTest {
         ground.plan(new Calls.Trouble(3, Calls.Moment.BEFORE, () -> FakeCluster.refused(403, "services is forbidden")));
 
         assertThat(ground.passOnce()).isFalse();
-        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("ApiRefused");
-        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("services is forbidden");
+        ground.assertCondition(ConditionType.DEGRADED, "ApiRefused", "services is forbidden");
 
         ground.runUntilIdle();
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -90,33 +91,19 @@ class CrashPointsTest {
     @ParameterizedTest
     @EnumSource(Moment.class)
     void crashAtAnyCallOfARepairLeadsToTheSameEnd(Moment moment) {
-        Ground calm = damaged();
-        int first = calm.calls().count();
-        Ending repaired = Ending.of(calm.runUntilIdle());
-        int last = calm.calls().count();
-        assertThat(last - first).isGreaterThan(3);
-        IntStream.range(first, last).parallel().forEach(call -> {
-            Ground ground = damaged();
-            ground.plan(new Trouble(call, moment, Crash::new));
-            assertThat(Ending.of(ground.runUntilIdle())).as("call %d", call).isEqualTo(repaired);
-        });
+        Calm calm = crashesEndTheSame(moment, CrashPointsTest::damaged, Ground::runUntilIdle);
+
+        assertThat(calm.calls()).isGreaterThan(3);
     }
 
     /** The operator rolls out a new image, and crashes at each of its calls in turn. */
     @ParameterizedTest
     @EnumSource(Moment.class)
     void crashAtAnyCallOfARollLeadsToTheSameEnd(Moment moment) {
-        Ground calm = changed();
-        int first = calm.calls().count();
-        Ending rolled = Ending.of(calm.runUntilIdle());
-        int last = calm.calls().count();
-        assertThat(last - first).isGreaterThan(3 + 3);
-        assertThat(rolled.objects()).noneMatch(object -> object.contains("kv-node:0.1.0"));
-        IntStream.range(first, last).parallel().forEach(call -> {
-            Ground ground = changed();
-            ground.plan(new Trouble(call, moment, Crash::new));
-            assertThat(Ending.of(ground.runUntilIdle())).as("call %d", call).isEqualTo(rolled);
-        });
+        Calm calm = crashesEndTheSame(moment, CrashPointsTest::changed, Ground::runUntilIdle);
+
+        assertThat(calm.calls()).isGreaterThan(3 + 3);
+        assertThat(calm.end().objects()).noneMatch(object -> object.contains("kv-node:0.1.0"));
     }
 
     /** The operator declares a volume lost, retires its node, and removes its StatefulSet, pod and claim. */
@@ -130,18 +117,13 @@ class CrashPointsTest {
     @ParameterizedTest
     @EnumSource(Moment.class)
     void crashAtAnyCallOfAReplacementLeadsToTheSameEnd(Moment moment) {
-        Ground calm = withoutMachine();
-        int first = calm.calls().count();
-        Ending replaced = Ending.of(calm.runUntilIdle().runAfter(Duration.ofMinutes(2)));
-        assertThat(replaced.documents()).as("one for each volume").hasSize(4);
-        assertThat(replaced.nodes()).isEqualTo("3/3");
+        Calm calm = crashesEndTheSame(
+                moment,
+                CrashPointsTest::withoutMachine,
+                ground -> ground.runUntilIdle().runAfter(Duration.ofMinutes(2)));
 
-        IntStream.range(first, calm.calls().count()).parallel().forEach(call -> {
-            Ground ground = withoutMachine();
-            ground.plan(new Trouble(call, moment, Crash::new));
-            ground.runUntilIdle().runAfter(Duration.ofMinutes(2));
-            assertThat(Ending.of(ground)).as("call %d", call).isEqualTo(replaced);
-        });
+        assertThat(calm.end().documents()).as("one for each volume").hasSize(4);
+        assertThat(calm.end().nodes()).isEqualTo("3/3");
     }
 
     private static Ground withoutMachine() {
@@ -180,16 +162,24 @@ class CrashPointsTest {
 
     /** Crashes after each call that follows the start, and returns the run without a crash. */
     private static Ground crashesEndTheSame(Supplier<Ground> start) {
+        return crashesEndTheSame(Moment.AFTER, start, Ground::runUntilIdle).ground();
+    }
+
+    private static Calm crashesEndTheSame(Moment moment, Supplier<Ground> start, UnaryOperator<Ground> run) {
         Ground calm = start.get();
         int first = calm.calls().count();
-        Ending end = Ending.of(calm.runUntilIdle());
+        Ending end = Ending.of(run.apply(calm));
+
         IntStream.range(first, calm.calls().count()).parallel().forEach(call -> {
             Ground ground = start.get();
-            ground.plan(new Trouble(call, Moment.AFTER, Crash::new));
-            assertThat(Ending.of(ground.runUntilIdle())).as("call %d", call).isEqualTo(end);
+            ground.plan(new Trouble(call, moment, Crash::new));
+            assertThat(Ending.of(run.apply(ground))).as("call %d", call).isEqualTo(end);
         });
-        return calm;
+        return new Calm(calm, calm.calls().count() - first, end);
     }
+
+    /** A run without a crash, and how many calls it has made since its start. */
+    private record Calm(Ground ground, int calls, Ending end) {}
 
     private static Ground givenUp() {
         Ground ground = GivingUpTest.loseLeavingZone(Ground.ofThree().runUntilIdle());
@@ -223,8 +213,7 @@ class CrashPointsTest {
             ground.runOnce();
         }
 
-        ground.change("replication: {factor: 3, write: all}");
-        ground.runUntilIdle();
+        ground.apply("replication: {factor: 3, write: all}");
 
         assertThat(ground.nodes.accepted()).hasSize(3);
         assertThat(ground.nodes.accepted().values().stream().distinct()).hasSize(1);
@@ -278,7 +267,6 @@ class CrashPointsTest {
             Map<String, BootstrapDocument> documents,
             List<String> conditions,
             String nodes) {
-
         static Ending of(Ground ground) {
             return new Ending(
                     Observer.OWNED.stream()

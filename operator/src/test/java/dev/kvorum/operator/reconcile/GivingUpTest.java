@@ -29,8 +29,7 @@ class GivingUpTest {
     static Ground loseLeavingZone(Ground ground) {
         FakeRing ring = ground.nodes.authority().ring();
         ring.hold();
-        ground.change("zones: [{name: zone-a}, {name: zone-b}, {name: zone-x}]");
-        ground.runUntilIdle();
+        ground.apply("zones: [{name: zone-a}, {name: zone-b}, {name: zone-x}]");
         ring.standIn("copying", OLD, "demo-zone-x-0");
         ground.loseHost(OLD);
         return ground.runUntilIdle();
@@ -51,15 +50,12 @@ class GivingUpTest {
 
     @Test
     void deletedClaimGivesUpALeavingNodeWithoutAHost() {
-        change("replicas: 4");
+        ground.apply("replicas: 4");
         ring.hold();
-        change("replicas: 3");
+        ground.apply("replicas: 3");
         ring.standIn("cleaning", FOURTH, "demo-zone-a-0");
         ground.loseHost(FOURTH);
-        ground.api.edit(
-                PersistentVolumeClaim.class,
-                "data-" + FOURTH,
-                claim -> claim.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z"));
+        ground.editClaim(FOURTH, claim -> claim.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z"));
 
         ground.runUntilIdle();
 
@@ -128,7 +124,7 @@ class GivingUpTest {
             sloppy: true | bucket carts is sloppy
             """)
     void nodeIsNotGivenUpIfAWriteMayLieOnItAlone(String setting, String rule) {
-        change("buckets: [{name: default}, {name: carts, " + setting + "}]");
+        ground.apply("buckets: [{name: default}, {name: carts, " + setting + "}]");
         loseLeavingZone(ground);
         ground.giveUp(OLD);
 
@@ -137,9 +133,9 @@ class GivingUpTest {
 
     @Test
     void leavingNodeThatRunsHandsItsShardsOverInSpiteOfTheAnnotation() {
-        change("replicas: 4");
+        ground.apply("replicas: 4");
         ring.hold();
-        change("replicas: 3");
+        ground.apply("replicas: 3");
         ground.giveUp(FOURTH);
         ground.runUntilIdle();
         ring.finish();
@@ -153,7 +149,7 @@ class GivingUpTest {
         var hosts = new FakeHosts(ground);
         hosts.add("old", "zone-c", ground.now());
         hosts.tie(OLD, "kubernetes.io/hostname", "old");
-        change("replaceAfter: 1m");
+        ground.apply("replaceAfter: 1m");
         loseLeavingZone(ground).runAfter(Duration.ofMinutes(1));
         assertThat(ring.isLost(ring.id(OLD))).isFalse();
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("not proven gone", "annotate pvc");
@@ -165,14 +161,9 @@ class GivingUpTest {
 
     private void cancelScaleUp() {
         ring.hold();
-        change("replicas: 4");
-        change("replicas: 3");
+        ground.apply("replicas: 4");
+        ground.apply("replicas: 3");
         ring.standIn("cancelling", "demo-zone-a-0", FOURTH);
-    }
-
-    private void change(String fragment) {
-        ground.change(fragment);
-        ground.runUntilIdle();
     }
 
     private String limit() {

@@ -33,7 +33,7 @@ class GrowingDuringFailuresTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void healthyZonesGrowAtOnceTheThirdWhenItIsBackAndOnlyThenTheClusterShrinks(boolean hasSpareHost) {
-        auto(6);
+        ground.autoscale("Auto", 6);
         if (!hasSpareHost) {
             ground.keepPending(C1);
         }
@@ -65,7 +65,7 @@ class GrowingDuringFailuresTest {
 
     @Test
     void secondRoundFollowsIfTheFourNodesAreTooFewAndNoMore() {
-        auto(30);
+        ground.autoscale("Auto", 30);
         ground.keepPending(C1, "demo-zone-c-2");
         ground.loseHost(C0);
         serve(250);
@@ -78,7 +78,7 @@ class GrowingDuringFailuresTest {
 
     @Test
     void roundThatHasBegunIsNotCutShortWhileItsLastPodFindsNoHost() {
-        auto(6);
+        ground.autoscale("Auto", 6);
         ground.keepPending(C1);
         ground.loseHost(C0);
         serve(250);
@@ -96,7 +96,7 @@ class GrowingDuringFailuresTest {
     void raisedReplicasMakeTheSameProgressAndAFlappingNodeTakesNothingBack() {
         ground.end(C0);
         ring().hold();
-        change("replicas: 6");
+        ground.apply("replicas: 6");
         assertThat(ground.condition(ConditionType.RING_STABLE).message()).contains("zone-a 2, zone-b 2, zone-c 1");
 
         for (int flap = 0; flap < 3; flap++) {
@@ -112,7 +112,7 @@ class GrowingDuringFailuresTest {
     void shardsMoveOnlyWhenTheNewNodesOfAllHealthyZonesServe() {
         ground.keepPending(B1);
         ground.end(C0);
-        change("replicas: 6");
+        ground.apply("replicas: 6");
         assertThat(changes()).isZero();
 
         ground.start(B1);
@@ -124,7 +124,7 @@ class GrowingDuringFailuresTest {
     void podOfAHealthyZoneThatFindsNoHostIsReportedBeforeTheNodeThatIsDown() {
         ground.keepPending(B1);
         ground.end(C0);
-        change("replicas: 6");
+        ground.apply("replicas: 6");
         ground.runAfter(Duration.ofSeconds(31));
 
         assertThat(limit()).startsWith("Unschedulable").contains(B1);
@@ -132,7 +132,7 @@ class GrowingDuringFailuresTest {
 
     @Test
     void nothingShrinksWhileANodeReportsItsLoadButDoesNotServe() {
-        auto(6);
+        ground.autoscale("Auto", 6);
         serve(400);
         ground.nodes.fence(ground.claimUid(C1), "its volume belongs to another cluster");
         serve(10);
@@ -143,7 +143,7 @@ class GrowingDuringFailuresTest {
     @Test
     void belowLevel12TheStatusSaysWhyNothingMoves() {
         ground = Ground.ofThree().runUntilIdle();
-        auto(6);
+        ground.autoscale("Auto", 6);
         ground.keepPending(C1);
         ground.loseHost(C0);
         serve(250);
@@ -158,7 +158,7 @@ class GrowingDuringFailuresTest {
     @Test
     void nodeThatOnlyTheOperatorMissesHoldsNothingUpAtAnyLevel() {
         ground = Ground.ofThree().runUntilIdle();
-        auto(6);
+        ground.autoscale("Auto", 6);
         ground.nodes.links.hide(ground.address(C0));
         serve(250);
 
@@ -168,7 +168,7 @@ class GrowingDuringFailuresTest {
 
     @Test
     void withoutAMajorityNothingChangesAndTheSilentNodesAreNamed() {
-        auto(6);
+        ground.autoscale("Auto", 6);
         serve(100);
         ground.end(B0, C0);
         ground.nodes.authority().loseLeader();
@@ -181,10 +181,10 @@ class GrowingDuringFailuresTest {
 
     @Test
     void rollingRestartThatWaitsForTheDeadNodeDoesNotHoldTheGrowthUp() {
-        auto(6);
+        ground.autoscale("Auto", 6);
         ground.loseHost(C0);
         ground.runUntilIdle();
-        change("image: other:1");
+        ground.apply("image: other:1");
         serve(250);
 
         assertThat(ring().holders()).contains(A1, B1);
@@ -195,7 +195,7 @@ class GrowingDuringFailuresTest {
         var hosts = FakeHosts.ofThree();
         ground = atLevel12(hosts.ground());
         hosts.vanish(C0);
-        change("replicas: 6");
+        ground.apply("replicas: 6");
         assertThat(ring().holders()).hasSize(5);
 
         ground.runAfter(Duration.ofMinutes(1));
@@ -206,7 +206,7 @@ class GrowingDuringFailuresTest {
     @Test
     void inASingleZoneNewNodesThatFindNoHostCauseNoFurtherOrders() {
         ground = atLevel12(Ground.of("replicas: 3\nshards: 16\nzones: [{name: zone-a}]"));
-        auto(30);
+        ground.autoscale("Auto", 30);
         ground.keepPending("demo-zone-a-3", "demo-zone-a-4");
         ground.end("demo-zone-a-2");
         serve(250);
@@ -223,18 +223,6 @@ class GrowingDuringFailuresTest {
     private static Ground atLevel12(Ground ground) {
         ground.runUntilIdle().nodes.keys.raiseFeatureLevel(12);
         return ground.runUntilIdle();
-    }
-
-    private void auto(int most) {
-        change("""
-                autoscaling: {mode: Auto, minReplicas: 3, maxReplicas: %d, targets: {opsPerNode: 100},
-                  scaleUp: {stabilizationSeconds: 10}, scaleDown: {stabilizationSeconds: 20}}
-                """.formatted(most));
-    }
-
-    private void change(String fragment) {
-        ground.change(fragment);
-        ground.runUntilIdle();
     }
 
     /** The nodes that answer the operator get this many requests a second together. */

@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the operator on a running cluster whose Kubernetes objects were written by the operator's first release. */
@@ -21,22 +20,15 @@ class InheritedObjectsTest {
 
     private static final String[] ALL = {"demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0"};
 
-    private Ground ground;
-    private List<String> pods;
-    private List<PodTemplateSpec> templates;
-
-    @BeforeEach
-    void inherit() {
-        ground = Ground.inherited("first-release.yaml");
-        pods = uids();
-        templates = templates();
-    }
+    private final Ground ground = Ground.inherited("first-release.yaml");
+    private final List<String> pods = ground.podUids();
+    private final List<PodTemplateSpec> templates = templates();
 
     @Test
     void clusterIsTakenOverWithoutAnotherTemplateOrPod() {
         ground.runUntilIdle();
 
-        assertThat(uids()).isEqualTo(pods);
+        assertThat(ground.podUids()).isEqualTo(pods);
         assertThat(templates()).isEqualTo(templates);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
@@ -51,8 +43,7 @@ class InheritedObjectsTest {
                 .extracting(Endpoints::single)
                 .isNull();
 
-        ground.change("image: kvorum/kv-node:0.2.0");
-        ground.runUntilIdle();
+        ground.apply("image: kvorum/kv-node:0.2.0");
         assertThat(ground.cluster().getStatus().endpoints())
                 .extracting(Endpoints::single)
                 .isEqualTo("demo-kv.default.svc:6380");
@@ -68,7 +59,7 @@ class InheritedObjectsTest {
         ground.end(ALL);
         ground.runUntilIdle();
 
-        assertThat(uids()).hasSize(3).endsWith(pods.get(1), pods.get(2));
+        assertThat(ground.podUids()).hasSize(3).endsWith(pods.get(1), pods.get(2));
         assertThat(templates()).hasSize(3).endsWith(templates.get(1), templates.get(2));
     }
 
@@ -76,9 +67,8 @@ class InheritedObjectsTest {
     void budgetThatLetsNoNodeGoIsReplacedEvenDuringAPause() {
         ground.api.edit(
                 PodDisruptionBudget.class, "demo", budget -> budget.getSpec().setMaxUnavailable(new IntOrString(0)));
-        ground.change("paused: true");
 
-        ground.runUntilIdle();
+        ground.apply("paused: true");
 
         assertThat(budget().getMinAvailable()).isEqualTo(new IntOrString(2));
         assertThat(budget().getMaxUnavailable()).isNull();
@@ -116,10 +106,6 @@ class InheritedObjectsTest {
 
     private PodDisruptionBudgetSpec budget() {
         return ground.api.get(PodDisruptionBudget.class, "demo").getSpec();
-    }
-
-    private List<String> uids() {
-        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
     }
 
     private List<PodTemplateSpec> templates() {

@@ -19,9 +19,8 @@ class LeadersAndHomesTest {
     void aLeaderBucketIgnoresTheClustersLevelsAndTwoBucketsCanSwapTheirNumbers() {
         assertThat(Serialization.asJson(ground.nodes.authority().buckets())).doesNotContain("database");
         for (int number : new int[] {1, 2}) {
-            ground.change("replication: {read: one}\nbuckets: [{name: default, database: " + (3 - number)
+            ground.apply("replication: {read: one}\nbuckets: [{name: default, database: " + (3 - number)
                     + "}, {name: locks, mode: leader, database: " + number + "}]");
-            ground.runUntilIdle();
             assertThat(ground.nodes.authority().buckets())
                     .containsExactlyInAnyOrder(
                             new Bucket("default", "quorum", "siblings", "one", "quorum", false, 3 - number),
@@ -31,8 +30,7 @@ class LeadersAndHomesTest {
 
     @Test
     void traitsAtTheirDefaultsAreNotSentToTheNodes() {
-        ground.change("buckets: [{name: default}, {name: a, oneSlot: false, scripts: false, maxPairBytes: 10240}]");
-        ground.runUntilIdle();
+        ground.apply("buckets: [{name: default}, {name: a, oneSlot: false, scripts: false, maxPairBytes: 10240}]");
         assertThat(Serialization.asJson(ground.nodes.authority().buckets()))
                 .contains("\"a\"")
                 .doesNotContain("oneSlot", "splitTransactions", "maxPairBytes", "scripts");
@@ -54,8 +52,7 @@ class LeadersAndHomesTest {
     }
 
     private void askFor(String traits) {
-        ground.change("buckets: [{name: default}, {name: redis, mode: leader, " + traits + "}]");
-        ground.runUntilIdle();
+        ground.apply("buckets: [{name: default}, {name: redis, mode: leader, " + traits + "}]");
     }
 
     @Test
@@ -70,8 +67,7 @@ class LeadersAndHomesTest {
 
     @Test
     void noHomeMovesUnderManualApproval() {
-        ground.change("rebalance: {approval: Manual}");
-        ground.runUntilIdle();
+        ground.apply("rebalance: {approval: Manual}");
         assertThat(loadFirstNode()).isEmpty();
     }
 

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,9 +34,10 @@ class LinksTest {
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("False");
         assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("True");
-        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("CannotReplicate");
-        assertThat(ground.condition(ConditionType.DEGRADED).message())
-                .contains(A + " (0.1.0) cannot replicate with " + B + " (0.1.0, first release), " + C);
+        ground.assertCondition(
+                ConditionType.DEGRADED,
+                "CannotReplicate",
+                A + " (0.1.0) cannot replicate with " + B + " (0.1.0, first release), " + C);
 
         ground.end(B);
         ground.nodes.loseLeaders();
@@ -58,17 +58,16 @@ class LinksTest {
     void anUpdateAcrossTheFirstReleaseFinishesOneNodeAtATime(int nodes, String from, String to) {
         // A cluster that is founded on present nodes uses a peer key from the start, and cannot go back.
         Ground ground = running(nodes, FIRST_RELEASE);
-        ground.change("image: " + from);
-        ground.runUntilIdle();
+        ground.apply("image: " + from);
 
         ground.change("image: " + to);
         for (int pass = 0; pass < 60; pass++) {
             ground.passOnce();
-            assertThat(images(ground)).hasSizeGreaterThanOrEqualTo(nodes - 1);
+            assertThat(ground.images()).hasSizeGreaterThanOrEqualTo(nodes - 1);
             ground.stopPods();
         }
 
-        assertThat(images(ground)).hasSize(nodes).containsOnly(to);
+        assertThat(ground.images()).hasSize(nodes).containsOnly(to);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
@@ -76,14 +75,12 @@ class LinksTest {
     void aTemplateWhoseNodeGetsNoLinkStopsAtOneNodeAndCanBeTakenBack() {
         Ground ground = running(3, PRESENT);
 
-        ground.change("image: " + CLOSED);
-        ground.runUntilIdle();
+        ground.apply("image: " + CLOSED);
 
-        assertThat(images(ground)).containsExactlyInAnyOrder(CLOSED, PRESENT, PRESENT);
+        assertThat(ground.images()).containsExactlyInAnyOrder(CLOSED, PRESENT, PRESENT);
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains(A, "peer port");
 
-        ground.change("image: " + PRESENT);
-        ground.runUntilIdle();
+        ground.apply("image: " + PRESENT);
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
@@ -94,8 +91,7 @@ class LinksTest {
         ground.nodes.links.cut(ground.address(B), ground.address(C));
         String before = ground.api.get(Pod.class, A).getMetadata().getUid();
 
-        ground.change("image: kvorum/kv-node:next");
-        ground.runUntilIdle();
+        ground.apply("image: kvorum/kv-node:next");
 
         assertThat(ground.api.get(Pod.class, A).getMetadata().getUid()).isEqualTo(before);
         assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("True");
@@ -118,18 +114,6 @@ class LinksTest {
     }
 
     private static Ground running(int nodes, String image) {
-        return Ground.of("""
-                        replicas: %d
-                        shards: 16
-                        image: %s
-                        zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
-                        """.formatted(nodes, image)).runUntilIdle();
-    }
-
-    private static List<String> images(Ground ground) {
-        return ground.api
-                .all(Pod.class)
-                .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
-                .toList();
+        return Ground.of(Ground.spec(nodes, image)).runUntilIdle();
     }
 }

@@ -6,7 +6,6 @@ import dev.kvorum.operator.desired.NodeConfigMap;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,35 +16,38 @@ class LiveSettingsTest {
 
     private static final List<String> PODS = List.of("demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0");
 
+    private final Ground ground = Ground.ofThree().runUntilIdle();
+
+    LiveSettingsTest() {
+        ground.nodes.takeLive("requestTimeoutMs", "durability");
+        ground.runUntilIdle();
+    }
+
     @Test
     void timeoutsAndDurabilityReachEveryNodeAndRestartNone() {
-        Ground ground = ready();
-        List<String> before = uids(ground);
+        List<String> before = ground.podUids();
 
         ground.change("config: {requestTimeoutMs: 500}\nreplication: {factor: 3, durability: os}");
         ground.passOnce();
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
         ground.runUntilIdle();
 
-        assertThat(uids(ground)).isEqualTo(before);
-        assertThat(held(ground, "requestTimeoutMs")).containsOnly("500");
-        assertThat(held(ground, "durability")).containsOnly("os");
+        assertThat(ground.podUids()).isEqualTo(before);
+        assertThat(held("requestTimeoutMs")).containsOnly("500");
+        assertThat(held("durability")).containsOnly("os");
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).status()).isEqualTo("False");
-        assertThat(files(ground)).contains("requestTimeoutMs: 500\n").contains("durability: os\n");
+        assertThat(files()).contains("requestTimeoutMs: 500\n").contains("durability: os\n");
     }
 
     @Test
     void aSettingThatLeavesTheSpecGetsItsDefault() {
-        Ground ground = ready();
-        ground.change("config: {requestTimeoutMs: 500}");
-        ground.runUntilIdle();
+        ground.apply("config: {requestTimeoutMs: 500}");
 
-        ground.change("config: {}");
-        ground.runUntilIdle();
+        ground.apply("config: {}");
 
-        assertThat(held(ground, "requestTimeoutMs")).containsOnlyNulls();
-        assertThat(files(ground)).doesNotContain("requestTimeoutMs");
+        assertThat(held("requestTimeoutMs")).containsOnlyNulls();
+        assertThat(files()).doesNotContain("requestTimeoutMs");
     }
 
     /**
@@ -54,49 +56,34 @@ class LiveSettingsTest {
      */
     @Test
     void aValueThatNodesRefuseIsNamedAndKeptFromThoseThatStart() {
-        Ground ground = ready();
-
         ground.change("config: {requestTimeoutMs: 0}");
         // Nodes refuse a timeout of 0 and the operator keeps resending it, so runUntilIdle() would fail here.
         ground.passOnce();
         ground.passOnce();
 
-        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("SettingRefused");
-        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("requestTimeoutMs is \"0\"");
-        assertThat(files(ground)).doesNotContain("requestTimeoutMs");
+        ground.assertCondition(ConditionType.DEGRADED, "SettingRefused", "requestTimeoutMs is \"0\"");
+        assertThat(files()).doesNotContain("requestTimeoutMs");
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("False");
     }
 
     @Test
     void anotherSettingStillRestartsNodesAndTakesTheTimeoutAlong() {
-        Ground ground = ready();
-        List<String> before = uids(ground);
+        List<String> before = ground.podUids();
 
-        ground.change("config: {requestTimeoutMs: 500, respPipelineDepth: 64}");
-        ground.runUntilIdle();
+        ground.apply("config: {requestTimeoutMs: 500, respPipelineDepth: 64}");
 
-        assertThat(uids(ground)).hasSize(3).doesNotContainAnyElementsOf(before);
-        assertThat(held(ground, "requestTimeoutMs")).containsOnly("500");
-        assertThat(files(ground)).contains("requestTimeoutMs: 500\n").contains("respPipelineDepth: 64\n");
+        assertThat(ground.podUids()).hasSize(3).doesNotContainAnyElementsOf(before);
+        assertThat(held("requestTimeoutMs")).containsOnly("500");
+        assertThat(files()).contains("requestTimeoutMs: 500\n").contains("respPipelineDepth: 64\n");
     }
 
-    private static Ground ready() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-        ground.nodes.takeLive("requestTimeoutMs", "durability");
-        return ground.runUntilIdle();
-    }
-
-    private static List<String> uids(Ground ground) {
-        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
-    }
-
-    private static List<@Nullable String> held(Ground ground, String name) {
+    private List<@Nullable String> held(String name) {
         Stream<@Nullable String> values = PODS.stream().map(pod -> ground.nodes.setting(ground.address(pod), name));
         return values.toList();
     }
 
     /** The text of all the nodes' settings files in the ConfigMap, concatenated. */
-    private static String files(Ground ground) {
+    private String files() {
         StringBuilder files = new StringBuilder();
         ground.api
                 .all(ConfigMap.class)

@@ -2,17 +2,12 @@ package dev.kvorum.operator.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.fake.Ground;
-import dev.kvorum.operator.observe.Observer;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,31 +44,27 @@ class RefusedSpecTest {
     @CsvSource(delimiter = '|', textBlock = BAD_CHANGES)
     void whatRunsIsRepairedAndOnlyTheChangeIsRefused(String change) {
         Ground ground = Ground.ofThree().runUntilIdle();
-        List<String> before = running(ground);
+        List<String> before = ground.running();
 
-        ground.change(change);
-        ground.runUntilIdle();
+        ground.apply(change);
         ground.api.delete(Service.class, "demo-kv");
         ground.api.delete(StatefulSet.class, "demo-zone-b");
         ground.runUntilIdle();
 
         assertThat(ground.api.has(Service.class, "demo-kv")).isTrue();
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
-        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("InvalidSpec");
-        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("keeps the previous configuration: ");
+        ground.assertCondition(ConditionType.DEGRADED, "InvalidSpec", "keeps the previous configuration: ");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("InvalidSpec");
-        assertThat(running(ground)).filteredOn(set -> !set.contains("zone-b")).isSubsetOf(before);
+        assertThat(ground.running()).filteredOn(set -> !set.contains("zone-b")).isSubsetOf(before);
     }
 
     @Test
     void correctedSpecIsTakenUpAgain() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        ground.change("service: {type: NodePort}\nresources: {requests: {memory: much}}");
-        ground.runUntilIdle();
+        ground.apply("service: {type: NodePort}\nresources: {requests: {memory: much}}");
         assertThat(ground.api.get(Service.class, "demo-kv").getSpec().getType()).isEqualTo("ClusterIP");
 
-        ground.change("resources: {}");
-        ground.runUntilIdle();
+        ground.apply("resources: {}");
 
         assertThat(ground.api.get(Service.class, "demo-kv").getSpec().getType()).isEqualTo("NodePort");
         assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
@@ -115,12 +106,7 @@ class RefusedSpecTest {
     @Test
     void nothingIsMadeFromABadSpecOverKeptVolumes() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        Observer.OWNED.forEach(type -> ground.api
-                .all(type)
-                .toList()
-                .forEach(object -> ground.api.delete(type, object.getMetadata().getName())));
-        ground.api.delete(KVCluster.class, "demo");
-        ground.stopPods();
+        ground.deleteCluster();
 
         ground.ask("uid-second", "replicas: 1\nzones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]\n");
         ground.runUntilIdle();
@@ -132,8 +118,7 @@ class RefusedSpecTest {
     @Test
     void brokenNodeIsStillNamedBesideARefusedSpec() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        ground.change("resources: {requests: {memory: much}}");
-        ground.runUntilIdle();
+        ground.apply("resources: {requests: {memory: much}}");
 
         ground.end("demo-zone-a-0");
         ground.runUntilIdle();
@@ -145,19 +130,10 @@ class RefusedSpecTest {
     @ValueSource(strings = {BAD_AFFINITY, "resources: {requests: {memory: much}}", "zones: []"})
     void newClusterWithABadSpecIsToldSo(String field) {
         Ground ground = Ground.of("replicas: 3\nzones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]\n");
-        ground.change(field);
 
-        ground.runUntilIdle();
+        ground.apply(field);
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("InvalidSpec");
         assertThat(ground.api.all(StatefulSet.class)).isEmpty();
-    }
-
-    private static List<String> running(Ground ground) {
-        return Stream.of(Pod.class, StatefulSet.class)
-                .flatMap(type -> ground.api.all(type).map(HasMetadata.class::cast))
-                .map(object -> object.getMetadata().getUid() + " generation "
-                        + object.getMetadata().getGeneration())
-                .toList();
     }
 }

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
-import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.nio.charset.StandardCharsets;
@@ -25,11 +24,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that the operator restores objects that somebody has edited or deleted. */
 class RepairTest {
 
+    private final Ground ground = Ground.ofThree().runUntilIdle();
+
     @ParameterizedTest
     @ValueSource(strings = {"demo-kv", "demo-nodes"})
     void deletedServiceComesBack(String name) {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         ground.api.delete(Service.class, name);
         ground.runUntilIdle();
 
@@ -39,7 +38,6 @@ class RepairTest {
 
     @Test
     void deletedPodComesBackOnItsVolumeWithoutAnyWordToTheNodes() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         var documents = ground.nodes.accepted();
         int sent = ground.nodes.sent();
 
@@ -55,7 +53,6 @@ class RepairTest {
 
     @Test
     void deletedStatefulSetComesBackWithTheSameRingAndVolumes() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         var documents = ground.nodes.accepted();
 
         ground.api.delete(StatefulSet.class, "demo-zone-b");
@@ -67,21 +64,17 @@ class RepairTest {
 
     @Test
     void deletedStatefulSetComesBackAsItRanAndNotAsTheSpecNowWishes() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.end("demo-zone-c-0");
-        ground.change("image: kvorum/kv-node:9.9.9");
-        ground.runUntilIdle();
+        ground.apply("image: kvorum/kv-node:9.9.9");
 
         ground.api.delete(StatefulSet.class, "demo-zone-b");
         ground.runUntilIdle();
 
-        assertThat(image(ground, "demo-zone-b")).isEqualTo("kvorum/kv-node:0.1.0");
+        assertThat(image("demo-zone-b")).isEqualTo("kvorum/kv-node:0.1.0");
     }
 
     @Test
     void handEditsOfStatefulSetsAreUndone() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         ground.api.edit(StatefulSet.class, "demo-zone-a", set -> set.getSpec().setReplicas(5));
         ground.api.edit(
                 StatefulSet.class,
@@ -96,13 +89,11 @@ class RepairTest {
 
         assertThat(ground.api.get(StatefulSet.class, "demo-zone-a").getSpec().getReplicas())
                 .isEqualTo(1);
-        assertThat(image(ground, "demo-zone-c")).isEqualTo("kvorum/kv-node:0.1.0");
+        assertThat(image("demo-zone-c")).isEqualTo("kvorum/kv-node:0.1.0");
     }
 
     @Test
     void handEditsOfServiceAndConfigAreUndone() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         ground.api.edit(
                 Service.class, "demo-nodes", service -> service.getSpec().setPublishNotReadyAddresses(false));
         ground.api.edit(
@@ -123,7 +114,6 @@ class RepairTest {
      */
     @Test
     void keyAddedToASelectorIsTakenAway() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         Map<String, String> selector =
                 ground.api.get(Service.class, "demo-kv").getSpec().getSelector();
 
@@ -145,8 +135,6 @@ class RepairTest {
      */
     @Test
     void portThatWasMovedIsPutBack() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         ground.api.edit(
                 Service.class,
                 "demo-kv",
@@ -160,7 +148,6 @@ class RepairTest {
 
     @Test
     void whatOthersAddWhereTheServerMergesStays() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         int calls = ground.calls().count();
 
         ground.api.edit(
@@ -176,39 +163,35 @@ class RepairTest {
 
     @Test
     void tokenIsMadeOnceAndNeverRewritten() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-        String token = token(ground);
+        String token = token();
 
         ground.api.edit(
                 Secret.class, "demo-admin", secret -> secret.getMetadata().setAnnotations(null));
         ground.letTimePass(now -> now.plusSeconds(30));
         ground.runUntilIdle();
 
-        assertThat(token(ground)).isEqualTo(token);
+        assertThat(token()).isEqualTo(token);
         assertThat(token).hasSizeGreaterThan(60);
     }
 
     @Test
     void noPodIsMadeThatWouldUseAnObjectOfAnotherOwner() {
-        Ground made = Ground.ofThree().runUntilIdle();
         for (Class<? extends HasMetadata> type : List.of(Secret.class, ConfigMap.class, ServiceAccount.class)) {
-            Ground ground = Ground.ofThree();
-            ground.api.put(foreign(made.api.all(type).findFirst().orElseThrow()));
+            Ground fresh = Ground.ofThree();
+            fresh.api.put(foreign(ground.api.all(type).findFirst().orElseThrow()));
 
-            ground.runUntilIdle();
+            fresh.runUntilIdle();
 
-            assertThat(ground.api.all(StatefulSet.class)).isEmpty();
-            assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("no StatefulSet is created");
+            assertThat(fresh.api.all(StatefulSet.class)).isEmpty();
+            assertThat(fresh.condition(ConditionType.DEGRADED).message()).contains("no StatefulSet is created");
         }
     }
 
     @Test
     void noTemplateChangesWhileItsServiceAccountIsOfAnotherOwner() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.api.put(foreign(ground.api.all(ServiceAccount.class).findFirst().orElseThrow()));
 
-        ground.change("image: other:1");
-        ground.runUntilIdle();
+        ground.apply("image: other:1");
 
         assertThat(ground.api.all(StatefulSet.class))
                 .noneMatch(set -> set.toString().contains("other:1"));
@@ -221,30 +204,7 @@ class RepairTest {
     }
 
     @Test
-    void objectOfAnotherOwnerIsNotWrittenOver() {
-        Ground ground = Ground.ofThree();
-        ground.api.put(new ServiceBuilder()
-                .withNewMetadata()
-                .withNamespace("default")
-                .withName("demo-kv")
-                .endMetadata()
-                .withNewSpec()
-                .addToSelector("app", "shop")
-                .endSpec()
-                .build());
-
-        ground.runUntilIdle();
-
-        assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NameTaken");
-        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("Service demo-kv");
-        assertThat(ground.api.get(Service.class, "demo-kv").getSpec().getSelector())
-                .containsOnlyKeys("app");
-    }
-
-    @Test
     void journalKeepsTheLastTwentyShortLines() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         for (int round = 0; round < 30; round++) {
             ground.api.delete(Service.class, "demo-kv");
             ground.runUntilIdle();
@@ -255,12 +215,12 @@ class RepairTest {
                 .allMatch(line -> line.getBytes(StandardCharsets.UTF_8).length <= 256);
     }
 
-    private static String token(Ground ground) {
+    private String token() {
         return Objects.requireNonNull(
                 ground.api.get(Secret.class, "demo-admin").getData().get("token"));
     }
 
-    private static String image(Ground ground, String set) {
+    private String image(String set) {
         return ground.api
                 .get(StatefulSet.class, set)
                 .getSpec()

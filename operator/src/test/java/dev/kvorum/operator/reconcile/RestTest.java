@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,14 +21,8 @@ class RestTest {
     @Test
     void nothingIsWrittenAtRest() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        int calls = ground.calls().count();
 
-        for (int pass = 0; pass < 200; pass++) {
-            ground.letTimePass(now -> now.plus(Duration.ofMinutes(2)));
-            assertThat(ground.passOnce()).isTrue();
-        }
-
-        assertThat(ground.calls().count() - calls).isZero();
+        assertNothingIsWrittenForHours(ground);
     }
 
     @Test
@@ -45,24 +35,14 @@ class RestTest {
                 """);
         ground.nodes.stop(ground.address("demo-zone-a-0"));
         ground.runUntilIdle();
-        int calls = ground.calls().count();
 
-        for (int pass = 0; pass < 200; pass++) {
-            ground.letTimePass(now -> now.plus(Duration.ofMinutes(2)));
-            assertThat(ground.passOnce()).isTrue();
-        }
-
-        assertThat(ground.calls().count() - calls).isZero();
+        assertNothingIsWrittenForHours(ground);
     }
 
     @Test
     void manyClustersAreMadeSideBySideAndThenNotWrittenTo() {
         Ground ground = Ground.ofThree();
-        IntStream.range(1, MANY).forEach(number -> ground.askBeside("shop-%02d".formatted(number), """
-                replicas: 3
-                shards: 16
-                zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
-                """));
+        IntStream.range(1, MANY).forEach(number -> ground.askBeside("shop-%02d".formatted(number), Ground.THREE));
         ground.runUntilIdle();
         assertThat(ground.nodes.accepted().values().stream().distinct()).hasSize(MANY);
         int calls = ground.calls().count();
@@ -96,12 +76,12 @@ class RestTest {
     void restartOfTheOperatorAfterAnyPassChangesNothingThatRuns(int passes) {
         Ground ground = Ground.ofThree();
         IntStream.range(0, passes).forEach(pass -> ground.runOnce());
-        List<String> before = running(ground);
+        List<String> before = ground.running();
 
         ground.restartOperator();
         ground.runUntilIdle();
 
-        assertThat(running(ground)).containsAll(before);
+        assertThat(ground.running()).containsAll(before);
         assertThat(ground.nodes.accepted().values().stream().distinct()).hasSize(1);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
@@ -110,12 +90,12 @@ class RestTest {
         return IntStream.rangeClosed(0, 10);
     }
 
-    /** The uid and generation of each pod and StatefulSet, to show later that none was replaced or changed. */
-    private static List<String> running(Ground ground) {
-        return Stream.of(Pod.class, StatefulSet.class)
-                .flatMap(type -> ground.api.all(type).map(HasMetadata.class::cast))
-                .map(object -> object.getMetadata().getUid() + " generation "
-                        + object.getMetadata().getGeneration())
-                .toList();
+    private static void assertNothingIsWrittenForHours(Ground ground) {
+        int calls = ground.calls().count();
+        for (int pass = 0; pass < 200; pass++) {
+            ground.letTimePass(now -> now.plus(Duration.ofMinutes(2)));
+            assertThat(ground.passOnce()).isTrue();
+        }
+        assertThat(ground.calls().count() - calls).isZero();
     }
 }

@@ -1,5 +1,6 @@
 package dev.kvorum.operator.reconcile;
 
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.operator.fake.Ground;
@@ -8,7 +9,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,12 +26,7 @@ class RollingTest {
     private static final String PRESENT = "kvorum/kv-node:0.1.0";
     private static final String NEXT = "kvorum/kv-node:0.2.0";
     private static final String TYPO = "kvorum/kv-node:typo";
-    private static final String OF_SIX = """
-            replicas: 6
-            shards: 16
-            image: kvorum/kv-node:0.1.0
-            zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
-            """;
+    private static final String OF_SIX = Ground.spec(6, PRESENT);
 
     @Test
     void oneZoneAfterTheOtherAndOneNodeAtATime() {
@@ -66,12 +61,11 @@ class RollingTest {
             })
     void whateverNeedsARestartReachesAllNodes(String change) {
         Ground ground = Ground.of(OF_SIX).runUntilIdle();
-        Set<String> before = uids(ground);
+        List<String> before = ground.podUids();
 
-        ground.change(change);
-        ground.runUntilIdle();
+        ground.apply(change);
 
-        assertThat(uids(ground)).hasSize(6).doesNotContainAnyElementsOf(before);
+        assertThat(ground.podUids()).hasSize(6).doesNotContainAnyElementsOf(before);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
@@ -83,9 +77,8 @@ class RollingTest {
         ground.passOnce();
 
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
-        assertThat(ground.condition(ConditionType.PROGRESSING).reason()).isEqualTo("Rolling");
-        assertThat(ground.condition(ConditionType.PROGRESSING).message())
-                .contains("0 of 3 nodes are updated", "image " + PRESENT + " → " + NEXT);
+        ground.assertCondition(
+                ConditionType.PROGRESSING, "Rolling", "0 of 3 nodes are updated", "image " + PRESENT + " → " + NEXT);
         assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
         assertThat(ground.cluster().getStatus().phase()).isEqualTo("Updating");
     }
@@ -114,13 +107,11 @@ class RollingTest {
         Ground ground = Ground.of(OF_SIX).runUntilIdle();
         ground.breakImage(TYPO);
 
-        ground.change("image: " + TYPO);
-        ground.runUntilIdle();
+        ground.apply("image: " + TYPO);
         assertThat(images(ground).values()).containsOnlyOnce(TYPO);
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("demo-zone-a-0 cannot pull image");
 
-        ground.change("image: " + NEXT);
-        ground.runUntilIdle();
+        ground.apply("image: " + NEXT);
         assertThat(images(ground).values()).containsOnly(NEXT);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
@@ -129,16 +120,13 @@ class RollingTest {
     void changeThatIsTakenBackIsUndoneWhereItHadCome() {
         Ground ground = Ground.of(OF_SIX).runUntilIdle();
         ground.breakImage(TYPO);
-        ground.change("image: " + TYPO);
-        ground.runUntilIdle();
-        Set<String> untouched = uids(ground);
+        ground.apply("image: " + TYPO);
+        List<String> untouched = ground.podUids();
 
-        ground.change("image: " + PRESENT);
-        ground.runUntilIdle();
+        ground.apply("image: " + PRESENT);
 
         assertThat(images(ground).values()).containsOnly(PRESENT);
-        untouched.removeAll(uids(ground));
-        assertThat(untouched).hasSize(1);
+        assertThat(untouched).filteredOn(not(ground.podUids()::contains)).hasSize(1);
     }
 
     @Test
@@ -146,13 +134,12 @@ class RollingTest {
         Ground ground = Ground.ofThree().runUntilIdle();
         ground.end("demo-zone-c-0");
         ground.runUntilIdle();
-        Set<String> before = uids(ground);
+        List<String> before = ground.podUids();
 
-        ground.change("image: " + NEXT);
-        ground.runUntilIdle();
+        ground.apply("image: " + NEXT);
         Map<String, String> images = images(ground);
         assertThat(images).containsEntry("demo-zone-a-0", PRESENT).containsEntry("demo-zone-b-0", PRESENT);
-        assertThat(uids(ground)).hasSize(3).containsAnyElementsOf(before);
+        assertThat(ground.podUids()).hasSize(3).containsAnyElementsOf(before);
 
         ground.start("demo-zone-c-0");
         ground.runUntilIdle();
@@ -162,16 +149,15 @@ class RollingTest {
     @Test
     void updateOfTheOperatorRestartsNothingByItself() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        Set<String> before = uids(ground);
+        List<String> before = ground.podUids();
 
         ground.updateOperator(NEXT);
         ground.runUntilIdle();
-        assertThat(uids(ground)).isEqualTo(before);
+        assertThat(ground.podUids()).isEqualTo(before);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("OperatorChanged");
 
-        ground.change("config: {requestTimeoutMs: 500}");
-        ground.runUntilIdle();
+        ground.apply("config: {requestTimeoutMs: 500}");
         assertThat(images(ground).values()).containsOnly(NEXT);
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).status()).isEqualTo("False");
     }
@@ -188,8 +174,7 @@ class RollingTest {
         assertThat(images(ground).values()).containsOnly(PRESENT);
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).status()).isEqualTo("False");
 
-        ground.change("image: null");
-        ground.runUntilIdle();
+        ground.apply("image: null");
 
         assertThat(images(ground).values()).containsOnly(NEXT);
     }
@@ -201,7 +186,7 @@ class RollingTest {
     @Test
     void restartThatAPersonAsksOfAStatefulSetIsDone() {
         Ground ground = Ground.of(OF_SIX).runUntilIdle();
-        Set<String> before = uids(ground);
+        List<String> before = ground.podUids();
 
         ground.api.edit(
                 StatefulSet.class,
@@ -213,8 +198,7 @@ class RollingTest {
                         .put("kubectl.kubernetes.io/restartedAt", "2026-01-01T00:00:00Z"));
         ground.runUntilIdle();
 
-        before.removeAll(uids(ground));
-        assertThat(before).hasSize(2);
+        assertThat(before).filteredOn(not(ground.podUids()::contains)).hasSize(2);
     }
 
     /**
@@ -243,13 +227,6 @@ class RollingTest {
         return ground.api.get(ConfigMap.class, "demo-config").getData().keySet().stream()
                 .filter(key -> key.startsWith("kv-node"))
                 .collect(Collectors.toSet());
-    }
-
-    private static Set<String> uids(Ground ground) {
-        return ground.api
-                .all(Pod.class)
-                .map(pod -> pod.getMetadata().getUid())
-                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private static Map<String, String> images(Ground ground) {

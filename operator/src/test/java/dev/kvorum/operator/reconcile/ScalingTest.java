@@ -11,10 +11,8 @@ import dev.kvorum.operator.node.RingOrder;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +29,7 @@ class ScalingTest {
 
     @Test
     void clusterIsNeitherReadyNorStableFromTheFirstPassToTheLastMove() {
-        List<String> pods = podUids();
+        List<String> pods = ground.podUids();
         ring.hold();
         ground.change("replicas: 6");
         for (int pass = 0; pass < 6; pass++) {
@@ -50,15 +48,15 @@ class ScalingTest {
         ring.finish();
 
         assertRestsWith(6);
-        assertThat(podUids()).containsAll(pods);
+        assertThat(ground.podUids()).containsAll(pods);
         assertThat(ring.orders()).hasSize(1);
     }
 
     @Test
     void leaverIsEmptiedThenUnreadyThenRetiredThenRemoved() {
-        change("replicas: 4");
+        ground.apply("replicas: 4");
         ring.hold();
-        change("replicas: 3");
+        ground.apply("replicas: 3");
         assertThat(ground.nodes.isServing(ground.address(FOURTH))).isTrue();
 
         ring.finish();
@@ -69,15 +67,15 @@ class ScalingTest {
 
         ground.runOnce();
         assertThat(ring.members()).hasSize(3);
-        assertThat(podUids()).hasSize(4);
+        assertThat(ground.podUids()).hasSize(4);
         assertRestsWith(3);
     }
 
     @Test
     void nothingMovesWhileAnHpaStaysWithinARound() {
-        change("autoscaling: {wholeRounds: true}");
+        ground.apply("autoscaling: {wholeRounds: true}");
         for (int asked : List.of(4, 6, 5)) {
-            change("replicas: " + asked);
+            ground.apply("replicas: " + asked);
             assertRestsWith(6);
         }
         assertThat(ring.orders()).hasSize(1);
@@ -86,10 +84,10 @@ class ScalingTest {
     @Test
     void changedMindSupersedesTheRunningChange() {
         ring.hold();
-        change("replicas: 6");
-        change("replicas: 4");
+        ground.apply("replicas: 6");
+        ground.apply("replicas: 4");
         assertThat(ring.orders()).hasSize(2);
-        assertThat(podUids()).hasSize(6);
+        assertThat(ground.podUids()).hasSize(6);
 
         ring.finish();
         assertRestsWith(4);
@@ -98,7 +96,7 @@ class ScalingTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
     void leaverCanBeWantedAgainAfterAnyPass(int passes) {
-        change("replicas: 4");
+        ground.apply("replicas: 4");
         ground.change("replicas: 3");
         IntStream.range(0, passes).forEach(pass -> ground.runOnce());
 
@@ -122,20 +120,20 @@ class ScalingTest {
 
     @Test
     void nothingIsRemovedWithoutALeader() {
-        change("replicas: 4");
+        ground.apply("replicas: 4");
         ground.nodes.authority().loseLeader();
 
-        change("replicas: 3\nstorage: {whenScaled: Delete}");
+        ground.apply("replicas: 3\nstorage: {whenScaled: Delete}");
 
-        assertThat(podUids()).hasSize(4);
+        assertThat(ground.podUids()).hasSize(4);
         assertThat(ground.condition(ConditionType.RING_STABLE).message()).contains("no metadata leader");
     }
 
     @Test
     void shrinkingWaitsForANodeThatStays() {
-        change("replicas: 4");
+        ground.apply("replicas: 4");
         ground.end("demo-zone-b-0");
-        change("replicas: 3");
+        ground.apply("replicas: 3");
         assertThat(ring.orders()).hasSize(1);
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodeDown");
 
@@ -145,12 +143,12 @@ class ScalingTest {
 
     @Test
     void keptClaimJoinsAsANewNode() {
-        change("replicas: 4");
+        ground.apply("replicas: 4");
         String claim = ground.claimUid(FOURTH);
         String id = ring.members().getLast().id();
 
-        change("replicas: 3");
-        change("replicas: 4");
+        ground.apply("replicas: 3");
+        ground.apply("replicas: 4");
 
         assertRestsWith(4);
         assertThat(ground.claimUid(FOURTH)).isEqualTo(claim);
@@ -159,9 +157,9 @@ class ScalingTest {
 
     @Test
     void claimIsDeletedOnlyAfterItsNodeHasLeft() {
-        change("replicas: 4\nstorage: {whenScaled: Delete}");
+        ground.apply("replicas: 4\nstorage: {whenScaled: Delete}");
         ring.hold();
-        change("replicas: 3");
+        ground.apply("replicas: 3");
         assertThat(ground.api.all(PersistentVolumeClaim.class)).hasSize(4);
 
         ring.finish();
@@ -171,14 +169,11 @@ class ScalingTest {
 
     @Test
     void keptClaimOfAnotherClusterIsNeverDeleted() {
-        change("replicas: 4");
-        change("replicas: 3");
-        ground.api.edit(
-                PersistentVolumeClaim.class,
-                "data-" + FOURTH,
-                claim -> claim.getMetadata().getAnnotations().put(ClusterRef.CLUSTER_ID, "another"));
+        ground.apply("replicas: 4");
+        ground.apply("replicas: 3");
+        ground.editClaim(FOURTH, claim -> claim.getMetadata().getAnnotations().put(ClusterRef.CLUSTER_ID, "another"));
 
-        change("storage: {whenScaled: Delete}");
+        ground.apply("storage: {whenScaled: Delete}");
 
         assertThat(ground.api.all(PersistentVolumeClaim.class)).hasSize(4);
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("ForeignVolumes");
@@ -186,7 +181,7 @@ class ScalingTest {
 
     @Test
     void joinedNodeThatLostItsVolumeGetsItsPlaceBack() {
-        change("replicas: 4");
+        ground.apply("replicas: 4");
         ground.nodes.empty(ground.claimUid(FOURTH));
 
         assertRestsWith(4);
@@ -195,12 +190,13 @@ class ScalingTest {
 
     @Test
     void zonesAndWeightsChangeWithoutARestart() {
-        List<String> staying = podUids().subList(0, 2);
+        List<String> staying = ground.podUids().subList(0, 2);
 
-        change("replicas: 4\nzones: [{name: zone-a}, {name: zone-b}, {name: d, weight: 2, nodeSelector: {rack: d}}]");
+        ground.apply(
+                "replicas: 4\nzones: [{name: zone-a}, {name: zone-b}, {name: d, weight: 2, nodeSelector: {rack: d}}]");
 
         assertRestsWith(4);
-        assertThat(podUids()).containsAll(staying);
+        assertThat(ground.podUids()).containsAll(staying);
         assertThat(ground.api.get(Pod.class, "demo-d-1").getSpec().getNodeSelector())
                 .containsOnlyKeys("rack");
         assertThat(ground.api.has(StatefulSet.class, "demo-zone-c")).isFalse();
@@ -208,20 +204,20 @@ class ScalingTest {
 
     @Test
     void tooFewZonesOrNodesAreRefused() {
-        change("zones: [{name: zone-a}, {name: zone-b}]");
+        ground.apply("zones: [{name: zone-a}, {name: zone-b}]");
         assertLimited("TooFewZones", "keep 3 zones in spec.zones");
-        change("replicas: 2\nreplication: {factor: 1}");
+        ground.apply("replicas: 2\nreplication: {factor: 1}");
         assertLimited("TooFewNodes", "raise spec.replicas");
 
-        assertThat(podUids()).hasSize(3);
+        assertThat(ground.podUids()).hasSize(3);
         assertThat(ring.orders()).isEmpty();
     }
 
     @Test
     void shrinkingWaitsForRoomOnTheVolumes() {
-        change("replicas: 4");
+        ground.apply("replicas: 4");
         ground.nodes.report(() -> FakeStats.withFreeBytes(1L << 30));
-        change("replicas: 3");
+        ground.apply("replicas: 3");
         assertLimited("TooLittleDisk", "needs 2048 MiB free and has 1024 MiB");
 
         ground.nodes.report(() -> FakeStats.withFreeBytes(2L << 30));
@@ -230,13 +226,13 @@ class ScalingTest {
 
     @Test
     void nodesOnOneHostsDiskNeedRoomTogether() {
-        change("replicas: 6");
+        ground.apply("replicas: 6");
         for (String zone : List.of("a", "b", "c")) {
             ground.api.edit(
                     Pod.class, "demo-zone-" + zone + "-0", pod -> pod.getSpec().setNodeName("one"));
         }
         ground.nodes.report(() -> FakeStats.onHostsDisk(0, 4L << 30));
-        change("replicas: 3");
+        ground.apply("replicas: 3");
         assertLimited("TooLittleDisk", "needs 6656 MiB free and has 4096 MiB");
     }
 
@@ -245,17 +241,7 @@ class ScalingTest {
         ground.change("replicas: 4");
         ground.runOnce();
         ground.stopPods();
-        ground.api.edit(
-                Pod.class,
-                FOURTH,
-                pod -> pod.setStatus(new PodStatusBuilder()
-                        .addNewCondition()
-                        .withType("PodScheduled")
-                        .withStatus("False")
-                        .withMessage("3 Insufficient cpu")
-                        .withLastTransitionTime("2025-01-01T00:00:00Z")
-                        .endCondition()
-                        .build()));
+        ground.showUnscheduled(FOURTH, "3 Insufficient cpu", "2025-01-01T00:00:00Z");
         ground.passOnce();
         assertLimited("Unschedulable", "3 Insufficient cpu");
 
@@ -266,48 +252,36 @@ class ScalingTest {
 
     @Test
     void approvalCountsForItsOwnPlanAlone() {
-        change("replicas: 4\nrebalance: {approval: Manual}");
+        ground.apply("replicas: 4\nrebalance: {approval: Manual}");
         assertLimited("AwaitingApproval", "24 moves (lower bound 24), about 3072 MiB in 20 s");
         assertThat(ring.orders()).isEmpty();
 
         String plan = ground.condition(ConditionType.SCALING_LIMITED).message().replaceAll(".*=(\\w+)`.*", "$1");
-        ground.api.edit(
-                KVCluster.class,
-                "demo",
-                cluster -> cluster.getMetadata().setAnnotations(Map.of(ClusterRef.APPROVED_PLAN, plan)));
+        ground.annotate("approved-plan", plan);
         assertRestsWith(4);
 
-        change("replicas: 3");
+        ground.apply("replicas: 3");
         assertLimited("AwaitingApproval", "from 4 nodes to 3");
     }
 
     @Test
     void throttleAppliesDuringAChangeButSplitsAndRestartsWait() {
         ring.hold();
-        change("replicas: 4");
-        List<String> pods = podUids();
-        change("shards: 32\nimage: other:1\nrebalance: {maxConcurrentMovesPerNode: 4, bytesPerSecondPerNode: 1Mi}");
+        ground.apply("replicas: 4");
+        List<String> pods = ground.podUids();
+        ground.apply(
+                "shards: 32\nimage: other:1\nrebalance: {maxConcurrentMovesPerNode: 4, bytesPerSecondPerNode: 1Mi}");
         assertThat(ring.orders().getLast()).isEqualTo(new RingOrder.Throttle(4, 1 << 20));
-        assertThat(podUids()).isEqualTo(pods);
+        assertThat(ground.podUids()).isEqualTo(pods);
 
         ring.finish();
         assertRestsWith(4);
         assertThat(ring.orders().getLast()).isEqualTo(new RingOrder.Split(32));
-        assertThat(podUids()).doesNotContainAnyElementsOf(pods);
-    }
-
-    private void change(String fragment) {
-        ground.change(fragment);
-        ground.runUntilIdle();
-    }
-
-    private List<String> podUids() {
-        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
+        assertThat(ground.podUids()).doesNotContainAnyElementsOf(pods);
     }
 
     private void assertLimited(String reason, String words) {
-        assertThat(ground.condition(ConditionType.SCALING_LIMITED).reason()).isEqualTo(reason);
-        assertThat(ground.condition(ConditionType.SCALING_LIMITED).message()).contains(words);
+        ground.assertCondition(ConditionType.SCALING_LIMITED, reason, words);
         assertThat(ground.condition(ConditionType.RING_STABLE).status()).isEqualTo("False");
     }
 
@@ -316,6 +290,6 @@ class ScalingTest {
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("AllNodesServe");
         assertThat(ground.condition(ConditionType.RING_STABLE).status()).isEqualTo("True");
         assertThat(ring.members()).hasSize(nodes);
-        assertThat(podUids()).hasSize(nodes);
+        assertThat(ground.podUids()).hasSize(nodes);
     }
 }

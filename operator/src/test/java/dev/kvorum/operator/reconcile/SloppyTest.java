@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.plan.step.ConditionType;
-import io.fabric8.kubernetes.api.model.Pod;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a bucket's flag {@code sloppy} gets from the spec to the nodes. */
@@ -16,14 +15,12 @@ class SloppyTest {
 
     @Test
     void bucketsAreFoundedDeclaredAndAlteredWithIt() {
-        ground.change(SLOPPY);
-        ground.runUntilIdle();
+        ground.apply(SLOPPY);
         assertThat(ground.nodes.accepted().values())
                 .hasSize(3)
                 .allMatch(document -> document.buckets().getFirst().sloppy());
 
-        ground.change("buckets: [{name: default}, {name: carts, sloppy: true}]");
-        ground.runUntilIdle();
+        ground.apply("buckets: [{name: default}, {name: carts, sloppy: true}]");
 
         assertThat(ground.nodes.authority().buckets())
                 .filteredOn(Bucket::sloppy)
@@ -40,10 +37,7 @@ class SloppyTest {
             ground.runOnce();
         }
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("AuthorityRefused");
-        assertThat(ground.api.all(Pod.class))
-                .hasSize(3)
-                .allMatch(pod ->
-                        pod.getSpec().getContainers().getFirst().getImage().endsWith("9.9.9"));
+        assertThat(ground.images()).hasSize(3).allMatch(image -> image.endsWith("9.9.9"));
 
         ground.nodes.authority().raiseFeatureLevel();
         ground.runUntilIdle();

@@ -2,12 +2,9 @@ package dev.kvorum.operator.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.crds.KVCluster;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.fake.Ground.Beside;
-import dev.kvorum.operator.observe.Observer;
 import dev.kvorum.operator.plan.step.ConditionType;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
@@ -30,13 +27,13 @@ class TemplatesTest {
     void failingContainerOfAMeshCostsNoServingNodeWhileAChangeWaits() {
         Ground ground = Ground.ofThree().runUntilIdle();
         ground.change("image: " + NEXT);
-        List<String> before = uids(ground);
+        List<String> before = ground.podUids();
 
         ground.putBeside("istio-proxy", Beside.FAILS);
         ground.runUntilIdle();
 
-        assertThat(uids(ground)).isEqualTo(before);
-        assertThat(images(ground)).containsOnly(PRESENT);
+        assertThat(ground.podUids()).isEqualTo(before);
+        assertThat(ground.images()).containsOnly(PRESENT);
         assertThat(ground.condition(ConditionType.READY).message()).contains("lacks its container istio-proxy");
     }
 
@@ -51,8 +48,7 @@ class TemplatesTest {
         ground.breakImage(TYPO);
         ground.runUntilIdle();
 
-        ground.change("image: " + PRESENT);
-        ground.runUntilIdle();
+        ground.apply("image: " + PRESENT);
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
@@ -60,17 +56,16 @@ class TemplatesTest {
     @Test
     void nodesThatAllFailAtOnceTryAChangeInOneZone() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        List<String> before = uids(ground);
+        List<String> before = ground.podUids();
 
         ground.end(ALL);
-        ground.change("image: " + NEXT);
-        ground.runUntilIdle();
-        assertThat(uids(ground)).endsWith(before.get(1), before.get(2));
-        assertThat(images(ground)).containsExactly(NEXT, PRESENT, PRESENT);
+        ground.apply("image: " + NEXT);
+        assertThat(ground.podUids()).endsWith(before.get(1), before.get(2));
+        assertThat(ground.images()).containsExactly(NEXT, PRESENT, PRESENT);
 
         ground.start(ALL);
         ground.runUntilIdle();
-        assertThat(images(ground)).containsOnly(NEXT);
+        assertThat(ground.images()).containsOnly(NEXT);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
@@ -82,35 +77,32 @@ class TemplatesTest {
     void podsThatAreAllMadeAnewAreMadeAsTheyRanThoughAChangeWaits() {
         Ground ground = Ground.ofThree().runUntilIdle();
         ground.end("demo-zone-a-0");
-        ground.change("image: " + NEXT);
-        ground.runUntilIdle();
+        ground.apply("image: " + NEXT);
 
         Stream.of(ALL).forEach(pod -> ground.api.delete(Pod.class, pod));
         ground.passOnce();
         ground.passOnce();
         ground.runUntilIdle();
 
-        assertThat(images(ground)).containsSubsequence(PRESENT, PRESENT);
+        assertThat(ground.images()).containsSubsequence(PRESENT, PRESENT);
         assertThat(ground.condition(ConditionType.PROGRESSING).reason()).isEqualTo("Rolling");
     }
 
     @Test
     void overKeptVolumesACorrectedImageIsTriedInOneZoneFirst() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        deleteCluster(ground);
+        ground.deleteCluster();
         ground.breakImage(TYPO);
         ground.breakImage("kvorum/kv-node:typo-too");
-        ground.ask("uid-second", spec(TYPO));
+        ground.ask("uid-second", Ground.spec(3, TYPO));
         ground.runUntilIdle();
-        assertThat(images(ground)).containsOnly(TYPO);
+        assertThat(ground.images()).containsOnly(TYPO);
 
-        ground.change("image: kvorum/kv-node:typo-too");
-        ground.runUntilIdle();
-        assertThat(images(ground)).containsExactly("kvorum/kv-node:typo-too", TYPO, TYPO);
+        ground.apply("image: kvorum/kv-node:typo-too");
+        assertThat(ground.images()).containsExactly("kvorum/kv-node:typo-too", TYPO, TYPO);
 
-        ground.change("image: " + PRESENT);
-        ground.runUntilIdle();
-        assertThat(images(ground)).containsOnly(PRESENT);
+        ground.apply("image: " + PRESENT);
+        assertThat(ground.images()).containsOnly(PRESENT);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
@@ -121,14 +113,13 @@ class TemplatesTest {
     @Test
     void settingsThatOneZoneTriesAreNotThoseOfTheOthers() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        deleteCluster(ground);
+        ground.deleteCluster();
         ground.breakImage(TYPO);
-        ground.ask("uid-second", spec(TYPO));
+        ground.ask("uid-second", Ground.spec(3, TYPO));
         ground.runUntilIdle();
         List<String> before = settingsKeys(ground);
 
-        ground.change("config: {requestTimeoutMs: 500}");
-        ground.runUntilIdle();
+        ground.apply("config: {requestTimeoutMs: 500}");
 
         assertThat(settingsKeys(ground).getFirst()).isNotEqualTo(before.getFirst());
         assertThat(settingsKeys(ground).subList(1, 3)).isEqualTo(before.subList(1, 3));
@@ -140,7 +131,7 @@ class TemplatesTest {
      */
     @Test
     void passOnAnOldCacheLeavesThePodAloneThatHasTheNameByNow() {
-        Ground ground = Ground.of(spec(TYPO));
+        Ground ground = Ground.of(Ground.spec(3, TYPO));
         ground.breakImage(TYPO);
         ground.runUntilIdle();
         ground.change("image: " + PRESENT);
@@ -149,41 +140,12 @@ class TemplatesTest {
         ground.api.stopWatches();
         Stream.of(ALL).forEach(pod -> ground.api.delete(Pod.class, pod));
         ground.stopPods();
-        List<String> successors = uids(ground);
+        List<String> successors = ground.podUids();
 
         ground.passOnce();
 
         assertThat(ground.api.takeWrites()).contains("remove Pod/demo-zone-a-0");
-        assertThat(uids(ground)).isEqualTo(successors);
-    }
-
-    private static String spec(String image) {
-        return """
-                replicas: 3
-                shards: 16
-                image: %s
-                zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
-                """.formatted(image);
-    }
-
-    private static void deleteCluster(Ground ground) {
-        List<? extends HasMetadata> owned =
-                Observer.OWNED.stream().flatMap(type -> ground.api.all(type)).toList();
-        owned.forEach(object ->
-                ground.api.delete(object.getClass(), object.getMetadata().getName()));
-        ground.api.delete(KVCluster.class, "demo");
-        ground.stopPods();
-    }
-
-    private static List<String> uids(Ground ground) {
-        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
-    }
-
-    private static List<String> images(Ground ground) {
-        return ground.api
-                .all(Pod.class)
-                .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
-                .toList();
+        assertThat(ground.podUids()).isEqualTo(successors);
     }
 
     private static List<String> settingsKeys(Ground ground) {

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
@@ -24,17 +22,13 @@ class WaitingChangesTest {
         ground.nodes.beOld();
         List<String> before = running(ground);
 
-        ground.change("replicas: 6");
-        ground.runUntilIdle();
+        ground.apply("replicas: 6");
 
         assertThat(running(ground)).isEqualTo(before);
-        assertThat(ground.condition(ConditionType.SCALING_LIMITED).reason()).isEqualTo("RingChangeUnavailable");
-        assertThat(ground.condition(ConditionType.SCALING_LIMITED).message()).contains("zone-a 2, zone-b 2, zone-c 2");
-        assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
-        assertThat(ground.condition(ConditionType.READY).message()).contains("zone-a 2, zone-b 2, zone-c 2");
+        ground.assertCondition(ConditionType.SCALING_LIMITED, "RingChangeUnavailable", "zone-a 2, zone-b 2, zone-c 2");
+        ground.assertCondition(ConditionType.READY, "SpecWaits", "zone-a 2, zone-b 2, zone-c 2");
 
-        ground.change("replicas: 3");
-        ground.runUntilIdle();
+        ground.apply("replicas: 3");
         assertThat(ground.condition(ConditionType.SCALING_LIMITED).status()).isEqualTo("False");
     }
 
@@ -44,8 +38,7 @@ class WaitingChangesTest {
         ground.nodes.beOld();
         List<String> before = running(ground);
 
-        ground.change("zones: [{name: zone-a}, {name: zone-b}, {name: zone-d}]");
-        ground.runUntilIdle();
+        ground.apply("zones: [{name: zone-a}, {name: zone-b}, {name: zone-d}]");
 
         assertThat(running(ground)).isEqualTo(before);
         assertThat(ground.condition(ConditionType.SCALING_LIMITED).reason()).isEqualTo("RingChangeUnavailable");
@@ -56,8 +49,7 @@ class WaitingChangesTest {
         Ground ground = Ground.ofThree();
         ground.passOnce();
 
-        ground.change("replicas: 6");
-        ground.runUntilIdle();
+        ground.apply("replicas: 6");
 
         assertThat(ground.cluster().getStatus().nodes()).isEqualTo("6/6");
     }
@@ -66,12 +58,12 @@ class WaitingChangesTest {
     void writeLevelThatRisesWaits() {
         Ground ground = Ground.ofThree().runUntilIdle();
 
-        ground.change("buckets: [{name: default, read: one, write: all}]");
-        ground.runUntilIdle();
+        ground.apply("buckets: [{name: default, read: one, write: all}]");
 
-        assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("BucketsFixed");
-        assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message())
-                .contains("default (read quorum, requested one; write quorum, requested all)");
+        ground.assertCondition(
+                ConditionType.UPDATE_AVAILABLE,
+                "BucketsFixed",
+                "default (read quorum, requested one; write quorum, requested all)");
     }
 
     @ParameterizedTest
@@ -80,8 +72,7 @@ class WaitingChangesTest {
         Ground ground = Ground.ofThree().runUntilIdle();
         List<String> before = running(ground);
 
-        ground.change(change);
-        ground.runUntilIdle();
+        ground.apply(change);
 
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).reason()).isEqualTo("TemplateChanged");
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("SpecWaits");
@@ -99,8 +90,7 @@ class WaitingChangesTest {
         ground.runUntilIdle();
         assertThat(ground.condition(ConditionType.PROGRESSING).message()).contains("cannot pull image");
 
-        ground.change("image: kvorum/kv-node:0.1.0");
-        ground.runUntilIdle();
+        ground.apply("image: kvorum/kv-node:0.1.0");
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
@@ -108,16 +98,14 @@ class WaitingChangesTest {
     @Test
     void pausedOperatorLooksOn() {
         Ground ground = Ground.ofThree().runUntilIdle();
-        ground.change("paused: true");
-        ground.runUntilIdle();
+        ground.apply("paused: true");
 
         ground.api.delete(Service.class, "demo-kv");
         ground.runUntilIdle();
         assertThat(ground.api.has(Service.class, "demo-kv")).isFalse();
         assertThat(ground.condition(ConditionType.PAUSED).reason()).isEqualTo("PausedBySpec");
 
-        ground.change("paused: false");
-        ground.runUntilIdle();
+        ground.apply("paused: false");
         assertThat(ground.api.has(Service.class, "demo-kv")).isTrue();
     }
 
@@ -137,10 +125,7 @@ class WaitingChangesTest {
      * another spec.
      */
     private static List<String> running(Ground ground) {
-        return Stream.of(Pod.class, StatefulSet.class, ConfigMap.class)
-                .flatMap(type -> ground.api.all(type).map(HasMetadata.class::cast))
-                .map(object -> object.getMetadata().getUid() + " generation "
-                        + object.getMetadata().getGeneration())
+        return Stream.concat(ground.running().stream(), ground.api.generations(ConfigMap.class))
                 .toList();
     }
 }

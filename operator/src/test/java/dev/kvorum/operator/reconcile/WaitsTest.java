@@ -7,7 +7,6 @@ import dev.kvorum.operator.fake.FakeStats;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.plan.step.ConditionType;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -99,22 +98,18 @@ class WaitsTest {
     @Test
     void joinAndRollingRestartNameTheRemedy() {
         ground.end(TARGET);
-        ground.change("replicas: 4");
-        ground.runUntilIdle();
+        ground.apply("replicas: 4");
         assertThat(message(ConditionType.RING_STABLE)).contains("describe pod " + TARGET, "lower the number of nodes");
 
-        ground.change("image: other:1");
-        ground.runUntilIdle();
+        ground.apply("image: other:1");
         assertThat(message(ConditionType.PROGRESSING)).contains("describe pod " + TARGET);
     }
 
     @Test
     void retirementNamesTheNodeThatCannotBeDrained() {
-        ground.change("replicas: 4");
-        ground.runUntilIdle();
+        ground.apply("replicas: 4");
         ring.hold();
-        ground.change("replicas: 3");
-        ground.runUntilIdle();
+        ground.apply("replicas: 3");
         ring.finish();
         ground.nodes.stop(ground.address(TARGET));
         ground.passOnce();
@@ -155,10 +150,7 @@ class WaitsTest {
 
     @Test
     void claimThatIsDeletedUnderARunningNodeIsNamed() {
-        ground.api.edit(
-                PersistentVolumeClaim.class,
-                "data-" + OTHER,
-                claim -> claim.getMetadata().setDeletionTimestamp(THEN));
+        ground.editClaim(OTHER, claim -> claim.getMetadata().setDeletionTimestamp(THEN));
         ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("ClaimDeleted");
@@ -183,8 +175,7 @@ class WaitsTest {
 
     private void grow() {
         ring.hold();
-        ground.change("replicas: 4");
-        ground.runUntilIdle();
+        ground.apply("replicas: 4");
     }
 
     private String message(ConditionType type) {

@@ -18,8 +18,7 @@ class AdmissionTest {
     @Test
     void namespaceWithoutAGrantGetsNothingAndNoneOfItsSecretsIsRead() {
         ground.grant("other", "shop");
-        ground.ask(GUEST, "password: {secretName: own}");
-        ground.settle();
+        ground.apply(GUEST, "password: {secretName: own}");
 
         assertThat(ground.ready(GUEST).reason()).isEqualTo("NotGranted");
         assertThat(ground.writes).containsExactly("status");
@@ -30,8 +29,7 @@ class AdmissionTest {
     void userFromAnotherNamespaceHasANameOfItsOwnAndIsNoAdmin() {
         ground.grant("team", "shop");
         ground.ask(GUEST, "admin: Full");
-        ground.ask("data/app", "admin: Full");
-        ground.settle();
+        ground.apply("data/app", "admin: Full");
 
         assertThat(ground.stored("app").admin()).isEqualTo(KVUserSpec.Admin.FULL);
         assertThat(ground.stored("team.app").admin()).isEqualTo(KVUserSpec.Admin.NONE);
@@ -89,11 +87,9 @@ class AdmissionTest {
     void certificateNameStaysWithItsHolderEvenAgainstAnOlderUser() {
         String named = "certificateName: spiffe://corp/shop";
         ground.ask("data/older", "");
-        ground.ask("data/holder", named);
-        ground.settle();
+        ground.apply("data/holder", named);
 
-        ground.ask("data/older", named);
-        ground.settle();
+        ground.apply("data/older", named);
         assertThat(ground.ready("data/older").reason()).isEqualTo("CertificateNameTaken");
         assertThat(ground.stored("older").certificateName()).isNull();
 
@@ -106,8 +102,7 @@ class AdmissionTest {
     void freeCertificateNameGoesToTheNamespaceOfTheClusterFirst() {
         ground.grant("team", "shop");
         ground.ask(GUEST, "certificateName: shop.example");
-        ground.ask("data/younger", "certificateName: shop.example");
-        ground.settle();
+        ground.apply("data/younger", "certificateName: shop.example");
 
         assertThat(ground.stored("younger").certificateName()).isEqualTo("shop.example");
         assertThat(ground.stored("team.app").certificateName()).isNull();
@@ -117,8 +112,7 @@ class AdmissionTest {
     void userWaitsForItsDefaultBucketAndEachRightForItsOwn() {
         ground.buckets.clear();
         ground.buckets.add("default");
-        ground.ask("data/app", BOTH);
-        ground.settle();
+        ground.apply("data/app", BOTH);
         assertThat(ground.accounts.stored).isEmpty();
 
         ground.buckets.add("shop");
@@ -133,8 +127,7 @@ class AdmissionTest {
 
     private void admitGuest() {
         ground.grant("team", "shop", "prices");
-        ground.ask(GUEST, BOTH);
-        ground.settle();
+        ground.apply(GUEST, BOTH);
         assertThat(ground.ready(GUEST).reason()).isEqualTo("Active");
     }
 

@@ -25,8 +25,7 @@ class BindingTest {
 
     @Test
     void bindingHasAllThatAClientNeeds() {
-        ground.ask(APP, "");
-        ground.settle();
+        ground.apply(APP, "");
 
         String password = ground.password(APP);
         assertThat(password).matches("[0-9a-f]{64}");
@@ -50,8 +49,7 @@ class BindingTest {
 
     @Test
     void caFollowsInOnePassEvenWithoutALeader() {
-        ground.ask(APP, "");
-        ground.settle();
+        ground.apply(APP, "");
         ground.silent.addAll(FakeAccounts.PODS);
 
         ground.tls = Optional.of(new ClusterSeen.Tls("both CAs"));
@@ -66,8 +64,7 @@ class BindingTest {
     @Test
     void bindingGoesFromPlainToTlsAndNeverBack() {
         ground.tls = Optional.empty();
-        ground.ask(APP, "");
-        ground.settle();
+        ground.apply(APP, "");
         assertThat(ground.binding(APP).get("uri")).startsWith("redis://");
 
         ground.tls = Optional.of(new ClusterSeen.Tls("a CA"));
@@ -81,8 +78,7 @@ class BindingTest {
     @Test
     void secretOfSomebodyElseIsLeftAlone() {
         ground.supply(APP + "-kvuser", GOOD);
-        ground.ask(APP, "");
-        ground.settle();
+        ground.apply(APP, "");
 
         assertThat(ground.writes).containsExactly("status");
         assertThat(ground.ready(APP).reason()).isEqualTo("NameTaken");
@@ -91,8 +87,7 @@ class BindingTest {
 
     @Test
     void secretThatReplacedTheBindingSinceItWasReadIsLeftAlone() {
-        ground.ask(APP, "");
-        ground.settle();
+        ground.apply(APP, "");
         ground.supply(APP + "-kvuser", GOOD);
 
         ground.tls = Optional.of(new ClusterSeen.Tls("both CAs"));
@@ -105,14 +100,12 @@ class BindingTest {
 
     @Test
     void bindingFromABackupKeepsItsPassword() {
-        ground.ask(APP, "");
-        ground.settle();
+        ground.apply(APP, "");
         String password = ground.password(APP);
 
         ground.users.clear();
         ground.bindingSecret(APP).getMetadata().setOwnerReferences(List.of());
-        ground.ask(APP, "");
-        ground.settle();
+        ground.apply(APP, "");
 
         assertThat(ground.password(APP)).isEqualTo(password);
         assertThat(ground.writes).doesNotContain("delete");
@@ -124,8 +117,7 @@ class BindingTest {
     @ValueSource(strings = {GOOD, GOOD + "\n", GOOD + "\r\n", "\uFEFF" + GOOD + "\r\n\r\n"})
     void whatEditorsAddIsNoPartOfAPassword(String text) {
         ground.supply("data/own", text);
-        ground.ask(APP, SUPPLIED);
-        ground.settle();
+        ground.apply(APP, SUPPLIED);
 
         assertThat(ground.password(APP)).isEqualTo(GOOD);
         assertThat(ground.nodesAdmitting(GOOD)).isEqualTo(3);
@@ -135,8 +127,7 @@ class BindingTest {
     void anyPasswordSurvivesTheUris() {
         String password = "a b+c%41:@/?#[]&=ü€\\\"'$";
         ground.supply("data/own", password);
-        ground.ask(APP, SUPPLIED);
-        ground.settle();
+        ground.apply(APP, SUPPLIED);
 
         assertThat(Stream.of("uri", "http-uri")
                         .map(key -> URI.create(ground.binding(APP).getOrDefault(key, ""))
@@ -159,12 +150,10 @@ class BindingTest {
     @MethodSource("badPasswords")
     void badPasswordIsNamedWhileTheFormerStaysAndRightsStillChange(Bad bad) {
         ground.supply("data/own", GOOD);
-        ground.ask(APP, SUPPLIED);
-        ground.settle();
+        ground.apply(APP, SUPPLIED);
 
         ground.supply("data/own", bad.files());
-        ground.ask(APP, SUPPLIED + "rights: []");
-        ground.settle();
+        ground.apply(APP, SUPPLIED + "rights: []");
 
         assertThat(ground.ready(APP).reason()).isEqualTo("PasswordInvalid");
         assertThat(ground.ready(APP).message())
@@ -177,8 +166,7 @@ class BindingTest {
     @Test
     void userWaitsForItsSecretAndForAPasswordOfItsOwn() {
         ground.ask("data/first", "");
-        ground.ask(APP, SUPPLIED);
-        ground.settle();
+        ground.apply(APP, SUPPLIED);
         assertThat(ground.ready(APP).message()).isEqualTo("the Secret own does not exist");
 
         ground.supply("data/own", ground.password("data/first"));

@@ -20,8 +20,7 @@ class RotationTest {
     private static UserGround started(String password) {
         var ground = new UserGround();
         ground.supply("data/own", "the-first-supplied-password");
-        ground.ask(APP, "password: " + password);
-        ground.settle();
+        ground.apply(APP, "password: " + password);
         ground.writes.clear();
         return ground;
     }
@@ -79,8 +78,7 @@ class RotationTest {
         ground.settle();
         assertThat(ground.nodesAdmitting(former)).isEqualTo(3);
 
-        ground.ask(APP, "password: {overlap: 0s}");
-        ground.settle();
+        ground.apply(APP, "password: {overlap: 0s}");
         assertThat(ground.nodesAdmitting(former)).isZero();
         assertThat(ground.nodesAdmitting(ground.password(APP))).isEqualTo(3);
     }

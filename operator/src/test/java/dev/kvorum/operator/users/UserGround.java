@@ -89,6 +89,12 @@ final class UserGround implements UserApi, UserAdmin {
         user(place).getMetadata().setGeneration(user(place).getMetadata().getGeneration() + 1);
     }
 
+    /** As {@link #ask}, and then runs passes until they write nothing. */
+    void apply(String place, String fields) {
+        ask(place, fields);
+        settle();
+    }
+
     void rotate(String place, String text) {
         user(place).getMetadata().setAnnotations(Map.of(BindingSecret.ROTATE, text));
     }

@@ -30,8 +30,7 @@ class UserLoopTest {
     private final String password;
 
     UserLoopTest() {
-        ground.ask(APP, "");
-        ground.settle();
+        ground.apply(APP, "");
         ground.writes.clear();
         password = ground.password(APP);
     }
@@ -68,8 +67,7 @@ class UserLoopTest {
 
         ground.restartOperator();
         ground.settle();
-        ground.ask("data/ada", "");
-        ground.settle();
+        ground.apply("data/ada", "");
 
         assertThat(ground.accounts.stored).containsOnlyKeys("ada");
         assertThat(ground.stored("ada")).isEqualTo(byHand);
@@ -82,8 +80,7 @@ class UserLoopTest {
         ground.users.clear();
         ground.secrets.clear();
 
-        ground.ask(APP, fields);
-        ground.settle();
+        ground.apply(APP, fields);
 
         assertThat(ground.nodesAdmitting(password)).isZero();
     }
@@ -105,8 +102,7 @@ class UserLoopTest {
         ground.tls = Optional.of(new ClusterSeen.Tls("both CAs"));
         ground.settle();
         ground.users.clear();
-        ground.ask("data/next", "");
-        ground.settle();
+        ground.apply("data/next", "");
         assertThat(ground.writes).containsExactly("status");
         assertThat(ground.ready("data/next").reason()).isEqualTo("ClusterPaused");
 

@@ -8,13 +8,10 @@ import dev.kvorum.keys.Pem;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,14 +101,14 @@ class DoorCertificateTest {
     @Test
     void usersCertificateIsCopiedAtOnceFollowedAndGivenUp() throws GeneralSecurityException {
         Credential good = signed(NAMES, YEAR);
-        supply(files(good));
+        ground.api.putSecret("kv", files(good));
         ground.change(SUPPLIED);
         ground.passOnce();
         assertThat(shown()).isEqualTo(good.leaf());
         assertThat(ground.runUntilIdle().keys().trusted()).containsExactly(company.leaf());
 
         Credential renewed = signed(NAMES, YEAR);
-        supply(Map.of("tls.crt", renewed.chainPem(), "tls.key", renewed.keyPem(), "ca.crt", ""));
+        ground.api.putSecret("kv", Map.of("tls.crt", renewed.chainPem(), "tls.key", renewed.keyPem(), "ca.crt", ""));
         assertThat(ground.runAfter(REREAD).keys().trusted()).isEmpty();
         assertThat(shown()).isEqualTo(renewed.leaf());
 
@@ -123,9 +120,8 @@ class DoorCertificateTest {
     @Test
     void badSecretIsNamedWithItsCauseAndChangesNothing() {
         Credential good = signed(NAMES, YEAR);
-        supply(files(good));
-        ground.change(SUPPLIED);
-        ground.runUntilIdle();
+        ground.api.putSecret("kv", files(good));
+        ground.apply(SUPPLIED);
 
         assertRefused(files(signed(List.of("other.example"), YEAR)), "does not name demo-kv.default.svc");
         assertRefused(files(signed(List.of("*.default.svc"), YEAR)), "does not name demo-zone-a-0.demo-nodes");
@@ -138,7 +134,7 @@ class DoorCertificateTest {
                 Map.of("tls.crt", good.chainPem(), "tls.key", good.keyPem(), "ca.crt", Pem.text(List.of(firstCa))),
                 "is not signed by");
 
-        supply(files(good));
+        ground.api.putSecret("kv", files(good));
         assertThat(ground.runAfter(REREAD).condition(ConditionType.SECURE).status())
                 .isEqualTo("True");
     }
@@ -156,7 +152,7 @@ class DoorCertificateTest {
 
     @Test
     void clientCaIsCopiedKeptWhileBadAndRemovedWithItsField() {
-        supply(Map.of("ca.crt", company.chainPem()));
+        ground.api.putSecret("kv", Map.of("ca.crt", company.chainPem()));
         ground.change("security: {tls: Required, anonymous: false, clientCaSecret: kv}");
         assertThat(ground.runUntilIdle().keys().keys().clientCas()).containsExactly(company.leaf());
 
@@ -168,11 +164,10 @@ class DoorCertificateTest {
 
     private void assertRefused(Map<String, String> files, String cause) {
         String hash = ground.keys().hash();
-        supply(files);
+        ground.api.putSecret("kv", files);
 
         assertThat(ground.runAfter(REREAD).keys().hash()).isEqualTo(hash);
-        assertThat(ground.condition(ConditionType.SECURE).reason()).isEqualTo("CertificateInvalid");
-        assertThat(ground.condition(ConditionType.SECURE).message()).contains("Secret kv", cause);
+        ground.assertCondition(ConditionType.SECURE, "CertificateInvalid", "Secret kv", cause);
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
     }
 
@@ -182,14 +177,6 @@ class DoorCertificateTest {
 
     private Map<String, String> files(Credential credential) {
         return Map.of("tls.crt", credential.chainPem(), "tls.key", credential.keyPem(), "ca.crt", company.chainPem());
-    }
-
-    private void supply(Map<String, String> files) {
-        SecretBuilder secret =
-                new SecretBuilder().withNewMetadata().withName("kv").endMetadata();
-        files.forEach((name, text) ->
-                secret.addToData(name, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
-        ground.api.put(secret.build());
     }
 
     private X509Certificate shown() {

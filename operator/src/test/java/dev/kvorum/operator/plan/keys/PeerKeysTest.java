@@ -15,12 +15,12 @@ import dev.kvorum.operator.plan.step.ConditionType;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -50,10 +50,9 @@ class PeerKeysTest {
     void openClusterRunsWithoutKeysWhileTheirNameIsTaken() {
         for (String name : List.of("demo-ca", "demo-keys")) {
             ground = Ground.ofThree();
-            ground.api.put(somebodysSecret(name));
+            ground.api.putSecret(name, Map.of());
             ground.runUntilIdle();
-            ground.change("image: other:1");
-            ground.runUntilIdle();
+            ground.apply("image: other:1");
 
             assertReady();
             assertSecure("Unknown", "NameTaken");
@@ -62,8 +61,7 @@ class PeerKeysTest {
                     .allMatch(set -> set.contains("other:1") && !set.contains("demo-keys"));
 
             ground.api.delete(Secret.class, name);
-            ground.change(NEW);
-            ground.runUntilIdle();
+            ground.apply(NEW);
             ground.nodes.keys.raiseFeatureLevel();
             ground.runUntilIdle();
             assertPeers(1, 1);
@@ -72,30 +70,18 @@ class PeerKeysTest {
 
     @Test
     void closedClusterGetsNoPodsWhileTheNameOfItsKeysIsTaken() {
-        ground.api.put(somebodysSecret("demo-keys"));
-        ground.change(CLOSED);
-        ground.runUntilIdle();
+        ground.api.putSecret("demo-keys", Map.of());
+        ground.apply(CLOSED);
 
         assertThat(ground.api.all(StatefulSet.class)).isEmpty();
     }
 
-    private static Secret somebodysSecret(String name) {
-        return new SecretBuilder()
-                .withNewMetadata()
-                .withNamespace("default")
-                .withName(name)
-                .endMetadata()
-                .build();
-    }
-
     @Test
     void closingRestartsNothingAndCountsOnceEveryNodeHasIt() {
-        List<String> pods = uids(ground.runUntilIdle());
-        ground.change("security: {tls: Optional, anonymous: false}");
-        ground.runUntilIdle();
+        List<String> pods = ground.runUntilIdle().podUids();
+        ground.apply("security: {tls: Optional, anonymous: false}");
         ground.nodes.keys.delay(ground.address(LAST));
-        ground.change(CLOSED);
-        ground.runUntilIdle();
+        ground.apply(CLOSED);
         assertSecure("False", "PlainAllowed");
 
         ground.end(LAST);
@@ -105,7 +91,7 @@ class PeerKeysTest {
         ground.start(LAST);
         catchUp();
         assertSecure("True", "Closed");
-        assertThat(uids(ground)).isEqualTo(pods);
+        assertThat(ground.podUids()).isEqualTo(pods);
 
         ground.end(LAST);
         ground.runUntilIdle();
@@ -115,12 +101,10 @@ class PeerKeysTest {
     @Test
     void inheritedClusterLeavesPlainAfterTheRollAndTheFeatureLevel() {
         ground = Ground.inherited("first-release.yaml");
-        ground.change(CLOSED);
-        ground.runUntilIdle();
+        ground.apply(CLOSED);
         assertSecure("False", "NodesTooOld");
 
-        ground.change(NEW);
-        ground.runUntilIdle();
+        ground.apply(NEW);
         assertPeers(Policy.PLAIN, Policy.PLAIN, 1);
         assertSecure("False", "PeersPlain");
         assertReady();
@@ -134,8 +118,7 @@ class PeerKeysTest {
     @Test
     void newClusterOfOldNodesIsSetToPlainAndCanGoForthAndBack() {
         for (String image : List.of(OLD, NEW, OLD)) {
-            ground.change(image);
-            ground.runUntilIdle();
+            ground.apply(image);
 
             assertPeers(Policy.PLAIN, Policy.PLAIN, 1);
             assertReady();
@@ -144,13 +127,11 @@ class PeerKeysTest {
 
     @Test
     void closedSpecIsFoundedOnlyOnceTheImageIsNew() {
-        ground.change(OLD + "\n" + CLOSED);
-        ground.runUntilIdle();
+        ground.apply(OLD + "\n" + CLOSED);
         assertThat(ground.nodes.sent()).isZero();
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("NodesTooOld");
 
-        ground.change(NEW);
-        ground.runUntilIdle();
+        ground.apply(NEW);
 
         assertSecure("True", "Closed");
         assertThat(ground.nodes.keys.plainCalls()).isZero();
@@ -159,15 +140,13 @@ class PeerKeysTest {
     @Test
     void nodeWithoutTlsNeitherDowngradesASecuredClusterNorGetsItsToken() {
         ground.runUntilIdle().nodes.keys.allowSplit();
-        ground.change(OLD);
-        ground.runUntilIdle();
+        ground.apply(OLD);
         ground.restartOperator();
         ground.runUntilIdle();
         assertPeers(1, 1);
         assertSecure("False", "NodesTooOld");
 
-        ground.change(NEW);
-        ground.runUntilIdle();
+        ground.apply(NEW);
 
         assertReady();
         assertThat(ground.nodes.keys.plainCalls()).isZero();
@@ -240,9 +219,7 @@ class PeerKeysTest {
     @Test
     void clusterMadeAnewOverKeptVolumesStaysSecured() {
         String spec = Serialization.asJson(ground.runUntilIdle().cluster().getSpec());
-        Observer.OWNED.forEach(type -> ground.api
-                .all(type)
-                .forEach(object -> ground.api.delete(type, object.getMetadata().getName())));
+        Observer.OWNED.forEach(ground.api::deleteAll);
         ground.stopPods();
 
         ground.ask("uid-second", spec);
@@ -285,9 +262,5 @@ class PeerKeysTest {
 
     private void assertReady() {
         assertThat(ground.condition(ConditionType.READY).reason()).isEqualTo("AllNodesServe");
-    }
-
-    private static List<String> uids(Ground ground) {
-        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
     }
 }

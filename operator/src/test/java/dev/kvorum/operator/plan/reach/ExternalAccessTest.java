@@ -5,19 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.crds.status.Endpoints;
 import dev.kvorum.keys.Credential;
 import dev.kvorum.keys.Issuer;
-import dev.kvorum.operator.desired.ClusterSecrets;
 import dev.kvorum.operator.fake.FakeKeys;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.api.model.ServiceStatus;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +33,7 @@ class ExternalAccessTest {
     @Test
     void serviceAndItsRuleWaitUntilTheLastNodeIsClosed() {
         ground.nodes.keys.delay(ground.address("demo-zone-b-0"));
-        change(CLOSED + """
+        ground.apply(CLOSED + """
                 clients: {from: [{podSelector: {}}]}
                 external: {host: kv.example.com, from: [192.0.2.0/24], externalTrafficPolicy: Local}
                 """);
@@ -60,8 +56,8 @@ class ExternalAccessTest {
 
     @Test
     void addressOfTheBalancerIsFollowedWithoutARestart() throws CertificateParsingException {
-        List<String> pods = podUids();
-        change(CLOSED + "external: {}");
+        List<String> pods = ground.podUids();
+        ground.apply(CLOSED + "external: {}");
         assertThat(ground.condition(ConditionType.READY).message()).contains("has no address yet");
 
         assign("{ip: '2001:db8::7'}");
@@ -71,12 +67,12 @@ class ExternalAccessTest {
         assign("{hostname: lb.example.com}");
         assertThat(ground.keys().policy().external()).hasToString("lb.example.com:6379");
         assertThat(certified()).contains("lb.example.com").doesNotContain("2001:db8");
-        assertThat(podUids()).isEqualTo(pods);
+        assertThat(ground.podUids()).isEqualTo(pods);
     }
 
     @Test
     void nodePortIsAnnounced() {
-        change(CLOSED + "external: {type: NodePort, host: 192.0.2.7}");
+        ground.apply(CLOSED + "external: {type: NodePort, host: 192.0.2.7}");
         ground.api.edit(
                 Service.class,
                 SERVICE,
@@ -86,27 +82,27 @@ class ExternalAccessTest {
 
     @Test
     void silentNodeKeepsTheServiceAndAnOpenOneEndsIt() {
-        change(CLOSED + NAMED);
+        ground.apply(CLOSED + NAMED);
         ground.end("demo-zone-a-0");
         ground.runUntilIdle();
         assertThat(endpoints().externalResp()).isEqualTo("kv.example.com:6379");
 
         ground.start("demo-zone-a-0");
         ground.nodes.keys.allowSplit();
-        change("image: " + FakeKeys.WITHOUT_TLS);
+        ground.apply("image: " + FakeKeys.WITHOUT_TLS);
         assertThat(ground.api.has(Service.class, SERVICE)).isFalse();
         assertThat(endpoints().externalResp()).isNull();
     }
 
     @Test
     void doorsOpenOnlyOnceTheBalancerIsGone() throws CertificateParsingException {
-        change(CLOSED + NAMED);
+        ground.apply(CLOSED + NAMED);
         ground.api.edit(
                 Service.class,
                 SERVICE,
                 service ->
                         service.getMetadata().setDeletionTimestamp(ground.now().toString()));
-        change("security: null\nexternal: null");
+        ground.apply("security: null\nexternal: null");
         assertThat(ground.keys().policy().text()).endsWith("tls: Required, anonymous: false}\n");
 
         ground.api.delete(Service.class, SERVICE);
@@ -118,20 +114,11 @@ class ExternalAccessTest {
     void usersCertificateMustNameTheHost() {
         List<String> names = List.of("demo-kv.default.svc", "*.demo-nodes.default.svc", "*.example.org");
         Credential own = Issuer.signed(Issuer.ca("company", ground.now()), names, ground.now(), Duration.ofDays(9));
-        ground.api.put(new SecretBuilder()
-                .withNewMetadata()
-                .withName("kv")
-                .endMetadata()
-                .withData(ClusterSecrets.encoded(Map.of(
-                        "tls.crt",
-                        own.chainPem().getBytes(StandardCharsets.UTF_8),
-                        "tls.key",
-                        own.keyPem().getBytes(StandardCharsets.UTF_8))))
-                .build());
-        change("security: {tls: Required, anonymous: false, certificateSecret: kv}\n" + NAMED);
+        ground.api.putSecret("kv", Map.of("tls.crt", own.chainPem(), "tls.key", own.keyPem()));
+        ground.apply("security: {tls: Required, anonymous: false, certificateSecret: kv}\n" + NAMED);
         assertThat(ground.condition(ConditionType.READY).message()).contains("does not name kv.example.com");
 
-        change("external: {host: kv.example.org}");
+        ground.apply("external: {host: kv.example.org}");
         assertThat(endpoints().externalResp()).isEqualTo("kv.example.org:6379");
     }
 
@@ -153,11 +140,6 @@ class ExternalAccessTest {
                 .containsExactly("8080 http", "6379 resp-single");
     }
 
-    private void change(String fragment) {
-        ground.change(fragment);
-        ground.runUntilIdle();
-    }
-
     private void assign(String ingress) {
         var status = Serialization.unmarshal("loadBalancer: {ingress: [" + ingress + "]}", ServiceStatus.class);
         ground.api.edit(Service.class, SERVICE, service -> service.setStatus(status));
@@ -175,9 +157,5 @@ class ExternalAccessTest {
 
     private List<NetworkPolicyIngressRule> rules() {
         return ground.api.get(NetworkPolicy.class, "demo-nodes").getSpec().getIngress();
-    }
-
-    private List<String> podUids() {
-        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
     }
 }

@@ -24,16 +24,14 @@ class ReachTest {
     @Test
     void clientServiceTakesItsSettingsAndGivesThemUp() {
         ServiceSpec before = service("demo-kv");
-        ground.change("service: {type: LoadBalancer, nodePorts: {http: 30080, single: 30380}, from: [10.0.0.0/8],"
+        ground.apply("service: {type: LoadBalancer, nodePorts: {http: 30080, single: 30380}, from: [10.0.0.0/8],"
                 + " externalTrafficPolicy: Local, ipFamilyPolicy: PreferDualStack}");
-        ground.runUntilIdle();
         assertThat(service("demo-kv").getPorts()).map(ServicePort::getNodePort).containsExactly(30_080, null, 30_380);
         assertThat(service("demo-kv").getLoadBalancerSourceRanges()).containsExactly("10.0.0.0/8");
         assertThat(service("demo-kv").getExternalTrafficPolicy()).isEqualTo("Local");
         assertThat(service("demo-nodes").getIpFamilyPolicy()).isEqualTo("PreferDualStack");
 
-        ground.change("service: {}");
-        ground.runUntilIdle();
+        ground.apply("service: {}");
         assertThat(service("demo-kv")).isEqualTo(before);
     }
 

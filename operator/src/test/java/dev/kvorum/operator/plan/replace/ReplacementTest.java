@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,7 +104,7 @@ class ReplacementTest {
         hosts.vanish(POD);
         ground.runAfter(Duration.ofHours(5)).runAfter(Duration.ofHours(-4));
         for (String note : List.of("soon/never", Instant.MIN + "/" + Instant.MAX, Instant.MAX + "/" + ground.now())) {
-            editClaim(claim -> claim.getMetadata().getAnnotations().put(ClusterRef.DEAD, note));
+            ground.editClaim(POD, claim -> claim.getMetadata().getAnnotations().put(ClusterRef.DEAD, note));
             ground.runUntilIdle();
         }
         assertKept();
@@ -118,8 +117,7 @@ class ReplacementTest {
         hosts.vanish(POD);
         ground.change(field + ": true");
         pass(2);
-        ground.change(field + ": false");
-        ground.runUntilIdle();
+        ground.apply(field + ": false");
         assertKept();
         assertReplaced();
     }
@@ -225,8 +223,7 @@ class ReplacementTest {
 
     @Test
     void rebuildOfOtherShardsGoesFirst() {
-        ground.change("replicas: 6");
-        ground.runUntilIdle();
+        ground.apply("replicas: 6");
         ring.lack("demo-zone-a-1");
         hosts.vanish(POD);
 
@@ -258,10 +255,7 @@ class ReplacementTest {
     void withoutTheRightToReadNodesOnlyAPersonReplaces() {
         ground.change("replaceWhen: Unreachable");
         hosts.switchOff(POD);
-        ground.api
-                .all(Node.class)
-                .forEach(
-                        node -> ground.api.delete(Node.class, node.getMetadata().getName()));
+        ground.api.deleteAll(Node.class);
         assertHeld("Kubernetes lists no Nodes");
 
         ground.api.hideHosts();
@@ -313,7 +307,7 @@ class ReplacementTest {
     void requestThatOnlyTheCacheStillShowsDeletesNothing() {
         ground.giveUp(POD);
         ground.api.stopWatches();
-        editClaim(claim -> claim.getMetadata().getAnnotations().remove(ClusterRef.REPLACE));
+        ground.editClaim(POD, claim -> claim.getMetadata().getAnnotations().remove(ClusterRef.REPLACE));
         ground.passOnce();
 
         assertKept();
@@ -336,7 +330,7 @@ class ReplacementTest {
     @Test
     void newPodThatCannotStartKeepsItsNewClaim() {
         ground.change("replaceWhen: Unreachable");
-        editClaim(claim -> claim.getMetadata().setFinalizers(List.of()));
+        ground.editClaim(POD, claim -> claim.getMetadata().setFinalizers(List.of()));
         hosts.switchOff(POD);
         assertReplaced();
         String second = ground.claimUid(POD);
@@ -349,8 +343,7 @@ class ReplacementTest {
     @Test
     void leavingNodeWhoseMachineIsGoneIsGivenUp() {
         String fourth = "demo-zone-a-1";
-        ground.change("replicas: 4");
-        ground.runUntilIdle();
+        ground.apply("replicas: 4");
         hosts.tie(fourth, "kubernetes.io/hostname", "gone");
         ring.hold();
         ground.change("replicas: 3");
@@ -368,10 +361,6 @@ class ReplacementTest {
         for (int time = 0; time < times; time++) {
             ground.runAfter(Duration.ofMinutes(2));
         }
-    }
-
-    private void editClaim(Consumer<PersistentVolumeClaim> change) {
-        ground.api.edit(PersistentVolumeClaim.class, CLAIM, change);
     }
 
     private Map<String, String> notes() {

@@ -36,10 +36,7 @@ class DisasterTest {
         ground.runUntilIdle().jobs.become("completed", null);
         ground.runUntilIdle();
 
-        ground.api
-                .all(PersistentVolumeClaim.class)
-                .forEach(claim -> ground.api.delete(
-                        PersistentVolumeClaim.class, claim.getMetadata().getName()));
+        ground.api.deleteAll(PersistentVolumeClaim.class);
         ground.stopPods();
         ground.runUntilIdle();
 
@@ -54,7 +51,8 @@ class DisasterTest {
         assertThat(ground.runUntilIdle().condition(ConditionType.READY).status())
                 .isEqualTo("True");
         assertThat(ground.keys().trusted()).isEqualTo(cas);
-        assertThat(events("Normal")).anyMatch(text -> text.startsWith("Restored is True"));
+        assertThat(ground.events("Normal").map(Event::getMessage))
+                .anyMatch(text -> text.startsWith("Restored is True"));
     }
 
     @Test
@@ -63,39 +61,38 @@ class DisasterTest {
 
         assertThat(ground.runUntilIdle().condition(ConditionType.READY).status())
                 .isEqualTo("True");
-        assertThat(events("Warning")).anyMatch(text -> text.contains("spec.restore") && text.contains("KVRestore"));
+        assertThat(ground.events("Warning").map(Event::getMessage))
+                .anyMatch(text -> text.contains("spec.restore") && text.contains("KVRestore"));
     }
 
     @Test
     void theCaStaysAndGoesWithTheVolumes() {
-        ground.change("storage: {whenDeleted: Delete}");
-        ground.runUntilIdle();
+        ground.apply("storage: {whenDeleted: Delete}");
         assertThat(ca().getMetadata().getOwnerReferences()).hasSize(1);
         // As under 0.2.0, the owner is then no applied field, so no apply removes it.
         Secret created = ca();
         ground.api.delete(Secret.class, "demo-ca");
         ground.api.put(created);
 
-        ground.change("storage: {whenDeleted: Retain}");
-        ground.runUntilIdle();
+        ground.apply("storage: {whenDeleted: Retain}");
         deleteAndApplyAgain();
 
         assertThat(ground.keys().trusted()).isEqualTo(cas);
         assertThat(ca().getMetadata().getLabels()).doesNotContainKey("app.kubernetes.io/instance");
-        assertThat(events("Warning")).noneMatch(text -> text.contains("reload"));
+        assertThat(ground.events("Warning").map(Event::getMessage)).noneMatch(text -> text.contains("reload"));
     }
 
     @Test
     void onlyACaThatIsReplacedWithoutOverlapGivesAWarning() {
         ground.annotate("replace-ca", "now");
         ground.runUntilIdle().runAfter(Duration.ofDays(31));
-        assertThat(events("Warning")).noneMatch(text -> text.contains("reload"));
+        assertThat(ground.events("Warning").map(Event::getMessage)).noneMatch(text -> text.contains("reload"));
 
         ground.nodes.keys.allowSplit();
         List.of("demo-ca", "demo-keys").forEach(name -> ground.api.delete(Secret.class, name));
         ground.runAfter(Duration.ofSeconds(30));
 
-        assertThat(events("Warning"))
+        assertThat(ground.events("Warning").map(Event::getMessage))
                 .filteredOn(text -> text.contains("applications must reload ca.crt"))
                 .hasSize(1);
     }
@@ -149,13 +146,5 @@ class DisasterTest {
 
     private Secret ca() {
         return ground.api.get(Secret.class, "demo-ca");
-    }
-
-    private List<String> events(String type) {
-        return ground.api
-                .all(Event.class)
-                .filter(event -> event.getType().equals(type))
-                .map(Event::getMessage)
-                .toList();
     }
 }

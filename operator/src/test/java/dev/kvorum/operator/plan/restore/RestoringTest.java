@@ -105,8 +105,7 @@ class RestoringTest {
     }
 
     private void restore(String fields) {
-        ground.change("restore: {" + fields + "}");
-        ground.runUntilIdle();
+        ground.apply("restore: {" + fields + "}");
     }
 
     private void assertWaits(ConditionType type, String reason, String message) {

@@ -7,7 +7,6 @@ import dev.kvorum.operator.fake.FakeRing;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.observe.ClaimSize;
 import dev.kvorum.operator.plan.step.ConditionType;
-import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -33,15 +32,15 @@ class SleepTest {
 
     @Test
     void sleepKeepsVolumesAndRingWhateverThePolicies() {
-        change("storage: {whenScaled: Delete, whenDeleted: Delete}\nreplaceWhen: Unreachable\nreplaceAfter: 1m");
+        ground.apply("storage: {whenScaled: Delete, whenDeleted: Delete}\nreplaceWhen: Unreachable\nreplaceAfter: 1m");
         List<PersistentVolumeClaim> claims = claims();
-        long warnings = warnings();
+        long warnings = ground.events("Warning").count();
 
-        change(ASLEEP);
+        ground.apply(ASLEEP);
         ground.restartOperator();
         ground.runAfter(Duration.ofHours(10));
         assertAsleep();
-        assertThat(warnings()).isEqualTo(warnings);
+        assertThat(ground.events("Warning").count()).isEqualTo(warnings);
         assertThat(ground.api.all(PodDisruptionBudget.class)).isEmpty();
 
         ground.change(AWAKE);
@@ -55,12 +54,12 @@ class SleepTest {
     @Test
     void nightDoesNotCountTowardsAReplacement() {
         String claim = ground.claimUid("demo-zone-a-0");
-        change("replicas: 4\nreplaceWhen: Unreachable");
+        ground.apply("replicas: 4\nreplaceWhen: Unreachable");
         ground.end("demo-zone-a-0");
         ground.runUntilIdle();
-        change(ASLEEP);
+        ground.apply(ASLEEP);
         ground.runAfter(Duration.ofHours(10));
-        change(AWAKE);
+        ground.apply(AWAKE);
 
         assertThat(ground.claimUid("demo-zone-a-0")).isEqualTo(claim);
     }
@@ -68,11 +67,11 @@ class SleepTest {
     @ParameterizedTest
     @CsvSource({"3, 4, 1", "3, 4, 2", "3, 4, 5", "4, 3, 2"})
     void ringChangeGoesOnAfterASleepAtAnyPass(int from, int to, int passes) {
-        change("storage: {whenScaled: Delete}\nreplicas: " + from);
+        ground.apply("storage: {whenScaled: Delete}\nreplicas: " + from);
         ring.hold();
         ground.change("replicas: " + to);
         IntStream.range(0, passes).forEach(_ -> ground.runOnce());
-        change(ASLEEP);
+        ground.apply(ASLEEP);
         assertAsleep();
         assertThat(claims()).hasSize(4);
 
@@ -87,8 +86,8 @@ class SleepTest {
 
     @Test
     void volumesGrowInSleepAndOtherEditsWaitForTheFormerNodes() {
-        change(ASLEEP);
-        change("storage: {size: 20Gi}\nimage: kvorum/kv-node:0.2.0\n"
+        ground.apply(ASLEEP);
+        ground.apply("storage: {size: 20Gi}\nimage: kvorum/kv-node:0.2.0\n"
                 + "zones: [{name: zone-a}, {name: zone-b}, {name: zone-x}]");
         assertAsleep();
         assertThat(claims()).map(claim -> ClaimSize.of(claim).gotBytes() >> 30).containsExactly(20L, 20L, 10L);
@@ -96,17 +95,17 @@ class SleepTest {
         ground.change(AWAKE);
         ground.passOnce();
         ground.stopPods();
-        assertThat(images()).hasSize(3).containsOnly("kvorum/kv-node:0.1.0");
+        assertThat(ground.images()).hasSize(3).containsOnly("kvorum/kv-node:0.1.0");
         assertThat(ground.api.has(Pod.class, "demo-zone-c-0")).isTrue();
 
         assertWakesWith(3);
-        assertThat(images()).containsOnly("kvorum/kv-node:0.2.0");
+        assertThat(ground.images()).containsOnly("kvorum/kv-node:0.2.0");
         assertThat(ground.api.has(Pod.class, "demo-zone-x-0")).isTrue();
     }
 
     @Test
     void certificateIsRenewedInSleepAndThePeerKeyAfterIt() {
-        change(ASLEEP);
+        ground.apply(ASLEEP);
         ground.runAfter(Duration.ofDays(400));
         assertThat(Objects.requireNonNull(ground.keys().keys().doors()).leaf().getNotAfter())
                 .isAfter(ground.now());
@@ -118,10 +117,11 @@ class SleepTest {
 
     @Test
     void autoscalerKeepsItsSize() {
-        change("replicas: 6");
-        change("replicas: 3\nautoscaling: {mode: Auto, minReplicas: 3, maxReplicas: 9, targets: {opsPerNode: 100}}");
+        ground.apply("replicas: 6");
+        ground.apply(
+                "replicas: 3\nautoscaling: {mode: Auto, minReplicas: 3, maxReplicas: 9, targets: {opsPerNode: 100}}");
         ground.sample(5);
-        change(ASLEEP);
+        ground.apply(ASLEEP);
 
         assertThat(ground.sample(7_200)).isZero();
         assertWakesWith(6);
@@ -129,30 +129,29 @@ class SleepTest {
 
     @Test
     void retentionPolicyTakesEffectInSleep() {
-        change(ASLEEP + "storage: {whenDeleted: Delete}");
+        ground.apply(ASLEEP + "storage: {whenDeleted: Delete}");
         assertThat(claims())
                 .noneMatch(claim -> claim.getMetadata().getOwnerReferences().isEmpty());
-        change("storage: {whenDeleted: Retain}");
+        ground.apply("storage: {whenDeleted: Retain}");
         assertThat(claims())
                 .allMatch(claim -> claim.getMetadata().getOwnerReferences().isEmpty());
     }
 
     @Test
     void deletedClaimKeepsTheClusterAwake() {
-        ground.api.edit(
-                PersistentVolumeClaim.class,
-                "data-demo-zone-b-0",
+        ground.editClaim(
+                "demo-zone-b-0",
                 claim -> claim.getMetadata().setDeletionTimestamp(ground.now().toString()));
-        change(ASLEEP);
+        ground.apply(ASLEEP);
 
-        assertThat(images()).hasSize(3);
+        assertThat(ground.images()).hasSize(3);
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("spec.asleep is postponed");
     }
 
     @Test
     void podThatDoesNotEndIsNamed() {
         ground.loseHost("demo-zone-c-0");
-        change(ASLEEP);
+        ground.apply(ASLEEP);
 
         assertThat(ground.cluster().getStatus().phase()).isEqualTo("Stopping");
         assertThat(ground.condition(ConditionType.ASLEEP).message())
@@ -161,14 +160,14 @@ class SleepTest {
 
     @Test
     void pauseHoldsASleepButAnInvalidSpecDoesNot() {
-        change(ASLEEP + "paused: true");
+        ground.apply(ASLEEP + "paused: true");
         assertThat(ground.condition(ConditionType.ASLEEP).status()).isEqualTo("False");
-        change("paused: false\nstorage: {size: 10 GB}");
-        assertThat(images()).isEmpty();
-        change(AWAKE + "paused: true");
+        ground.apply("paused: false\nstorage: {size: 10 GB}");
+        assertThat(ground.images()).isEmpty();
+        ground.apply(AWAKE + "paused: true");
         assertThat(ground.condition(ConditionType.ASLEEP).status()).isEqualTo("True");
-        change("paused: false");
-        assertThat(images()).hasSize(3);
+        ground.apply("paused: false");
+        assertThat(ground.images()).hasSize(3);
     }
 
     @Test
@@ -181,7 +180,7 @@ class SleepTest {
     }
 
     private void assertAsleep() {
-        assertThat(images()).isEmpty();
+        assertThat(ground.images()).isEmpty();
         assertThat(ground.cluster().getStatus())
                 .extracting("phase", "nodes", "ring.leader")
                 .containsExactly("Asleep", "0/0", null);
@@ -192,33 +191,14 @@ class SleepTest {
     }
 
     private void assertWakesWith(int nodes) {
-        change(AWAKE);
+        ground.apply(AWAKE);
         assertThat(ground.cluster().getStatus())
                 .extracting("phase", "readyReplicas")
                 .containsExactly("Ready", nodes);
         assertThat(ground.api.all(PodDisruptionBudget.class)).hasSize(1);
     }
 
-    private void change(String fragment) {
-        ground.change(fragment);
-        ground.runUntilIdle();
-    }
-
     private List<PersistentVolumeClaim> claims() {
         return ground.api.all(PersistentVolumeClaim.class).toList();
-    }
-
-    private List<String> images() {
-        return ground.api
-                .all(Pod.class)
-                .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
-                .toList();
-    }
-
-    private long warnings() {
-        return ground.api
-                .all(Event.class)
-                .filter(event -> event.getType().equals("Warning"))
-                .count();
     }
 }

@@ -42,12 +42,12 @@ class GrowthCrashPointsTest {
 
     private static void crashesEndTheSame(Moment moment, Supplier<Ground> start, int mostCalls) {
         Ground calm = start.get();
-        List<String> pods = Sizes.podUids(calm);
+        List<String> pods = calm.podUids();
         int first = calm.calls().count();
         List<Object> end = ending(calm);
         assertThat(Sizes.ofClaims(calm)).containsExactly("15Gi", "15Gi");
         assertThat(Sizes.ofTemplates(calm)).containsExactly("15Gi");
-        assertThat(Sizes.podUids(calm)).isEqualTo(pods);
+        assertThat(calm.podUids()).isEqualTo(pods);
         assertThat(end.toString()).contains(RESTARTED, "AllNodesServe").doesNotContain(NodeConfigMap.FORMER_SET);
 
         IntStream.range(first, calm.calls().count()).limit(mostCalls).parallel().forEach(call -> {
@@ -77,7 +77,7 @@ class GrowthCrashPointsTest {
         ground.runUntilIdle().sample(6);
         return List.of(
                 Sizes.ofClaims(ground),
-                Sizes.podUids(ground),
+                ground.podUids(),
                 Serialization.asJson(ground.api.get(StatefulSet.class, "demo-zone-a")),
                 ground.api.get(ConfigMap.class, "demo-config").getData(),
                 ground.cluster().getStatus().conditions().stream()

@@ -2,7 +2,6 @@ package dev.kvorum.operator.plan.volumes;
 
 import dev.kvorum.operator.fake.Ground;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 
@@ -20,10 +19,6 @@ final class Sizes {
                 .all(StatefulSet.class)
                 .map(set -> asked(set.getSpec().getVolumeClaimTemplates().getFirst()))
                 .toList();
-    }
-
-    static List<String> podUids(Ground ground) {
-        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
     }
 
     private static String asked(PersistentVolumeClaim claim) {

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,7 @@ class VolumeGrowthTest {
                     + " scaleUp: {stabilizationSeconds: 5}}";
 
     private final Ground ground = Ground.ofThree().runUntilIdle();
-    private final List<String> pods = Sizes.podUids(ground);
+    private final List<String> pods = ground.podUids();
 
     @Test
     void claimsAndTemplatesFollowTheSpecWithoutARestart() {
@@ -50,9 +49,9 @@ class VolumeGrowthTest {
                 && ground.calls().count() < 500);
 
         assertReadyWith("20Gi", "20Gi", "20Gi");
-        assertThat(Sizes.podUids(ground)).isEqualTo(pods);
+        assertThat(ground.podUids()).isEqualTo(pods);
 
-        change("replicas: 4\nstorage: {size: 1Gi}");
+        ground.apply("replicas: 4\nstorage: {size: 1Gi}");
         assertThat(Sizes.ofClaims(ground)).hasSize(4).containsOnly("20Gi");
         assertThat(reason(ConditionType.UPDATE_AVAILABLE)).isEqualTo("VolumesLarger");
         assertThat(reason(ConditionType.READY)).isEqualTo("AllNodesServe");
@@ -60,25 +59,25 @@ class VolumeGrowthTest {
 
     @Test
     void poolHasItsOwnSize() {
-        change("zones: [{name: zone-a, storage: {size: 30G}}, {name: zone-b}, {name: zone-c}]");
+        ground.apply("zones: [{name: zone-a, storage: {size: 30G}}, {name: zone-b}, {name: zone-c}]");
 
         assertReadyWith("30G", "10Gi", "10Gi");
-        assertThat(Sizes.podUids(ground)).isEqualTo(pods);
+        assertThat(ground.podUids()).isEqualTo(pods);
     }
 
     @Test
     void growthNeedsNoNode() {
         ground.end(A, B, C);
-        change(LARGER);
+        ground.apply(LARGER);
 
         assertThat(Sizes.ofClaims(ground)).containsOnly("20Gi").isEqualTo(Sizes.ofTemplates(ground));
-        assertThat(Sizes.podUids(ground)).isEqualTo(pods);
+        assertThat(ground.podUids()).isEqualTo(pods);
     }
 
     @Test
     void silentZoneHoldsTheNextOnlyForItsTurn() {
         ground.api.volumes.drive(A, Driver.SILENT);
-        change(LARGER);
+        ground.apply(LARGER);
         assertThat(Sizes.ofClaims(ground)).containsExactly("20Gi", "10Gi", "10Gi");
         assertThat(reason(ConditionType.PROGRESSING)).isEqualTo("VolumesGrowing");
 
@@ -93,15 +92,15 @@ class VolumeGrowthTest {
     @Test
     void classThatCannotExpandHoldsNothingElseUpAndIsAskedAgain() {
         ground.api.volumes.drive(A, Driver.FIXED);
-        change(LARGER + "\nimage: kvorum/kv-node:0.2.0");
+        ground.apply(LARGER + "\nimage: kvorum/kv-node:0.2.0");
         assertCannotGrow("must support resize");
         assertThat(Sizes.ofTemplates(ground)).containsExactly("10Gi", "20Gi", "20Gi");
-        assertThat(Sizes.podUids(ground)).allMatch(uid -> uid.endsWith("-2"));
+        assertThat(ground.podUids()).allMatch(uid -> uid.endsWith("-2"));
 
-        change("storage: {size: 10Gi}");
+        ground.apply("storage: {size: 10Gi}");
         assertReadyWith("10Gi", "20Gi", "20Gi");
 
-        change(LARGER);
+        ground.apply(LARGER);
         ground.api.volumes.drive(A, Driver.GROWS);
         ground.runAfter(Duration.ofMinutes(5));
         assertReadyWith("20Gi", "20Gi", "20Gi");
@@ -118,7 +117,7 @@ class VolumeGrowthTest {
     @Test
     void claimGrowsOnceItIsBound() {
         ground.api.volumes.drive("demo-zone-a-1", Driver.UNBOUND);
-        change("replicas: 4\n" + LARGER);
+        ground.apply("replicas: 4\n" + LARGER);
         assertThat(Sizes.ofClaims(ground)).containsExactly("20Gi", "10Gi", "20Gi", "20Gi");
 
         ground.api.volumes.drive("demo-zone-a-1", Driver.GROWS);
@@ -127,9 +126,10 @@ class VolumeGrowthTest {
 
     @Test
     void volumeThatIsLargerThanItsClaimIsLeftAlone() {
-        editClaim(claim -> claim.getStatus().setCapacity(Map.of("storage", new Quantity("1Ti"))));
-        editClaim(claim -> claim.getMetadata().getAnnotations().put(GrowthNote.ANNOTATION, "not a note at all"));
-        change(LARGER);
+        ground.editClaim(A, claim -> claim.getStatus().setCapacity(Map.of("storage", new Quantity("1Ti"))));
+        ground.editClaim(
+                A, claim -> claim.getMetadata().getAnnotations().put(GrowthNote.ANNOTATION, "not a note at all"));
+        ground.apply(LARGER);
 
         assertThat(Sizes.ofClaims(ground)).containsExactly("10Gi", "20Gi", "20Gi");
         assertThat(Sizes.ofTemplates(ground)).containsOnly("20Gi");
@@ -140,14 +140,14 @@ class VolumeGrowthTest {
         datePod();
         stopAt("FileSystemResizePending");
         ground.runAfter(Duration.ofMinutes(3)).end(B);
-        assertThat(Sizes.podUids(ground.runAfter(Duration.ofMinutes(3)))).isEqualTo(pods);
+        assertThat(ground.runAfter(Duration.ofMinutes(3)).podUids()).isEqualTo(pods);
 
         ground.start(B);
-        List<String> after = Sizes.podUids(ground.runUntilIdle());
+        List<String> after = ground.runUntilIdle().podUids();
         assertThat(after).doesNotContain(pods.getFirst()).containsAll(pods.subList(1, 3));
 
         datePod();
-        assertThat(Sizes.podUids(ground.runAfter(Duration.ofHours(1)))).isEqualTo(after);
+        assertThat(ground.runAfter(Duration.ofHours(1)).podUids()).isEqualTo(after);
         assertCannotGrow("its file system has not been expanded");
     }
 
@@ -173,7 +173,7 @@ class VolumeGrowthTest {
 
     @Test
     void oneFullVolumeGrowsItsPoolUpToTheMostAndOnlyOnceItsNodesSeeTheSpace() {
-        change("replicas: 4\n" + AUTO);
+        ground.apply("replicas: 4\n" + AUTO);
         KVClusterSpec spec = ground.cluster().getSpec();
         use(7_100, 10_240, A);
         assertThat(Sizes.ofClaims(ground)).containsOnly("10Gi");
@@ -193,7 +193,7 @@ class VolumeGrowthTest {
 
     @Test
     void nodeThatRefusesWritesGrowsBelowThePercentageAndByOneSmallStep() {
-        change("storage: {autoGrow: {atPercent: 95, byPercent: 1, maxSize: 1Ti}}");
+        ground.apply("storage: {autoGrow: {atPercent: 95, byPercent: 1, maxSize: 1Ti}}");
         ground.end(B, C);
         use(9_730, 10_240, A);
 
@@ -204,7 +204,7 @@ class VolumeGrowthTest {
     @Test
     void hostsDiskThatOthersFillGrowsNothing() {
         ground.nodes.report(() -> FakeStats.onHostsDisk(1L << 30, 0));
-        change(AUTO);
+        ground.apply(AUTO);
         ground.sample(20);
 
         assertReadyWith("10Gi", "10Gi", "10Gi");
@@ -212,7 +212,7 @@ class VolumeGrowthTest {
 
     @Test
     void lostClaimComesBackAtTheGrownSize() {
-        change(AUTO);
+        ground.apply(AUTO);
         use(8_000, 10_240, A);
         ground.api.delete(PersistentVolumeClaim.class, "data-" + A);
         ground.api.delete(Pod.class, A);
@@ -223,7 +223,7 @@ class VolumeGrowthTest {
 
     @Test
     void autoscalerAddsNodesForStorageOnlyAtTheMost() {
-        change("storage: {autoGrow: {maxSize: 15Gi}}" + SCALED);
+        ground.apply("storage: {autoGrow: {maxSize: 15Gi}}" + SCALED);
         use(6_500, 10_240, A, B, C);
         use(8_000, 10_240, A, B, C);
         assertReadyWith("15Gi", "15Gi", "15Gi");
@@ -235,7 +235,7 @@ class VolumeGrowthTest {
     @Test
     void autoscalerAddsNodesWhereVolumesCannotGrow() {
         Stream.of(A, B, C).forEach(pod -> ground.api.volumes.drive(pod, Driver.FIXED));
-        change(AUTO + SCALED);
+        ground.apply(AUTO + SCALED);
         use(8_000, 10_240, A, B, C);
 
         assertThat(Sizes.ofClaims(ground)).hasSize(6);
@@ -243,20 +243,18 @@ class VolumeGrowthTest {
 
     private void stopAt(String condition) {
         ground.api.volumes.drive(A, Driver.SILENT);
-        change(LARGER);
-        editClaim(claim -> claim.getStatus()
-                .getConditions()
-                .add(new PersistentVolumeClaimConditionBuilder()
-                        .withType(condition)
-                        .withStatus("True")
-                        .withMessage("words of the driver")
-                        .withLastTransitionTime(ground.now().toString())
-                        .build()));
+        ground.apply(LARGER);
+        ground.editClaim(
+                A,
+                claim -> claim.getStatus()
+                        .getConditions()
+                        .add(new PersistentVolumeClaimConditionBuilder()
+                                .withType(condition)
+                                .withStatus("True")
+                                .withMessage("words of the driver")
+                                .withLastTransitionTime(ground.now().toString())
+                                .build()));
         ground.runUntilIdle();
-    }
-
-    private void editClaim(Consumer<PersistentVolumeClaim> edit) {
-        ground.api.edit(PersistentVolumeClaim.class, "data-" + A, edit);
     }
 
     private void datePod() {
@@ -272,18 +270,12 @@ class VolumeGrowthTest {
         ground.runUntilIdle();
     }
 
-    private void change(String fragment) {
-        ground.change(fragment);
-        ground.runUntilIdle();
-    }
-
     private String reason(ConditionType type) {
         return ground.condition(type).reason();
     }
 
     private void assertCannotGrow(String why) {
-        assertThat(reason(ConditionType.DEGRADED)).isEqualTo("VolumeCannotGrow");
-        assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("data-" + A, why);
+        ground.assertCondition(ConditionType.DEGRADED, "VolumeCannotGrow", "data-" + A, why);
     }
 
     private void assertReadyWith(String... sizes) {

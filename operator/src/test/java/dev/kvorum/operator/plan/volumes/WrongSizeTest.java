@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.operator.fake.FakeVolumes.Driver;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
@@ -32,31 +31,31 @@ class WrongSizeTest {
 
     @Test
     void failedRequestsAreLoweredToTheCorrectedSize() {
-        List<String> pods = Sizes.podUids(ground.runUntilIdle());
-        change(TYPO);
+        List<String> pods = ground.runUntilIdle().podUids();
+        ground.apply(TYPO);
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("VolumeCannotGrow");
 
-        change(MEANT);
+        ground.apply(MEANT);
 
         assertReadyWith("200Gi");
-        assertThat(Sizes.podUids(ground)).isEqualTo(pods);
+        assertThat(ground.podUids()).isEqualTo(pods);
     }
 
     @Test
     void formerSizeMakesTheClusterReadyAndTheLeastPossibleOneIsNamed() {
         ground.runUntilIdle();
-        change(TYPO, "storage: {size: 10Gi}");
+        ground.apply(TYPO).apply("storage: {size: 10Gi}");
         assertThat(ground.cluster().getStatus().phase()).isEqualTo("Ready");
         assertThat(ground.condition(ConditionType.UPDATE_AVAILABLE).message()).contains(POD, "200Ti", "10241Mi");
 
-        change("storage: {size: 10241Mi}");
+        ground.apply("storage: {size: 10241Mi}");
         assertReadyWith("10241Mi");
     }
 
     @Test
     void autoGrowWorksBesideAFailedRequest() {
         ground.runUntilIdle();
-        change(TYPO, "storage: {autoGrow: {maxSize: 1Ti}}");
+        ground.apply(TYPO).apply("storage: {autoGrow: {maxSize: 1Ti}}");
         ground.nodes.useDisk(ground.address(POD), 8_000, 10_240);
         ground.sample(20);
         assertThat(Sizes.ofClaims(ground.runUntilIdle())).startsWith("15Gi", "15Gi");
@@ -65,7 +64,7 @@ class WrongSizeTest {
     @Test
     void claimThatIsLoweredByHandTakesItsNeighbourAlong() {
         ground.runUntilIdle();
-        change(TYPO, "storage: {size: 10Gi}");
+        ground.apply(TYPO).apply("storage: {size: 10Gi}");
         askByHand("11Gi");
         assertThat(Sizes.ofClaims(ground.runUntilIdle())).startsWith("11Gi", "11Gi");
     }
@@ -73,7 +72,7 @@ class WrongSizeTest {
     @Test
     void requestThatTheDriverIgnoresIsLoweredToo() {
         ground.runUntilIdle().api.volumes.drive(POD, Driver.SILENT);
-        change(TYPO, MEANT);
+        ground.apply(TYPO).apply(MEANT);
         ground.runAfter(Duration.ofMinutes(16)).api.volumes.drive(POD, Driver.GROWS);
         ground.runUntilIdle();
         assertReadyWith("200Gi");
@@ -82,9 +81,9 @@ class WrongSizeTest {
     @Test
     void apiServerThatLowersNoRequestIsQuotedAndAskedAgain() {
         ground.runUntilIdle();
-        change(TYPO);
+        ground.apply(TYPO);
         ground.api.volumes.drive(POD, Driver.FIXED);
-        change(MEANT);
+        ground.apply(MEANT);
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains(POD + " to 200Gi", "must support");
 
         ground.api.volumes.drive(POD, Driver.GROWS);
@@ -95,28 +94,25 @@ class WrongSizeTest {
     @Test
     void statefulSetThatWasRecreatedMeanwhileDoesNotKeepTheSize() {
         ground.runUntilIdle();
-        change(TYPO);
+        ground.apply(TYPO);
         ground.api.delete(StatefulSet.class, "demo-zone-a");
         ground.runUntilIdle();
-        change("storage: {size: 10Gi}");
+        ground.apply("storage: {size: 10Gi}");
         assertThat(Sizes.ofTemplates(ground)).containsOnly("10Gi");
     }
 
     @Test
     void newClusterGetsClaimsOfTheCorrectedSize() {
-        change(TYPO, MEANT);
+        ground.apply(TYPO).apply(MEANT);
         assertReadyWith("200Gi");
     }
 
     @Test
     void pendingClaimThatNamesAVolumeIsKept() {
-        change(TYPO);
+        ground.apply(TYPO);
         String uid = ground.claimUid(POD);
-        ground.api.edit(
-                PersistentVolumeClaim.class,
-                "data-" + POD,
-                claim -> claim.getSpec().setVolumeName("saved"));
-        change(MEANT);
+        ground.editClaim(POD, claim -> claim.getSpec().setVolumeName("saved"));
+        ground.apply(MEANT);
         assertThat(ground.claimUid(POD)).isEqualTo(uid);
         assertThat(Sizes.ofClaims(ground)).containsExactly("200Ti", "200Gi", "200Gi", "200Gi");
     }
@@ -124,14 +120,14 @@ class WrongSizeTest {
     @Test
     void newPoolGetsClaimsOfTheCorrectedSize() {
         ground.runUntilIdle();
-        change(POOLS.formatted(", {name: zone-d, " + TYPO + "}"), POOLS.formatted(", {name: zone-d}"));
+        ground.apply(POOLS.formatted(", {name: zone-d, " + TYPO + "}")).apply(POOLS.formatted(", {name: zone-d}"));
         assertReadyWith("10Gi");
     }
 
     @Test
     void removedPoolLeavesNoPendingClaimForTheNextAttempt() {
         ground.runUntilIdle();
-        change(POOLS.formatted(", {name: zone-d, " + TYPO + "}"), POOLS.formatted(""));
+        ground.apply(POOLS.formatted(", {name: zone-d, " + TYPO + "}")).apply(POOLS.formatted(""));
         assertReadyWith("10Gi");
     }
 
@@ -139,7 +135,7 @@ class WrongSizeTest {
     void annotationKeepsAllSizesUntilItIsRemoved() {
         ground.runUntilIdle().annotate("keep-volume-sizes", "true");
         askByHand("30Gi");
-        change(MEANT);
+        ground.apply(MEANT);
         assertThat(Sizes.ofClaims(ground)).containsExactly("30Gi", "10Gi", "10Gi", "10Gi");
         assertThat(Sizes.ofTemplates(ground)).containsOnly("10Gi");
         assertThat(ground.cluster().getStatus().phase()).isEqualTo("Ready");
@@ -151,17 +147,8 @@ class WrongSizeTest {
     }
 
     private void askByHand(String size) {
-        ground.api.edit(
-                PersistentVolumeClaim.class,
-                "data-" + POD,
-                claim -> claim.getSpec().getResources().setRequests(Map.of("storage", new Quantity(size))));
-    }
-
-    private void change(String... fragments) {
-        for (String fragment : fragments) {
-            ground.change(fragment);
-            ground.runUntilIdle();
-        }
+        ground.editClaim(
+                POD, claim -> claim.getSpec().getResources().setRequests(Map.of("storage", new Quantity(size))));
     }
 
     private void assertReadyWith(String size) {

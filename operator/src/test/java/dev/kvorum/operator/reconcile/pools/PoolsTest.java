@@ -41,7 +41,7 @@ class PoolsTest {
     @Test
     void changedOrDroppedWeightMovesShardsAndRestartsNothing() {
         found(4, "{name: a}, {name: large, inZone: a}");
-        List<String> before = uids();
+        List<String> before = ground.podUids();
 
         change(4, "{name: a}, {name: large, inZone: a, nodeWeight: 3}");
         assertThat(members()).contains("demo-large-0 a 3");
@@ -49,7 +49,7 @@ class PoolsTest {
 
         assertThat(members()).contains("demo-large-0 a 1");
         assertThat(ring().orders()).hasSize(2);
-        assertThat(uids()).isEqualTo(before);
+        assertThat(ground.podUids()).isEqualTo(before);
     }
 
     @Test
@@ -65,16 +65,16 @@ class PoolsTest {
     @Test
     void resourcesRestartOnlyTheNodesThatHaveThem() {
         found(4, "{name: a}, " + LARGE);
-        List<String> before = uids();
+        List<String> before = ground.podUids();
 
         change(4, "{name: a}, " + LARGE.replace("8Gi", "9Gi"));
         assertThat(memory("large-0")).isEqualTo("9Gi");
-        assertThat(uids()).filteredOn(before::contains).hasSize(3);
-        String large = uids().getLast();
+        assertThat(ground.podUids()).filteredOn(before::contains).hasSize(3);
+        String large = ground.podUids().getLast();
         ground.change("resources: {limits: {memory: 2Gi}}");
         assertGetsReady();
 
-        assertThat(uids()).contains(large).doesNotContainAnyElementsOf(before);
+        assertThat(ground.podUids()).contains(large).doesNotContainAnyElementsOf(before);
     }
 
     @Test
@@ -94,14 +94,14 @@ class PoolsTest {
     @Test
     void poolIsExchangedInTwoEditsWithoutTouchingOtherZones() {
         found(6, "{name: a}");
-        List<String> others = uids().subList(2, 6);
+        List<String> others = ground.podUids().subList(2, 6);
 
         change(6, "{name: a}, " + LARGE);
         change(6, LARGE);
 
         assertThat(members()).hasSize(6).contains("demo-large-0 a 2", "demo-large-1 a 2");
         assertThat(volume("large-1")).isEqualTo("400Gi fast");
-        assertThat(uids()).containsAll(others);
+        assertThat(ground.podUids()).containsAll(others);
         assertThat(ground.api.has(StatefulSet.class, "demo-a")).isFalse();
     }
 
@@ -110,13 +110,11 @@ class PoolsTest {
         found(3, LARGE);
         PodSpec before = pod("large-0");
         ring().hold();
-        ground.change(spec(3, "{name: a}"));
-        ground.runUntilIdle();
+        ground.apply(spec(3, "{name: a}"));
 
         ground.api.delete(StatefulSet.class, "demo-large");
         ground.runUntilIdle();
-        ground.change(spec(4, "{name: a}, " + LARGE.replace("inZone: a", "inZone: b")));
-        ground.runUntilIdle();
+        ground.apply(spec(4, "{name: a}, " + LARGE.replace("inZone: a", "inZone: b")));
 
         assertThat(ground.condition(ConditionType.DEGRADED).message()).contains("gives large another inZone");
         assertThat(pod("large-0")).isEqualTo(before);
@@ -137,8 +135,7 @@ class PoolsTest {
     void secondPoolDoesNotStandInForAZone() {
         found(3, "{name: a}");
 
-        ground.change(spec(3, "{name: more, inZone: b}"));
-        ground.runUntilIdle();
+        ground.apply(spec(3, "{name: more, inZone: b}"));
 
         assertThat(ground.condition(ConditionType.SCALING_LIMITED).reason()).isEqualTo("TooFewZones");
         assertThat(ring().orders()).isEmpty();
@@ -162,8 +159,7 @@ class PoolsTest {
         ground.loseHost("demo-z-0");
         ground.api.edit(Pod.class, "demo-z-0", pod -> pod.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z"));
 
-        ground.change("replaceAfter: 1m\nreplaceWhen: Unreachable\n" + spec(3, "{name: x}"));
-        ground.runUntilIdle();
+        ground.apply("replaceAfter: 1m\nreplaceWhen: Unreachable\n" + spec(3, "{name: x}"));
         ring().standIn("copying", "demo-old-0", "demo-x-0");
         ring().standIn("copying", "demo-z-0", "demo-x-0");
         assertThat(ring().orders()).singleElement().isInstanceOf(RingOrder.Change.class);
@@ -209,10 +205,6 @@ class PoolsTest {
         return ring().members().stream()
                 .map(node -> node.name() + " " + node.zone() + " " + node.weight())
                 .toList();
-    }
-
-    private List<String> uids() {
-        return ground.api.all(Pod.class).map(pod -> pod.getMetadata().getUid()).toList();
     }
 
     private PodSpec pod(String node) {

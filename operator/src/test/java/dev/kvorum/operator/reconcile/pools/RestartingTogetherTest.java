@@ -56,8 +56,7 @@ class RestartingTogetherTest {
     @Test
     void nodesGoOneByOneIfABucketNeedsAllReplicas() {
         makeZonesDispensable();
-        ground.change("buckets: [{name: default}, {name: strict, write: all}]");
-        ground.runUntilIdle();
+        ground.apply("buckets: [{name: default}, {name: strict, write: all}]");
 
         assertThat(groups(1)).containsExactly("a-0");
     }
@@ -88,9 +87,8 @@ class RestartingTogetherTest {
         makeZonesDispensable();
         ground.nodes.stop(ground.address("demo-a-0"));
         ground.nodes.stop(ground.address("demo-a-1"));
-        ground.change("pod: {priorityClassName: corrected}");
 
-        ground.runUntilIdle();
+        ground.apply("pod: {priorityClassName: corrected}");
 
         assertThat(NODES)
                 .filteredOn(node ->
