@@ -98,8 +98,7 @@ class ChartTest {
             rbac.readNodes=true,watchNamespaces={shop} | 2
             """)
     void readingNodesIsOptional(String values, int grants) {
-        Manifests rendered = Manifests.of(
-                Tool.HELM.run(Manifests.templateArguments("--set", values)).orFail());
+        Manifests rendered = Manifests.of(Manifests.render("--set", values).orFail());
 
         assertThat(Grant.of(rendered.only(Kind.CLUSTER_ROLE)))
                 .filteredOn(grant -> grant.toString().matches("list nodes|get persistentvolumes"))
@@ -136,9 +135,8 @@ class ChartTest {
 
     @Test
     void whereOpenShiftGivesUsersNoPodNamesOne() {
-        Manifests rendered = Manifests.of(Tool.HELM
-                .run(Manifests.templateArguments("--api-versions", "security.openshift.io/v1"))
-                .orFail());
+        Manifests rendered = Manifests.of(
+                Manifests.render("--api-versions", "security.openshift.io/v1").orFail());
         JsonNode pod = rendered.only(Kind.DEPLOYMENT).at("/spec/template/spec");
 
         assertThat(pod.at("/securityContext/runAsNonRoot").asBoolean()).isTrue();
@@ -149,17 +147,14 @@ class ChartTest {
     /** A parent chart usually switches a dependency on with the value {@code enabled}, so the schema must accept it. */
     @Test
     void chartCanBeADependencyWithACondition() {
-        assertThat(Tool.HELM
-                        .run(Manifests.templateArguments("--set", "enabled=true"))
-                        .orFail())
-                .contains("kind: Deployment");
+        assertThat(Manifests.render("--set", "enabled=true").orFail()).contains("kind: Deployment");
     }
 
     @ParameterizedTest
     @MethodSource("badValues")
     @Tag("slow")
     void badValueIsRefusedByName(BadValue bad) {
-        Shell.Result said = Tool.HELM.run(Manifests.templateArguments("--set", bad.set()));
+        Shell.Result said = Manifests.render("--set", bad.set());
 
         assertThat(said.code()).isNotZero();
         assertThat(said.both()).contains(bad.says());

@@ -1,5 +1,6 @@
 package dev.kvorum.charts;
 
+import static dev.kvorum.charts.stand.StandCluster.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,13 +33,6 @@ class LeaderIT {
 
     private static final Duration SOON = Duration.ofMillis(1);
     private static final Set<String> READS = Set.of("get", "list", "watch");
-
-    private static final String THREE = """
-            replicas: 3
-            shards: 16
-            zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
-            storage: {size: 1Gi}
-            """;
 
     @TempDir
     Path directory = Path.of("");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,19 +30,18 @@ record Manifests(List<ObjectNode> objects) {
     }
 
     static String template(String values) {
-        return Tool.HELM
-                .run(templateArguments("--values", "src/test/resources/values/" + values + ".yaml"))
+        return render("--values", "src/test/resources/values/" + values + ".yaml")
                 .orFail();
     }
 
-    static String[] templateArguments(String... more) {
-        List<String> always = List.of(
+    static Shell.Result render(String... arguments) {
+        Stream<String> always = Stream.of(
                 "template",
                 "kvorum-operator",
                 CHART.toString(),
                 "--namespace=kvorum-system",
                 "--kube-version=" + KUBERNETES);
-        return Stream.concat(always.stream(), Arrays.stream(more)).toArray(String[]::new);
+        return Tool.HELM.run(Stream.concat(always, Arrays.stream(arguments)).toArray(String[]::new));
     }
 
     static Manifests of(String yaml) {

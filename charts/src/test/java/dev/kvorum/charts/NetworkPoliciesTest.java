@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -165,7 +164,6 @@ class NetworkPoliciesTest {
 
     /** One connection from {@code reachable.txt}, and whether it should be allowed with these Helm values. */
     private record Row(String values, Endpoint from, Endpoint to, String port, String cell) {
-
         Door door() {
             return Door.of(port);
         }
@@ -184,9 +182,7 @@ class NetworkPoliciesTest {
 
         @Override
         public String toString() {
-            return Stream.of(values, from.name(), "->", to.name(), port)
-                    .reduce((one, other) -> one + " " + other)
-                    .orElseThrow();
+            return String.join(" ", values, from.name(), "->", to.name(), port);
         }
     }
 }

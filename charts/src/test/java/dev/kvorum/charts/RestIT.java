@@ -1,5 +1,6 @@
 package dev.kvorum.charts;
 
+import static dev.kvorum.charts.stand.StandCluster.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -32,13 +33,6 @@ class RestIT {
     private static final Duration RESYNC = Duration.ofMillis(500);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Set<String> READS = Set.of("get", "list", "watch");
-
-    private static final String THREE = """
-            replicas: 3
-            shards: 16
-            zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
-            storage: {size: 1Gi}
-            """;
 
     private final Queue<ApiCall> writes = new ConcurrentLinkedQueue<>();
     private final AtomicInteger renewals = new AtomicInteger();

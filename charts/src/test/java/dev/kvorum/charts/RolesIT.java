@@ -48,13 +48,9 @@ class RolesIT {
 
     private static final String NAME_TAKEN = "the name is taken";
 
-    private static final String BROKEN = """
-            replicas: 3
-            shards: 16
-            zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
+    private static final String BROKEN = StandCluster.THREE + """
             image: kvorum/kv-node:broken
             monitoring: {serviceMonitor: true}
-            storage: {size: 1Gi}
             """;
 
     private static final String MENDED = """

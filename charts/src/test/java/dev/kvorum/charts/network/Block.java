@@ -2,7 +2,6 @@ package dev.kvorum.charts.network;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 
 /** A block of addresses in CIDR form. */
 record Block(String cidr) {
@@ -21,10 +20,6 @@ record Block(String cidr) {
 
     /** The bytes of a numeric IP address; parsing one needs no DNS look-up. */
     private static byte[] bytes(String address) {
-        try {
-            return InetAddress.getByName(address).getAddress();
-        } catch (UnknownHostException e) {
-            throw new IllegalArgumentException(address + " is no address", e);
-        }
+        return InetAddress.ofLiteral(address).getAddress();
     }
 }

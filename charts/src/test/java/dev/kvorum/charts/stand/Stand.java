@@ -11,11 +11,15 @@ import dev.kvorum.local.objects.Meta;
 import dev.kvorum.local.objects.Objects;
 import dev.kvorum.local.resources.ResourceTypes;
 import dev.kvorum.local.store.ObjectStore;
+import dev.kvorum.operator.config.OperatorSettings;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -76,7 +80,7 @@ public final class Stand implements AutoCloseable {
      * Creates an operator, not started yet, that reconciles each cluster after {@code resync} even without an event.
      */
     public StandOperator operator(String name, Duration resync) {
-        return new StandOperator(new StandSettings(name, LEASE, resync), "", server.url(), nodes);
+        return new StandOperator(settings(name, LEASE), resync, "", server.url(), nodes);
     }
 
     /**
@@ -84,7 +88,28 @@ public final class Stand implements AutoCloseable {
      * after the namespace.
      */
     public StandOperator operatorOf(String namespace) {
-        return new StandOperator(new StandSettings(namespace, namespace, RESYNC), namespace, server.url(), nodes);
+        return new StandOperator(settings(namespace, namespace), RESYNC, namespace, server.url(), nodes);
+    }
+
+    /** The settings of the Helm chart, but with shorter times, for the operator and the Lease of these names. */
+    private static OperatorSettings settings(String pod, String lease) {
+        Map<String, String> properties = Map.of(
+                "kvorum.operator.node-image", "kvorum/kv-node:0.1.0",
+                "kvorum.operator.namespace", NAMESPACE,
+                "kvorum.operator.poll-while-settling", "PT0.02S",
+                "kvorum.operator.poll-at-rest", "PT0.1S",
+                "kvorum.operator.leader-election", "true",
+                "kvorum.operator.identity", pod,
+                "kvorum.operator.lease.name", lease,
+                "kvorum.operator.lease.duration", "PT10S",
+                "kvorum.operator.lease.renew-deadline", "PT8S",
+                "kvorum.operator.lease.retry-period", "PT0.2S");
+        return new SmallRyeConfigBuilder()
+                .addDefaultInterceptors()
+                .withSources(new PropertiesConfigSource(properties, "test"))
+                .withMapping(OperatorSettings.class)
+                .build()
+                .getConfigMapping(OperatorSettings.class);
     }
 
     /**

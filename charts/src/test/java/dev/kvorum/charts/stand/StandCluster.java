@@ -15,6 +15,14 @@ import java.util.function.Consumer;
  */
 public record StandCluster(Agent user, String namespace, String name) {
 
+    /** The spec of three nodes with small volumes. */
+    public static final String THREE = """
+            replicas: 3
+            shards: 16
+            zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
+            storage: {size: 1Gi}
+            """;
+
     private static final String CLUSTERS = "kvclusters.kvorum.dev";
 
     /** Creates the KVCluster, or changes its spec. */

@@ -8,6 +8,7 @@ import dev.kvorum.operator.act.ClusterMeter;
 import dev.kvorum.operator.act.KubernetesApi;
 import dev.kvorum.operator.backups.BackupWatches;
 import dev.kvorum.operator.backups.JobActor;
+import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.Blueprint;
 import dev.kvorum.operator.lead.Leadership;
 import dev.kvorum.operator.lead.LeaseHealth;
@@ -62,10 +63,10 @@ public final class StandOperator implements AutoCloseable {
      *
      * @param namespace the only namespace to watch; empty for all
      */
-    StandOperator(StandSettings settings, String namespace, String url, StandNodes nodes) {
+    StandOperator(OperatorSettings settings, Duration resync, String namespace, String url, StandNodes nodes) {
         clusters = new ClusterMeter(meters);
         client = new KubernetesClientBuilder()
-                .withConfig(config(settings.pod(), url))
+                .withConfig(config(settings.identity().orElseThrow(), url))
                 .build();
         leadership = new Leadership(settings, meters, client, exits::incrementAndGet);
         poller = new NodePoller(nodes, settings);
@@ -82,14 +83,11 @@ public final class StandOperator implements AutoCloseable {
                     .withCacheSyncTimeout(Duration.ofSeconds(1));
             Wiring.configure(overrider);
         });
-        register(settings, namespace, loop(settings, nodes, api));
-    }
-
-    private void register(StandSettings settings, String namespace, ClusterLoop loop) {
+        ClusterLoop loop = loop(settings, nodes, api);
         var others = new OtherKinds(users, backups);
         operator.register(
                 new KVClusterReconciler(loop, poller, load, leadership, others),
-                controller -> configure(controller, settings.resync(), namespace));
+                controller -> configure(controller, resync, namespace));
     }
 
     private static void configure(
@@ -106,7 +104,7 @@ public final class StandOperator implements AutoCloseable {
         }
     }
 
-    private ClusterLoop loop(StandSettings settings, NodeAdmin nodes, Api api) {
+    private ClusterLoop loop(OperatorSettings settings, NodeAdmin nodes, Api api) {
         var site = new Site(settings.nodeImage(), new Blueprint.Site(settings.namespace(), settings.adminPort()));
         return new ClusterLoop(
                 new Observer(poller, settings, sessions, new Advisor(nodes, settings, load)),
