@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,17 +20,13 @@ final class CommandsIT {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private FakeKubernetes kube;
 
     @BeforeEach
     void start() throws Exception {
         kube = new FakeKubernetes(directory, "*.demo-nodes.shop.svc");
         kube.answers.put("GET /admin/v1/node", "200 {'state':'ready','clients':{'plain':2,'anonymous':1}}");
-    }
-
-    @AfterEach
-    void stop() {
-        kube.close();
     }
 
     @Test

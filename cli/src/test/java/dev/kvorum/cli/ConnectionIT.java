@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,16 +33,12 @@ final class ConnectionIT {
     @TempDir
     private Path directory;
 
+    @AutoClose
     private FakeKubernetes kube;
 
     @BeforeEach
     void start() throws Exception {
         kube = new FakeKubernetes(directory, "*.demo-nodes.shop.svc");
-    }
-
-    @AfterEach
-    void stop() {
-        kube.close();
     }
 
     @Test

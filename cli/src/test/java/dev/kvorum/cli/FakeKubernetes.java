@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.kvorum.cli.connection.Tls;
 import dev.kvorum.cli.output.Json;
 import dev.kvorum.keys.Credential;
 import dev.kvorum.keys.Issuer;
@@ -15,8 +16,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -26,8 +25,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 
 /**
  * A script that answers like kubectl from files, for the closed cluster {@code shop/demo}. Its tunnels to the pods
@@ -68,11 +65,12 @@ final class FakeKubernetes implements AutoCloseable {
 
     final Map<String, HttpsServer> servers = new TreeMap<>();
     private final Path directory;
-    private final Credential doors;
+    private final Tls tls;
 
     FakeKubernetes(Path directory, String certificateName) throws Exception {
         this.directory = directory;
-        this.doors = Issuer.signed(CA, List.of(certificateName), Instant.now(), Duration.ofDays(1));
+        Credential doors = Issuer.signed(CA, List.of(certificateName), Instant.now(), Duration.ofDays(1));
+        this.tls = new Tls(CA.chainPem(), "", doors.chainPem(), doors.keyPem());
         assertThat(Files.writeString(directory.resolve("kubectl"), SCRIPT)
                         .toFile()
                         .setExecutable(true))
@@ -116,24 +114,13 @@ final class FakeKubernetes implements AutoCloseable {
         has("pods", "{'items':" + Stream.of(names).map(pod::formatted).toList() + "}");
         for (String name : names) {
             HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
-            server.setHttpsConfigurator(new HttpsConfigurator(tls()));
+            server.setHttpsConfigurator(new HttpsConfigurator(tls.context()));
             server.createContext("/", exchange -> answer(name, exchange));
             server.start();
             servers.put(name, server);
             has(name + ".port", Integer.toString(server.getAddress().getPort()));
         }
         former.forEach(server -> server.stop(0));
-    }
-
-    private SSLContext tls() throws Exception {
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        store.setKeyEntry("doors", doors.key(), new char[0], doors.chain().toArray(X509Certificate[]::new));
-        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-        keys.init(store, new char[0]);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), null, null);
-        return context;
     }
 
     private void answer(String pod, HttpExchange exchange) throws IOException {
