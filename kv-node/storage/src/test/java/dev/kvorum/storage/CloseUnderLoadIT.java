@@ -7,30 +7,25 @@ import dev.kvorum.storage.commit.RecordedAnswers;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.rocks.StoredKey;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Closes the storage while other threads read, scan and write. If it freed RocksDB's native handles too early, this JVM
  * would end with a segmentation fault, and the test run with it.
  */
-class CloseUnderLoadIT {
+class CloseUnderLoadIT extends OnVolume {
 
     private static final int ROUNDS = 25;
     private static final long OBJECTS = 20_000;
     private static final PageLimits PAGE = new PageLimits(500, 1 << 20);
 
     @Test
-    void closingUnderReadersScannersAndWritersHarmsNobody(@TempDir Path directory) throws Exception {
-        Volume volume = new Volume(directory);
-        try (NodeStorage storage = volume.open()) {
-            Volume.writeTogether(storage, 1, OBJECTS);
-        }
+    void closingUnderReadersScannersAndWritersHarmsNobody() throws Exception {
+        volume.fill(OBJECTS);
         for (int round = 0; round < ROUNDS; round++) {
             closeUnderLoad(volume.open());
         }

@@ -9,28 +9,22 @@ import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.storage.recovery.ManifestMark;
 import dev.kvorum.storage.recovery.Passage;
 import dev.kvorum.storage.transfer.ImportStep;
+import dev.kvorum.testkit.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Cuts RocksDB's manifest at the end of each of its records, where RocksDB sees no damage. Only the manifest knows of
  * ingested files, so the open must report a loss or have all their objects.
  */
-class CutManifestIT {
+class CutManifestIT extends OnVolume {
 
     private static final Shard SHARD = Shard.ingested(new SlotRange(0, 1_024));
     private static final int RECORD_HEADER_BYTES = 7;
-
-    private final Volume volume;
-
-    CutManifestIT(@TempDir Path directory) {
-        this.volume = new Volume(directory);
-    }
 
     @Test
     void cutToJustBeforeAnIngestionIsAmnesiaThatNamesTheManifest() throws IOException {
@@ -101,7 +95,7 @@ class CutManifestIT {
             if (end == ends.getLast() || !(verdict instanceof Recovery.Amnesia)) {
                 assertWhole(verdict);
             }
-            Tree.delete(cut.directory());
+            Directories.delete(cut.directory());
         }
     }
 

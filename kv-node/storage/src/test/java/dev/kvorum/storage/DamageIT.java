@@ -83,10 +83,13 @@ class DamageIT {
 
     private void tryEveryHarm(Making making) throws Exception {
         Volume template = new Volume(directory.resolve("template"));
-        Path older = directory.resolve("older");
+        Path older = Files.createDirectory(directory.resolve("older"));
         making.make(template, older, ADOPTED);
         // A second node with the same name and writes. Harm.FOREIGN replaces the template's files by this node's.
-        making.make(new Volume(directory.resolve("foreign")), directory.resolve("earlier"), new NodeId(8, 8, 8));
+        making.make(
+                new Volume(directory.resolve("foreign")),
+                Files.createDirectory(directory.resolve("earlier")),
+                new NodeId(8, 8, 8));
         long content = content(template);
         assertThat(files(template).stream().map(DamageIT::kind))
                 .containsAll(NEEDED)
@@ -141,14 +144,14 @@ class DamageIT {
             Volume.writeTogether(storage, 1, 9_000);
             storage.putMeta("bootstrap", Volume.value(1));
         }
-        Tree.copy(template.dataDir(), older.resolve("0"));
+        Directories.copy(template.dataDir(), older.resolve("0"));
         try (NodeStorage storage = open(template)) {
             Volume.writeTogether(storage, 9_001, 12_000);
             Volume.apply(storage, new Change.Put(Family.HINTS, Volume.key(1), Volume.value(1)));
             Volume.apply(storage, new Change.Put(Family.TREE, Volume.key(1), Volume.value(1)));
             storage.becomeNode(node);
         }
-        Tree.copy(template.dataDir(), older.resolve("1"));
+        Directories.copy(template.dataDir(), older.resolve("1"));
         try (NodeStorage storage = open(template)) {
             Volume.writeTogether(storage, 12_001, 15_000);
             Volume.apply(storage, new Change.Put(Family.RAFT, Volume.key(1), Volume.value(1)));
@@ -162,7 +165,7 @@ class DamageIT {
      */
     private static void makeTemplateByIngestions(Volume template, Path older, NodeId node) throws IOException {
         open(template).close();
-        Tree.copy(template.dataDir(), older.resolve("0"));
+        Directories.copy(template.dataDir(), older.resolve("0"));
         try (NodeStorage storage = open(template)) {
             Shard.ingested(new SlotRange(0, 1_024)).importInto(storage);
             storage.becomeNode(node);
@@ -179,8 +182,8 @@ class DamageIT {
     }
 
     private Case tryHarm(Volume template, Path older, Case harmed) throws Exception {
-        Path tried = Files.createTempDirectory(directory, "tried");
-        Tree.copy(template.directory(), tried);
+        Path tried = Files.createTempDirectory(directory, "tried").resolve("volume");
+        Directories.copy(template.directory(), tried);
         Volume volume = Volume.ofRunningKernel(tried);
         Path file = volume.dataDir().resolve(harmed.file());
         Path other = harmed.harm() == Harm.FOREIGN
@@ -188,7 +191,7 @@ class DamageIT {
                 : olderCopy(older, template, harmed.file());
         harmed.harm().to(file, other, harmed.at());
         judge(volume, harmed);
-        Tree.delete(tried);
+        Directories.delete(tried);
         return harmed;
     }
 

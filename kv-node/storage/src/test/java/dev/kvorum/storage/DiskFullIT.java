@@ -29,17 +29,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the storage on a {@link SmallDisk} that gets full. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class DiskFullIT {
+class DiskFullIT extends OnSmallDisk {
 
     private static final StorageConfig.Reserve RESERVE = new StorageConfig.Reserve(24 * MIB, 50);
     private static final int LIVE_KEYS = 10_000;
@@ -47,27 +44,9 @@ class DiskFullIT {
     private static final int TOGETHER = 100;
     private static final StorageConfig.Reserve NONE = new StorageConfig.Reserve(0, 0);
 
-    private final SmallDisk disk;
-    private final RecordedAnswers answers = new RecordedAnswers();
-
-    DiskFullIT(@TempDir Path directory) {
-        this.disk = new SmallDisk(directory);
-    }
-
-    @BeforeEach
-    void mount() throws Exception {
-        disk.mount();
-    }
-
-    @AfterEach
-    void unmount() throws Exception {
-        disk.unmount();
-    }
-
     @Test
     void aFullVolumeRefusesWritesKeepsReadingAndComesBackByItself() throws Exception {
-        Volume volume = new Volume(disk.root());
-        try (NodeStorage storage = open(volume, RESERVE)) {
+        try (NodeStorage storage = open(RESERVE)) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
             Path ballast = disk.fill(45);
             await(storage::full);
@@ -86,7 +65,7 @@ class DiskFullIT {
     /** The vote is too large for the rest of the log's last page, so it has to wait for room. */
     @Test
     void aVolumeThatIsFullToTheLastByteTakesWritesOnceItHasGrown() throws Exception {
-        try (NodeStorage storage = open(new Volume(disk.root()), RESERVE)) {
+        try (NodeStorage storage = open(RESERVE)) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
             disk.fill(64);
             assertThatIOException().isThrownBy(() -> storage.upkeep().reclaim(List.of(SlotRange.ALL)));
@@ -111,11 +90,10 @@ class DiskFullIT {
     /** Live data fill about a third of the disk and are overwritten again and again, so compactions have much to do. */
     @Test
     void compactionsLeaveTheReserveToVotesAndMakeRoomForWritesAgain() throws Exception {
-        Volume volume = new Volume(disk.root());
         SplittableRandom random = new SplittableRandom(20_261_218);
         long leastFree = Long.MAX_VALUE;
         int refused = 0;
-        try (NodeStorage storage = open(volume, RESERVE)) {
+        try (NodeStorage storage = open(RESERVE)) {
             for (int written = 0; written < OVERWRITES; written += TOGETHER) {
                 refused += overwrite(storage, random);
                 leastFree = Math.min(leastFree, disk.freeBytes());
@@ -153,9 +131,9 @@ class DiskFullIT {
         List<SlotRange> gone = SlotRange.ALL.split(ranges).stream()
                 .filter(slots -> slots.first() / (StoredKey.SLOTS / ranges) % 2 == 0)
                 .toList();
-        Volume volume = withTwentyMegabytesInTheLastLevel();
+        putTwentyMegabytesInTheLastLevel();
         Count kept;
-        try (NodeStorage storage = open(volume, RESERVE)) {
+        try (NodeStorage storage = open(RESERVE)) {
             disk.leaveFree(freeMib);
             await(storage::full);
             drop(storage, gone);
@@ -166,16 +144,17 @@ class DiskFullIT {
             assertThat(storage.metrics().tableBytes()).isLessThan(11L * MIB);
             assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(kept);
         }
-        assertCleanWith(volume, kept);
+        try (NodeStorage storage = volume.open(Recovery.Clean.class)) {
+            assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(kept);
+            assertThat(storage.verify()).isEmpty();
+        }
     }
 
-    private Volume withTwentyMegabytesInTheLastLevel() throws IOException {
-        Volume volume = new Volume(disk.root());
-        try (NodeStorage storage = open(volume, NONE)) {
+    private void putTwentyMegabytesInTheLastLevel() throws IOException {
+        try (NodeStorage storage = open(NONE)) {
             UpkeepIT.writeNoise(storage, 0, 20_000);
             storage.upkeep().reclaim(List.of(SlotRange.ALL));
         }
-        return volume;
     }
 
     /** One batch puts all deletions into one table, which is the hardest to compact. */
@@ -185,15 +164,6 @@ class DiskFullIT {
                 .toList();
         storage.submitAnyway(new WriteOp(new Change.Together(deletions), Durability.OS, 0, answers));
         answers.await(1);
-    }
-
-    private static void assertCleanWith(Volume volume, Count objects) {
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOf(Recovery.Clean.class);
-        try (NodeStorage storage = Volume.storage(verdict)) {
-            assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(objects);
-            assertThat(storage.verify()).isEmpty();
-        }
     }
 
     private static RecordedAnswers vote(NodeStorage storage) {
@@ -208,7 +178,6 @@ class DiskFullIT {
     /** Without a reserve nothing warns the committer, as when the space goes between its check and its write. */
     @Test
     void aWriteThatMeetsTheLastByteWaitsForRoom() throws Exception {
-        Volume volume = new Volume(disk.root());
         // With small memtables each write begins a new log, which is the case of LastByteIT.
         StorageConfig config = volume.config().with(NONE).with(StorageConfig.Memory.DEFAULT);
         try (NodeStorage storage = Volume.storage(NodeStorage.open(config))) {
@@ -227,14 +196,13 @@ class DiskFullIT {
             assertThat(answers.failed()).isEmpty();
             Volume.write(storage, 21, 40, Durability.FSYNC);
         }
-        assertCleanUpTo(volume, 40);
+        volume.assertOpensWith(Recovery.Clean.class, 40);
     }
 
     @Test
     void aStopWhileAWriteWaitsForRoomLosesNothingThatWasAcknowledged() throws Exception {
-        Volume volume = new Volume(disk.root());
         Path ballast;
-        try (NodeStorage storage = open(volume, NONE)) {
+        try (NodeStorage storage = open(NONE)) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
             ballast = disk.fill(64);
             storage.upkeep().raiseFormat(IdentityFile.FORMAT);
@@ -245,13 +213,12 @@ class DiskFullIT {
         assertThat(IdentityFile.format(new StoreFiles(volume.config().dataDir()).identity()))
                 .isEqualTo(IdentityFile.FORMAT);
         Files.delete(ballast);
-        assertCleanUpTo(volume, 20);
+        volume.assertOpensWith(Recovery.Clean.class, 20);
     }
 
     /** The logs fit, but the first flush does not. By the time it fails, the third write waits for a memtable. */
     @Test
     void aWriteThatWaitsForAFailingFlushDoesNotHoldUpTheStop() throws Exception {
-        Volume volume = new Volume(disk.root());
         StorageConfig config = volume.config().with(RESERVE).with(StorageConfig.Memory.DEFAULT);
         Path ballast;
         try (NodeStorage storage = Volume.storage(NodeStorage.open(config))) {
@@ -265,13 +232,12 @@ class DiskFullIT {
         }
         Files.delete(ballast);
         disk.resize("128m");
-        assertCleanUpTo(volume, 20);
+        volume.assertOpensWith(Recovery.Clean.class, 20);
     }
 
     /** The deletion of its slots is still in a memtable, so the ingestion begins with a flush. */
     @Test
     void anIngestionThatFindsNoSpaceCanBeRepeated() throws Exception {
-        Volume volume = new Volume(disk.root());
         Shard shard = Shard.ingested(new SlotRange(0, 64));
         var filling = new FutureTask<>(() -> disk.leaveFree(2));
         Passage passage = step -> {
@@ -306,7 +272,8 @@ class DiskFullIT {
     /** Each flush adds a file to level 0, which has no room to be compacted. Five of them slow writes down. */
     @Test
     void aCrowdedLevelZeroDoesNotKeepDeletedValuesOnTheDisk() throws Exception {
-        try (NodeStorage storage = open(withTwentyMegabytesInTheLastLevel(), RESERVE)) {
+        putTwentyMegabytesInTheLastLevel();
+        try (NodeStorage storage = open(RESERVE)) {
             disk.leaveFree(8);
             await(() -> storage.room() == Room.LOW);
             for (int flush = 0; flush < 6; flush++) {
@@ -334,19 +301,12 @@ class DiskFullIT {
                 .toList());
     }
 
-    static void assertCleanUpTo(Volume volume, long last) {
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOf(Recovery.Clean.class);
-        try (NodeStorage storage = Volume.storage(verdict)) {
-            Volume.assertHolds(storage, 1, last);
-        }
-    }
-
     /** A restart forgets how much was deleted. If that is known, the tables may be larger than the free space. */
     @ParameterizedTest
     @CsvSource({"0, 23", "19, 8"})
     void deletedValuesGiveTheirSpaceBackOnAFullDisk(long countedMib, int freeMib) throws Exception {
-        try (NodeStorage storage = open(withTwentyMegabytesInTheLastLevel(), RESERVE)) {
+        putTwentyMegabytesInTheLastLevel();
+        try (NodeStorage storage = open(RESERVE)) {
             disk.leaveFree(freeMib);
             await(storage::full);
             drop(storage, List.of(SlotRange.ALL));
@@ -359,25 +319,16 @@ class DiskFullIT {
 
     @Test
     void aVolumeTooFullToOpenIsUnavailableAndOpensLater() throws Exception {
-        Volume volume = new Volume(disk.root());
-        try (NodeStorage storage = open(volume, NONE)) {
+        try (NodeStorage storage = open(NONE)) {
             Volume.write(storage, 1, 20, Durability.FSYNC);
         }
         Path ballast = disk.fill(64);
         assertThat(volume.recover()).isInstanceOf(Recovery.Unavailable.class);
         Files.delete(ballast);
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOf(Recovery.Clean.class);
-        try (NodeStorage storage = Volume.storage(verdict)) {
-            Volume.assertHolds(storage, 1, 20);
-        }
+        volume.assertOpensWith(Recovery.Clean.class, 20);
     }
 
-    private WriteOp write(long number) {
-        return new WriteOp(Volume.put(number), Durability.FSYNC, number, answers);
-    }
-
-    private static NodeStorage open(Volume volume, StorageConfig.Reserve reserve) throws IOException {
+    private NodeStorage open(StorageConfig.Reserve reserve) throws IOException {
         return Volume.storage(
                 NodeStorage.open(volume.config().with(reserve).with(new StorageConfig.Memory(8 * MIB, MIB, 8 * MIB))));
     }

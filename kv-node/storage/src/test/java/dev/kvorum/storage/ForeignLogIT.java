@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Family;
-import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.storage.rocks.StorageConfig;
+import dev.kvorum.testkit.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,13 +28,13 @@ class ForeignLogIT {
     @Test
     void aLogOfAnotherVolumeIsNoticedWhereverItStands() throws Exception {
         Volume own = filled("own");
-        List<Path> foreign = logs(filled("foreign"));
-        assertThat(foreign).hasSizeGreaterThan(2).hasSameSizeAs(logs(own));
+        List<Path> foreign = filled("foreign").files(".log");
+        assertThat(foreign).hasSizeGreaterThan(2).hasSameSizeAs(own.files(".log"));
         for (int place = 0; place < foreign.size(); place++) {
             Path copy = directory.resolve("tried-" + place);
-            Tree.copy(own.directory(), copy);
+            Directories.copy(own.directory(), copy);
             Volume tried = Volume.ofRunningKernel(copy);
-            Files.copy(foreign.get(place), logs(tried).get(place), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(foreign.get(place), tried.files(".log").get(place), StandardCopyOption.REPLACE_EXISTING);
 
             assertThat(NodeStorage.open(tried.config().with(TINY)))
                     .as("log %d", place)
@@ -56,13 +55,5 @@ class ForeignLogIT {
             }
         }
         return volume;
-    }
-
-    private static List<Path> logs(Volume volume) throws IOException {
-        try (Stream<Path> files = Files.list(volume.dataDir().resolve(StoreFiles.ROCKSDB))) {
-            return files.filter(file -> file.toString().endsWith(".log"))
-                    .sorted()
-                    .toList();
-        }
     }
 }

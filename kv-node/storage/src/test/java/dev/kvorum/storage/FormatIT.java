@@ -16,18 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.RocksDBException;
 
 /** Tests that a volume of a newer release is refused and left unchanged, so that release can still use it. */
-class FormatIT {
-
-    private final Volume volume;
-
-    FormatIT(@TempDir Path directory) {
-        this.volume = new Volume(directory);
-    }
+class FormatIT extends OnVolume {
 
     @Test
     void aNewerFormatIsRefusedBeforeAnythingElseIsReadAndLeftAsItIs() throws IOException {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +20,10 @@ class GroupRecordsIT {
 
     private final Volume volume;
     private final RecordedAnswers answers = new RecordedAnswers();
+
+    @AutoClose
     private NodeStorage storage;
+
     private GroupRecords group;
     private long lastOp;
 
@@ -29,11 +32,6 @@ class GroupRecordsIT {
         storage = volume.open();
         group = storage.group(7);
         group.read();
-    }
-
-    @AfterEach
-    void close() {
-        storage.close();
     }
 
     @Test

@@ -6,26 +6,22 @@ import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.testkit.Shell;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kills a real process again and again while it writes or imports, and checks that nothing acknowledged is lost. */
-class KillIT {
+class KillIT extends OnVolume {
 
     private static final int ROUNDS = 8;
     private static final int KILLED = 128 + 9;
 
     @Test
-    void everyAcknowledgedWriteOfAKilledProcessIsThereAndTheVolumeVotesAtOnce(@TempDir Path directory)
-            throws Exception {
-        Volume volume = new Volume(directory);
+    void everyAcknowledgedWriteOfAKilledProcessIsThereAndTheVolumeVotesAtOnce() throws Exception {
         volume.open().close();
         long next = 1;
         for (int round = 0; round < ROUNDS; round++) {
-            long acknowledged = writeUntilKilled(volume, next, 200 + 700 * round);
+            long acknowledged = writeUntilKilled(next, 200 + 700 * round);
             Recovery verdict = volume.recover();
             assertThat(verdict).as("round %d", round).isInstanceOf(Recovery.Clean.class);
             try (NodeStorage storage = Volume.storage(verdict)) {
@@ -40,41 +36,37 @@ class KillIT {
 
     @ParameterizedTest
     @CsvSource({"HALF_ADDED, 0", "FINISHED, 0", "SLOTS_ARRIVING, 0", "FILES_INGESTED, 1", "ANSWERED, 1"})
-    void killAtEachStepOfAnImportLeavesAllOfTheShardOrNothing(String step, int whole, @TempDir Path directory)
-            throws Exception {
-        Volume volume = new Volume(directory);
+    void killAtEachStepOfAnImportLeavesAllOfTheShardOrNothing(String step, int whole) throws Exception {
         volume.open().close();
-        importUntilKilled(volume, 0, step, 1);
+        importUntilKilled(0, step, 1);
         Volume rebooted = volume.copy("rebooted");
         rebooted.restartKernel();
 
-        assertShards(volume.recover(), Recovery.Clean.class, whole);
+        assertShards(volume, Recovery.Clean.class, whole);
         assertThat(new StoreFiles(volume.dataDir()).imports()).doesNotExist();
-        assertShards(volume.recover(), Recovery.Clean.class, whole);
-        assertShards(rebooted.recover(), Recovery.AfterKernelRestart.class, whole);
+        assertShards(volume, Recovery.Clean.class, whole);
+        assertShards(rebooted, Recovery.AfterKernelRestart.class, whole);
     }
 
     /** The process does not stand still, so the kill hits it somewhere after the record, often inside RocksDB. */
     @Test
-    void killDuringIngestionsLeavesNoShardByHalf(@TempDir Path directory) throws Exception {
-        Volume volume = new Volume(directory);
+    void killDuringIngestionsLeavesNoShardByHalf() throws Exception {
         volume.open().close();
         int whole = 0;
         for (int round = 1; round <= 3; round++) {
-            whole += importUntilKilled(volume, whole, "none", 2 * round);
+            whole += importUntilKilled(whole, "none", 2 * round);
             try (NodeStorage storage = volume.open()) {
                 whole += storage.transfers()
                                 .isEmpty(ImportingProcess.shard(whole).slots())
                         ? 0
                         : 1;
             }
-            assertShards(volume.recover(), Recovery.Clean.class, whole);
+            assertShards(volume, Recovery.Clean.class, whole);
         }
     }
 
-    private static void assertShards(Recovery verdict, Class<? extends Recovery> expected, int whole) {
-        assertThat(verdict).isInstanceOf(expected);
-        try (NodeStorage storage = Volume.storage(verdict)) {
+    private static void assertShards(Volume opened, Class<? extends Recovery> expected, int whole) {
+        try (NodeStorage storage = opened.open(expected)) {
             for (int number = 0; number < whole; number++) {
                 ImportingProcess.shard(number).assertIsIn(storage);
             }
@@ -86,7 +78,7 @@ class KillIT {
      * Starts an importing process, and kills it at its last step, or when it has begun so many ingestions after the
      * first. Returns how many imports it has answered.
      */
-    private static int importUntilKilled(Volume volume, int first, String lastStep, int ingestions) throws Exception {
+    private int importUntilKilled(int first, String lastStep, int ingestions) throws Exception {
         Process child = start(ImportingProcess.class, volume.directory().toString(), Integer.toString(first), lastStep);
         try (BufferedReader steps = child.inputReader()) {
             int answered = 0;
@@ -107,7 +99,7 @@ class KillIT {
      * Starts a writing process, and kills it after this many acknowledgements. Returns the number of the last object
      * that it acknowledged.
      */
-    private static long writeUntilKilled(Volume volume, long from, int acknowledgements) throws IOException {
+    private long writeUntilKilled(long from, int acknowledgements) throws IOException {
         Process writer = start(AckingWriter.class, volume.directory().toString(), Long.toString(from));
         try (BufferedReader acks = writer.inputReader()) {
             long last = from - 1;

@@ -8,9 +8,7 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Family;
-import dev.kvorum.storage.commit.RecordedAnswers;
 import dev.kvorum.storage.commit.Submitted;
-import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.files.IdentityFile;
 import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.storage.recovery.Passage;
@@ -18,6 +16,7 @@ import dev.kvorum.storage.rocks.StorageConfig;
 import dev.kvorum.storage.transfer.ExportStep;
 import dev.kvorum.storage.transfer.ImportStep;
 import dev.kvorum.storage.transfer.SlotExport;
+import dev.kvorum.testkit.Directories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -26,11 +25,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -39,10 +35,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * warns the committer, as when the space goes between its check and its write.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class LastByteIT {
+class LastByteIT extends OnSmallDisk {
 
-    private final SmallDisk disk;
-    private final RecordedAnswers answers = new RecordedAnswers();
     private final AtomicInteger attempts = new AtomicInteger();
 
     enum Last {
@@ -50,47 +44,31 @@ class LastByteIT {
         INODE
     }
 
-    LastByteIT(@TempDir Path directory) {
-        this.disk = new SmallDisk(directory);
-    }
-
-    @BeforeEach
-    void mount() throws Exception {
-        disk.mount();
-    }
-
-    @AfterEach
-    void unmount() throws Exception {
-        disk.unmount();
-    }
-
     @ParameterizedTest
     @EnumSource
     void writesReturnAfterANewLogFoundNoSpace(Last last) throws Exception {
-        Volume volume = new Volume(disk.root());
-        try (NodeStorage storage = open(volume, Passage.FREE)) {
+        try (NodeStorage storage = open(Passage.FREE)) {
             Path ballast = failNewLog(storage, last);
             SlotExport export = storage.transfers().export(SlotRange.ALL);
             assertThat(storage.submit(write(22))).isEqualTo(Submitted.DISK_FULL);
             Volume.assertHolds(storage, 1, 20);
 
-            Tree.delete(ballast);
+            Directories.delete(ballast);
 
             assertWritesReturn(storage);
             assertThat(export.next(ByteBuffer.allocate(1))).isEqualTo(new ExportStep.Closed());
             storage.upkeep().reclaim(List.of(SlotRange.ALL));
         }
-        DiskFullIT.assertCleanUpTo(volume, 40);
+        volume.assertOpensWith(Recovery.Clean.class, 40);
     }
 
     /** Two MiB are enough for a new log, but not for the flush with which an open begins. */
     @Test
     void readsGoOnWhileThereIsTooLittleSpaceToReopen() throws Exception {
-        Volume volume = new Volume(disk.root());
-        try (NodeStorage storage = open(volume, Passage.FREE)) {
+        try (NodeStorage storage = open(Passage.FREE)) {
             Path ballast = failNewLog(storage, Last.INODE);
             disk.shrinkToFree(2);
-            Tree.delete(ballast);
+            Directories.delete(ballast);
 
             await(() -> {
                 Volume.assertHolds(storage, 1, 20);
@@ -102,13 +80,12 @@ class LastByteIT {
 
             assertWritesReturn(storage);
         }
-        DiskFullIT.assertCleanUpTo(volume, 40);
+        volume.assertOpensWith(Recovery.Clean.class, 40);
     }
 
     @Test
     void aLogThatWasDeletedToMakeRoomIsMissed() throws Exception {
-        Volume volume = new Volume(disk.root());
-        try (NodeStorage storage = open(volume, Passage.FREE)) {
+        try (NodeStorage storage = open(Passage.FREE)) {
             failNewLog(storage, Last.BYTE);
             for (Path log : new StoreFiles(volume.dataDir()).logs()) {
                 Files.delete(log);
@@ -127,7 +104,6 @@ class LastByteIT {
     /** The ingestion waits for the committer, and the rehash for the ingestion. Neither may hold up the reopening. */
     @Test
     void anIngestionWhoseFlushFindsNoSpaceForANewLogCanBeRepeated() throws Exception {
-        Volume volume = new Volume(disk.root());
         Shard shard = Shard.ingested(new SlotRange(0, 64));
         var filling = new FutureTask<>(() -> disk.fill(64));
         Passage passage = step -> {
@@ -135,7 +111,7 @@ class LastByteIT {
                 filling.run();
             }
         };
-        try (NodeStorage storage = open(volume, passage)) {
+        try (NodeStorage storage = open(passage)) {
             Volume.apply(storage, new Change.DeleteSlots(0, 64));
             var ingesting = inBackground(shard.pulledBy(storage)::ingest);
             await(storage::full);
@@ -158,14 +134,13 @@ class LastByteIT {
     @ParameterizedTest
     @EnumSource
     void formatAndDamageAreRecordedWithoutANewFile(Last last) throws Exception {
-        Volume volume = new Volume(disk.root());
         Path ballast;
-        try (NodeStorage storage = open(volume, Passage.FREE)) {
+        try (NodeStorage storage = open(Passage.FREE)) {
             ballast = take(last);
             storage.upkeep().raiseFormat(IdentityFile.FORMAT);
             storage.forsake("it is an old copy");
         }
-        Tree.delete(ballast);
+        Directories.delete(ballast);
         assertThat(IdentityFile.format(new StoreFiles(volume.dataDir()).identity()))
                 .isEqualTo(IdentityFile.FORMAT);
         assertThat(volume.recover()).isInstanceOf(Recovery.Amnesia.class);
@@ -197,11 +172,7 @@ class LastByteIT {
         assertThat(storage.broken()).isEmpty();
     }
 
-    private WriteOp write(long number) {
-        return new WriteOp(Volume.put(number), Durability.FSYNC, number, answers);
-    }
-
-    private NodeStorage open(Volume volume, Passage passage) throws IOException {
+    private NodeStorage open(Passage passage) throws IOException {
         Passage counting = step -> {
             attempts.addAndGet(step == Passage.Step.DATABASE_CLOSED ? 1 : 0);
             passage.passed(step);

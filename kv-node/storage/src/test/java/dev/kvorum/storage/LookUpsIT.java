@@ -10,16 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests look-ups in batches. */
-class LookUpsIT {
-
-    private final Volume volume;
-
-    LookUpsIT(@TempDir Path directory) {
-        this.volume = new Volume(directory);
-    }
+class LookUpsIT extends OnVolume {
 
     @Test
     void aBatchAnswersForEachKeyInItsOrder() {
@@ -39,9 +32,7 @@ class LookUpsIT {
 
     @Test
     void keysInADamagedBlockAreDamagedAndTheOthersOfTheBatchAreFound() throws IOException {
-        try (NodeStorage storage = volume.open()) {
-            Volume.writeTogether(storage, 1, 5_000);
-        }
+        volume.fill(5_000);
         Path table;
         try (NodeStorage storage = volume.open()) {
             table = storage.upkeep().tables().stream()

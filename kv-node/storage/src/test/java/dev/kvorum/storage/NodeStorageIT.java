@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,16 +27,13 @@ class NodeStorageIT {
     private static final PageLimits EVERYTHING = new PageLimits(Integer.MAX_VALUE, Long.MAX_VALUE);
 
     private final Volume volume;
+
+    @AutoClose
     private final NodeStorage storage;
 
     NodeStorageIT(@TempDir Path directory) {
         volume = new Volume(directory);
         storage = volume.open();
-    }
-
-    @AfterEach
-    void close() {
-        storage.close();
     }
 
     @Test

@@ -6,44 +6,31 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.storage.rocks.StorageConfig;
 import dev.kvorum.storage.rocks.StoredKey;
+import dev.kvorum.testkit.Directories;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RecoveryIT {
+class RecoveryIT extends OnVolume {
 
     private static final PageLimits EVERYTHING = new PageLimits(Integer.MAX_VALUE, Long.MAX_VALUE);
 
-    private final Volume volume;
-
-    RecoveryIT(@TempDir Path directory) {
-        this.volume = new Volume(directory);
-    }
-
     @BeforeEach
     void firstStart() {
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOf(Recovery.Fresh.class);
-        Volume.storage(verdict).close();
+        volume.open(Recovery.Fresh.class).close();
     }
 
     @Test
     void aRestartUnderTheSameKernelIsClean() {
-        closing(volume.open(), storage -> Volume.write(storage, 1, 5, Durability.OS));
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOf(Recovery.Clean.class);
-        closing(Volume.storage(verdict), storage -> Volume.assertHolds(storage, 1, 5));
+        volume.write(1, 5, Durability.OS);
+        volume.assertOpensWith(Recovery.Clean.class, 5);
     }
 
     @Test
@@ -51,14 +38,12 @@ class RecoveryIT {
         Volume begun = new Volume(other);
         Files.createDirectories(begun.dataDir().resolve("store.unfinished/store/rocksdb"));
         Files.writeString(begun.dataDir().resolve("store.unfinished/store/rocksdb/CURRENT"), "half");
-        Recovery verdict = begun.recover();
-        assertThat(verdict).isInstanceOf(Recovery.Fresh.class);
-        Volume.storage(verdict).close();
+        begun.open(Recovery.Fresh.class).close();
     }
 
     @Test
     void afterAKernelRestartTheVolumeOwesAMergeUntilItWasMade() {
-        closing(volume.open(), storage -> Volume.write(storage, 1, 5, Durability.FSYNC));
+        volume.write(1, 5, Durability.FSYNC);
         volume.restartKernel();
         Recovery verdict = volume.recover();
         assertThat(verdict).isInstanceOfSatisfying(Recovery.AfterKernelRestart.class, restart -> {
@@ -66,12 +51,8 @@ class RecoveryIT {
             assertThat(restart.synced()).isEqualTo(5);
         });
         Volume.storage(verdict).close();
-        Recovery killedBeforeMerging = volume.recover();
-        assertThat(killedBeforeMerging).isInstanceOf(Recovery.AfterKernelRestart.class);
-        closing(Volume.storage(killedBeforeMerging), NodeStorage::merged);
-        Recovery afterMerging = volume.recover();
-        assertThat(afterMerging).isInstanceOf(Recovery.Clean.class);
-        Volume.storage(afterMerging).close();
+        closing(volume.open(Recovery.AfterKernelRestart.class), NodeStorage::merged);
+        volume.open(Recovery.Clean.class).close();
     }
 
     @Test
@@ -100,9 +81,7 @@ class RecoveryIT {
         Volume.write(writing, 2, 300, Durability.OS);
         writing.close();
         disk.mountAgain();
-        Recovery verdict = disk.recover();
-        assertThat(verdict).isInstanceOf(Recovery.AfterKernelRestart.class);
-        Volume.storage(verdict).close();
+        disk.open(Recovery.AfterKernelRestart.class).close();
     }
 
     @Test
@@ -123,17 +102,11 @@ class RecoveryIT {
         NodeStorage synced = volume.open();
         Volume.write(synced, 1, 20, Durability.FSYNC);
         volume.kill(synced);
-        closing(opened(Recovery.Clean.class), storage -> Volume.write(storage, 21, 40, Durability.OS));
-        NodeStorage unsynced = opened(Recovery.Clean.class);
+        closing(volume.open(Recovery.Clean.class), storage -> Volume.write(storage, 21, 40, Durability.OS));
+        NodeStorage unsynced = volume.open(Recovery.Clean.class);
         Volume.write(unsynced, 41, 60, Durability.OS);
         volume.kill(unsynced);
-        closing(opened(Recovery.AfterKernelRestart.class), storage -> Volume.assertHolds(storage, 1, 60));
-    }
-
-    private NodeStorage opened(Class<? extends Recovery> expected) {
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOf(expected);
-        return Volume.storage(verdict);
+        volume.assertOpensWith(Recovery.AfterKernelRestart.class, 60);
     }
 
     @Test
@@ -141,22 +114,19 @@ class RecoveryIT {
         long last = writeUntilThereAreLogs(2);
         // Appended zeros lose no data: RocksDB reads them as the end of the log. But its experimental check
         // track_and_verify_wals fails, because the next log has recorded another size for this one.
-        Files.write(files(".log").getFirst(), new byte[4096], StandardOpenOption.APPEND);
-        closing(opened(Recovery.AfterKernelRestart.class), storage -> Volume.assertHolds(storage, 1, last));
+        Files.write(volume.files(".log").getFirst(), new byte[4096], StandardOpenOption.APPEND);
+        volume.assertOpensWith(Recovery.AfterKernelRestart.class, last);
     }
 
     @Test
     void aManifestFromBeforeTheLastStartIsAmnesia() throws IOException {
-        closing(volume.open(), storage -> Volume.write(storage, 1, 10, Durability.FSYNC));
+        volume.write(1, 10, Durability.FSYNC);
         byte[] older = Files.readAllBytes(manifest());
-        closing(volume.open(), storage -> Volume.write(storage, 11, 20, Durability.FSYNC));
+        volume.write(11, 20, Durability.FSYNC);
 
         Files.write(manifest(), older);
 
-        assertThat(volume.recover())
-                .isInstanceOfSatisfying(
-                        Recovery.Amnesia.class,
-                        amnesia -> assertThat(amnesia.damage().what()).contains("batch 1 is in no table"));
+        assertThat(volume.amnesia().damage().what()).contains("batch 1 is in no table");
     }
 
     private Path manifest() throws IOException {
@@ -166,7 +136,7 @@ class RecoveryIT {
     @Test
     void batchesThatAreMissingBetweenTwoLogsAreAmnesia() throws IOException {
         writeUntilThereAreLogs(3);
-        Path middle = files(".log").get(1);
+        Path middle = volume.files(".log").get(1);
         Harm.EMPTY.to(middle, middle, 0);
         assertThat(volume.recover()).isInstanceOf(Recovery.Amnesia.class);
     }
@@ -181,7 +151,7 @@ class RecoveryIT {
                 .with(new StorageConfig.Reserve(32 << 20, 0));
         long last = 0;
         try (NodeStorage storage = Volume.storage(NodeStorage.open(small))) {
-            while (files(".log").size() < count) {
+            while (volume.files(".log").size() < count) {
                 Volume.writeTogether(storage, last + 1, last + 500);
                 last += 500;
             }
@@ -214,25 +184,19 @@ class RecoveryIT {
     @Test
     void aPowerCutThatTookMoreThanTheUnsyncedTailIsAmnesia() throws IOException {
         long synced = writeSyncedThenUnsynced();
-        assertThat(copyAfterPowerCut(0, synced - 1).recover())
-                .isInstanceOfSatisfying(
-                        Recovery.Amnesia.class,
-                        amnesia -> assertThat(amnesia.damage().file())
-                                .isEqualTo("store/rocksdb/" + newestLog().getFileName()));
+        assertThat(copyAfterPowerCut(0, synced - 1).amnesia().damage().file())
+                .isEqualTo("store/rocksdb/" + newestLog().getFileName());
     }
 
     @Test
     void aShorterLogUnderTheSameKernelIsAmnesiaThatNamesLogAndBatch() throws IOException {
         writeSyncedThenUnsynced();
         Path log = newestLog();
-        try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
-            channel.truncate(channel.size() - 1);
-        }
-        assertThat(volume.recover()).isInstanceOfSatisfying(Recovery.Amnesia.class, amnesia -> {
-            assertThat(amnesia.damage().file()).isEqualTo("store/rocksdb/" + log.getFileName());
-            assertThat(amnesia.damage().what()).contains("batch 100 was acknowledged", "ends at 99");
-            assertThat(amnesia.identity()).isPresent();
-        });
+        Harm.TRUNCATE.to(log, log, Files.size(log) - 1);
+        Recovery.Amnesia amnesia = volume.amnesia();
+        assertThat(amnesia.damage().file()).isEqualTo("store/rocksdb/" + log.getFileName());
+        assertThat(amnesia.damage().what()).contains("batch 100 was acknowledged", "ends at 99");
+        assertThat(amnesia.identity()).isPresent();
         assertThat(volume.recover()).as("again").isInstanceOf(Recovery.Amnesia.class);
     }
 
@@ -241,45 +205,37 @@ class RecoveryIT {
         NodeStorage storage = volume.open();
         storage.close();
         Files.delete(volume.dataDir().resolve("store/identity"));
-        assertThat(volume.recover()).isInstanceOfSatisfying(Recovery.Amnesia.class, amnesia -> {
-            assertThat(amnesia.identity()).contains(storage.identity());
-            assertThat(amnesia.damage().file()).isEqualTo("store/identity");
-        });
+        Recovery.Amnesia amnesia = volume.amnesia();
+        assertThat(amnesia.identity()).contains(storage.identity());
+        assertThat(amnesia.damage().file()).isEqualTo("store/identity");
     }
 
     @Test
     void theDatabaseOfAnotherVolumeIsAmnesia(@TempDir Path other) throws IOException {
         Volume stranger = new Volume(other);
         stranger.open().close();
-        Tree.delete(volume.dataDir().resolve("store/rocksdb"));
-        Tree.copy(stranger.dataDir().resolve("store/rocksdb"), volume.dataDir().resolve("store/rocksdb"));
-        assertThat(volume.recover())
-                .isInstanceOfSatisfying(
-                        Recovery.Amnesia.class,
-                        amnesia -> assertThat(amnesia.damage().what()).isEqualTo("belongs to another volume"));
+        Directories.delete(volume.dataDir().resolve("store/rocksdb"));
+        Directories.copy(
+                stranger.dataDir().resolve("store/rocksdb"), volume.dataDir().resolve("store/rocksdb"));
+        assertThat(volume.amnesia().damage().what()).isEqualTo("belongs to another volume");
     }
 
     @Test
     void aDirectoryLostInsideTheStoreIsAmnesiaAndNotATryLater() throws IOException {
-        Tree.delete(volume.dataDir().resolve("store/rocksdb"));
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOfSatisfying(Recovery.Amnesia.class, amnesia -> {
-            assertThat(amnesia.damage().file()).startsWith("store/rocksdb");
-            assertThat(amnesia.identity()).isPresent();
-        });
-        Volume.storage(volume.renew(verdict)).close();
-        Tree.delete(volume.dataDir().resolve("store"));
+        Directories.delete(volume.dataDir().resolve("store/rocksdb"));
+        Recovery.Amnesia amnesia = volume.amnesia();
+        assertThat(amnesia.damage().file()).startsWith("store/rocksdb");
+        assertThat(amnesia.identity()).isPresent();
+        Volume.storage(volume.renew(amnesia)).close();
+        Directories.delete(volume.dataDir().resolve("store"));
         Files.createDirectory(volume.dataDir().resolve("store"));
-        assertThat(volume.recover())
-                .isInstanceOfSatisfying(
-                        Recovery.Amnesia.class,
-                        amnesia -> assertThat(amnesia.identity()).isEmpty());
+        assertThat(volume.amnesia().identity()).isEmpty();
         Volume.storage(volume.renew(volume.recover())).close();
     }
 
     @Test
     void aDamagedTableIsNeverAbsentAndIsRememberedAcrossRestarts() throws IOException {
-        closing(volume.open(), storage -> Volume.writeTogether(storage, 1, 20_000));
+        volume.fill(20_000);
         volume.open().close();
         Path table = largestTable();
         Harm.FLIP.to(table, table, Files.size(table) / 2);
@@ -294,16 +250,12 @@ class RecoveryIT {
         assertThat(damagedReads(storage)).isPositive();
         assertThat(storage.damage()).isPresent();
         storage.close();
-        assertThat(volume.recover())
-                .isInstanceOfSatisfying(
-                        Recovery.Amnesia.class,
-                        amnesia ->
-                                assertThat(amnesia.damage().file()).isEqualTo("store/rocksdb/" + table.getFileName()));
+        assertThat(volume.amnesia().damage().file()).isEqualTo("store/rocksdb/" + table.getFileName());
     }
 
     @Test
     void verifyFindsDamageThatNobodyRead() throws IOException {
-        closing(volume.open(), storage -> Volume.writeTogether(storage, 1, 20_000));
+        volume.fill(20_000);
         closing(volume.open(), storage -> assertThat(storage.verify()).isEmpty());
         Path table = largestTable();
         Harm.FLIP.to(table, table, Files.size(table) / 3);
@@ -341,33 +293,21 @@ class RecoveryIT {
     /** Copies the data directory as a power cut would leave it: with the newest log cut off at {@code logEnd}. */
     private Volume copyAfterPowerCut(int number, long logEnd) throws IOException {
         Path copied = volume.directory().resolve("cut" + number);
-        Tree.copy(volume.dataDir(), copied.resolve("data"));
         Volume torn = new Volume(copied);
+        Directories.copy(volume.dataDir(), torn.dataDir());
         Path log = torn.dataDir().resolve(volume.dataDir().relativize(newestLog()));
-        try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
-            channel.truncate(logEnd);
-        }
+        Harm.TRUNCATE.to(log, log, logEnd);
         return torn;
     }
 
-    private Path newestLog() {
-        return files(".log").getLast();
+    private Path newestLog() throws IOException {
+        return volume.files(".log").getLast();
     }
 
-    private Path largestTable() {
-        return files(".sst").stream()
+    private Path largestTable() throws IOException {
+        return volume.files(".sst").stream()
                 .reduce((one, other) -> one.toFile().length() >= other.toFile().length() ? one : other)
                 .orElseThrow();
-    }
-
-    private List<Path> files(String suffix) {
-        try (Stream<Path> files = Files.list(volume.dataDir().resolve(StoreFiles.ROCKSDB))) {
-            return files.filter(file -> file.toString().endsWith(suffix))
-                    .sorted()
-                    .toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
     }
 
     private static void closing(NodeStorage storage, Consumer<NodeStorage> use) {

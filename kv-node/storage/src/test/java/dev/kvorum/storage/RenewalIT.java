@@ -8,6 +8,7 @@ import dev.kvorum.storage.recovery.Arrival;
 import dev.kvorum.storage.recovery.Arrival.FormerVolume;
 import dev.kvorum.storage.recovery.Passage.Step;
 import dev.kvorum.storage.rocks.StoredKey;
+import dev.kvorum.testkit.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,7 +114,7 @@ class RenewalIT {
     void aCrashAfterTheOldStoreMovedLeavesTheNewOneWithItsMemory() throws IOException {
         for (Step step : AFTER) {
             Path tried = directory.resolve(step.name());
-            Tree.copy(volume.directory(), tried);
+            Directories.copy(volume.directory(), tried);
             Volume cut = Volume.ofRunningKernel(tried);
             assertThat(cut.renewUntil(step, cut.recover())).isInstanceOf(Recovery.Unavailable.class);
             Recovery verdict = cut.recover();
@@ -166,10 +167,8 @@ class RenewalIT {
     @Test
     void anEmptyDirectoryAfterADamagedOneIsFreshAndNothingArrives() throws IOException {
         Volume.storage(volume.renew(volume.recover())).close();
-        Tree.delete(store());
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOf(Recovery.Fresh.class);
-        try (NodeStorage storage = Volume.storage(verdict)) {
+        Directories.delete(store());
+        try (NodeStorage storage = volume.open(Recovery.Fresh.class)) {
             assertThat(storage.arrival()).isEqualTo(new Arrival.Kept());
         }
     }

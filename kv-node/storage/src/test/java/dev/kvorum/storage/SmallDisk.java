@@ -16,22 +16,22 @@ record SmallDisk(Path root) {
 
     static final int MIB = 1 << 20;
 
-    void mount() throws IOException, InterruptedException {
+    void mount() {
         assumeTrue(
                 run("mount", "-t", "tmpfs", "-o", "size=64m,nr_inodes=1000", "tmpfs", root.toString()),
                 "cannot mount here");
     }
 
-    void unmount() throws IOException, InterruptedException {
+    void unmount() {
         run("umount", root.toString());
     }
 
-    void resize(String size) throws IOException, InterruptedException {
+    void resize(String size) {
         assertThat(run("mount", "-o", "remount,size=" + size, root.toString())).isTrue();
     }
 
     /** Unlike {@link #leaveFree}, this needs no inode. */
-    void shrinkToFree(int mebibytes) throws IOException, InterruptedException {
+    void shrinkToFree(int mebibytes) throws IOException {
         long usedBytes = Files.getFileStore(root).getTotalSpace() - freeBytes();
         resize(String.valueOf(usedBytes + (long) mebibytes * MIB));
     }

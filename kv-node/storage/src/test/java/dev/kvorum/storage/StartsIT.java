@@ -3,16 +3,12 @@ package dev.kvorum.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.Durability;
-import dev.kvorum.storage.files.Damage;
-import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.storage.recovery.Passage.Step;
+import dev.kvorum.testkit.Directories;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +44,9 @@ class StartsIT {
             assertThat(storage.syncedCommit()).isZero();
         }
         assertThat(started(volume).syncedCommit()).isEqualTo(50);
-        emptyLogs();
+        for (Path log : volume.files(".log")) {
+            Harm.EMPTY.to(log, log, 0);
+        }
         volume.restartKernel();
         try (NodeStorage storage = volume.open()) {
             assertThat(storage.start().syncedCommit()).isEqualTo(50);
@@ -76,9 +74,7 @@ class StartsIT {
     @Test
     void aLaterStartCutOffAnywhereLosesNothingAndCountsOn() {
         started(volume);
-        try (NodeStorage storage = volume.open()) {
-            Volume.write(storage, 1, 20, Durability.OS);
-        }
+        volume.write(1, 20, Durability.OS);
         long before = 2;
         for (Step step : List.of(Step.START_COUNTED, Step.DATABASE_OPENED, Step.MARK_WRITTEN)) {
             assertThat(volume.recoverUntil(step)).isInstanceOf(Recovery.Unavailable.class);
@@ -99,7 +95,7 @@ class StartsIT {
         byte[] older = Files.readAllBytes(count);
         started(volume);
         Files.write(count, older);
-        assertThat(damage(volume.recover()).toString())
+        assertThat(volume.amnesia().damage().toString())
                 .isEqualTo("store/starts: is an old copy: it ends at start 1, others at 2");
     }
 
@@ -108,15 +104,9 @@ class StartsIT {
         started(volume);
         Path commit = volume.dataDir().resolve("store/commit");
         byte[] older = Files.readAllBytes(commit);
-        try (NodeStorage storage = volume.open()) {
-            Volume.write(storage, 1, 1, Durability.FSYNC);
-        }
+        volume.write(1, 1, Durability.FSYNC);
         Files.write(commit, older);
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOf(Recovery.AfterKernelRestart.class);
-        try (NodeStorage storage = Volume.storage(verdict)) {
-            Volume.assertHolds(storage, 1, 1);
-        }
+        volume.assertOpensWith(Recovery.AfterKernelRestart.class, 1);
     }
 
     /**
@@ -126,10 +116,8 @@ class StartsIT {
     @Test
     void anOlderCopyOfTheWholeDirectoryIsBehindWhatOthersHeard(@TempDir Path elsewhere) throws IOException {
         Volume copied = new Volume(elsewhere);
-        try (NodeStorage storage = volume.open()) {
-            Volume.write(storage, 1, 5, Durability.FSYNC);
-        }
-        Tree.copy(volume.dataDir(), copied.dataDir());
+        volume.write(1, 5, Durability.FSYNC);
+        Directories.copy(volume.dataDir(), copied.dataDir());
         VolumeStarted registered;
         long seen;
         try (NodeStorage storage = volume.open()) {
@@ -150,20 +138,6 @@ class StartsIT {
     private static VolumeStarted started(Volume volume) {
         try (NodeStorage storage = volume.open()) {
             return storage.start();
-        }
-    }
-
-    private static Damage damage(Recovery verdict) {
-        assertThat(verdict).isInstanceOf(Recovery.Amnesia.class);
-        return ((Recovery.Amnesia) verdict).damage();
-    }
-
-    private void emptyLogs() throws IOException {
-        try (Stream<Path> files = Files.list(volume.dataDir().resolve(StoreFiles.ROCKSDB))) {
-            for (Path log :
-                    files.filter(file -> file.toString().endsWith(".log")).toList()) {
-                FileChannel.open(log, StandardOpenOption.WRITE).truncate(0).close();
-            }
         }
     }
 }

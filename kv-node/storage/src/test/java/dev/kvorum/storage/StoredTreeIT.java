@@ -12,29 +12,22 @@ import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.rocks.StoredKey;
 import dev.kvorum.storage.rocks.TreeRecords;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that the stored hash tree matches the objects, also after restarts. A close writes nothing about the tree, so
  * these tests cover a killed process as well.
  */
-class StoredTreeIT {
+class StoredTreeIT extends OnVolume {
 
     private static final List<SlotRange> PARTS = SlotRange.ALL.split(64);
 
-    private final Volume volume;
     private final Map<Key, KvObject> objects = new HashMap<>();
     private long sequence;
-
-    StoredTreeIT(@TempDir Path directory) {
-        this.volume = new Volume(directory);
-    }
 
     @Test
     void treeOutlivesRestartsBeforeAtAndAfterACheckpoint() {

@@ -178,9 +178,7 @@ class TransferIT {
         beyondAnyBatch.importInto(storage);
         beyondAnyBatch.assertIsIn(storage);
         storage.close();
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOf(Recovery.Clean.class);
-        try (NodeStorage again = Volume.storage(verdict)) {
+        try (NodeStorage again = volume.open(Recovery.Clean.class)) {
             again.upkeep().reclaim(List.of(SLOTS));
             beyondAnyBatch.assertIsIn(again);
         }

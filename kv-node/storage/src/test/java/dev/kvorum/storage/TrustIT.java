@@ -14,23 +14,16 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests how the storage keeps facts that it learns from other nodes. These are the id by which the cluster knows this
  * node, and reports that this node has lost data. It also keeps each other node's commit number, to recognise one that
  * returns on an old backup.
  */
-class TrustIT {
+class TrustIT extends OnVolume {
 
     private static final NodeId ADOPTED = new NodeId(1, 2, 3);
     private static final String OTHER = "0123456789abcdef0123456789abcdef";
-
-    private final Volume volume;
-
-    TrustIT(@TempDir Path directory) {
-        this.volume = new Volume(directory);
-    }
 
     // ---- another node id ----------------------------------------------------------------------------------------
 
@@ -116,7 +109,7 @@ class TrustIT {
             storage.forsake("an old copy");
             storage.forsake("lost");
         }
-        assertThat(((Recovery.Amnesia) volume.recover()).damage().what()).isEqualTo("an old copy");
+        assertThat(volume.amnesia().damage().what()).isEqualTo("an old copy");
     }
 
     @Test
@@ -174,12 +167,11 @@ class TrustIT {
         for (String name : lost) {
             Files.move(file(name), volume.directory().resolve(name));
         }
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOf(Recovery.Amnesia.class);
+        Recovery.Amnesia amnesia = volume.amnesia();
         for (String name : lost) {
             Files.move(volume.directory().resolve(name), file(name), StandardCopyOption.REPLACE_EXISTING);
         }
-        return ((Recovery.Amnesia) verdict).identity().orElseThrow().nodeId();
+        return amnesia.identity().orElseThrow().nodeId();
     }
 
     private Path file(String name) {

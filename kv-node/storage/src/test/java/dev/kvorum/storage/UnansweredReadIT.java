@@ -9,28 +9,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that temporary I/O errors are not taken for damage: the open fails for now, and later finds all data. */
-class UnansweredReadIT {
+class UnansweredReadIT extends OnVolume {
 
     private static final String NEEDED =
             ".*(/store|/identity|/commit|/starts|\\.sst|\\.log|/MANIFEST-\\d+|/CURRENT|/rocksdb)";
 
-    private final Volume volume;
-
-    UnansweredReadIT(@TempDir Path directory) {
-        this.volume = new Volume(directory);
-    }
-
     @Test
     void whateverCannotBeReadNowIsWaitedForAndTheVolumeOpensLater() throws IOException {
-        try (NodeStorage storage = volume.open()) {
-            Volume.write(storage, 1, 20, Durability.FSYNC);
-        }
-        try (NodeStorage storage = volume.open()) {
-            Volume.write(storage, 21, 40, Durability.FSYNC);
-        }
+        volume.write(1, 20, Durability.FSYNC);
+        volume.write(21, 40, Durability.FSYNC);
         for (Path file : needed()) {
             Path aside = volume.directory().resolve("aside");
             Files.move(file, aside);
@@ -40,11 +29,7 @@ class UnansweredReadIT {
             Files.delete(file);
             Files.move(aside, file);
         }
-        Recovery verdict = volume.recover();
-        assertThat(verdict).isInstanceOf(Recovery.Clean.class);
-        try (NodeStorage storage = Volume.storage(verdict)) {
-            Volume.assertHolds(storage, 1, 40);
-        }
+        volume.assertOpensWith(Recovery.Clean.class, 40);
     }
 
     private List<Path> needed() throws IOException {

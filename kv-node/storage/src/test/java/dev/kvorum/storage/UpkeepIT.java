@@ -34,14 +34,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 
-class UpkeepIT {
-    @TempDir
-    private Path directory;
+class UpkeepIT extends OnVolume {
 
     @ParameterizedTest
     @EnumSource(names = {"FLIP", "TRUNCATE", "ZERO_PAGE", "DELETE"})
     void harmedTableIsNamedAndCountsOnlyOnceTheVolumeIsGivenUp(Harm harm) throws IOException {
-        Volume volume = written();
+        volume.fill(5_000);
         try (NodeStorage storage = volume.open()) {
             Table table = Collections.max(storage.upkeep().tables(), Comparator.comparingLong(Table::sizeBytes));
             assertThat(storage.upkeep().verify(table)).isEmpty();
@@ -58,7 +56,8 @@ class UpkeepIT {
 
     @Test
     void tableThatIsNoLongerInUseMayBeMissing() throws IOException {
-        try (NodeStorage storage = written().open()) {
+        volume.fill(5_000);
+        try (NodeStorage storage = volume.open()) {
             Path compacted = storage.upkeep().tables().getFirst().file().resolveSibling("000001.sst");
 
             assertThat(storage.upkeep().verify(new Table(compacted, 1_000))).isEmpty();
@@ -67,7 +66,7 @@ class UpkeepIT {
 
     @Test
     void formerStoreIsDeletedAndThePresentOneStays() throws IOException {
-        Volume volume = written();
+        volume.fill(5_000);
         Files.delete(volume.dataDir().resolve(StoreFiles.COMMIT));
         try (NodeStorage storage = Volume.storage(volume.renew(volume.recover()))) {
             Volume.writeTogether(storage, 1, 10);
@@ -80,17 +79,8 @@ class UpkeepIT {
         }
     }
 
-    private Volume written() {
-        Volume volume = new Volume(directory);
-        try (NodeStorage storage = volume.open()) {
-            Volume.writeTogether(storage, 1, 5_000);
-        }
-        return volume;
-    }
-
     @Test
     void spaceOfDeletedSlotsComesBackFromTablesAndLogsWithOneCompaction() throws IOException {
-        Volume volume = new Volume(directory);
         List<SlotRange> gone = SlotRange.ALL.split(32).stream()
                 .filter(slots -> slots.first() % 2_048 != 0)
                 .toList();
@@ -101,19 +91,19 @@ class UpkeepIT {
             writeNoise(storage, 3_000, 4_000);
             gone.forEach(slots -> Volume.apply(storage, new Change.DeleteSlots(slots.first(), slots.end())));
             Count kept = storage.count(0, StoredKey.SLOTS);
-            assertThat(usedBytes(volume)).isGreaterThan(4_000_000);
+            assertThat(usedBytes()).isGreaterThan(4_000_000);
 
             assertThat(storage.upkeep().reclaim(gone)).isOne();
 
             assertThat(storage.count(0, StoredKey.SLOTS)).isEqualTo(kept);
             assertThat(storage.upkeep().reclaim(gone)).isZero();
         }
-        assertThat(usedBytes(volume)).isBetween(900_000L, 1_300_000L);
+        assertThat(usedBytes()).isBetween(900_000L, 1_300_000L);
         volume.open().close();
     }
 
     @Test
-    void cancelledCompactionEndsAtOnceAndProvesNoDamage() throws RocksDBException {
+    void cancelledCompactionEndsAtOnceAndProvesNoDamage(@TempDir Path directory) throws RocksDBException {
         var options = new RocksOptions(StorageConfig.Memory.DEFAULT, LogReplay.VERIFIED, FileSizes.LARGEST);
         byte[] key = StoredKey.of(7, 0, Volume.key(1));
         try (RocksStore store = RocksStore.create(directory, options)) {
@@ -132,7 +122,7 @@ class UpkeepIT {
 
     @Test
     void slotsThatHoldObjectsKeepTheirTables() throws IOException {
-        try (NodeStorage storage = new Volume(directory).open()) {
+        try (NodeStorage storage = volume.open()) {
             writeNoise(storage, 0, 1_000);
             Count all = storage.count(0, StoredKey.SLOTS);
             storage.upkeep().reclaim(List.of(SlotRange.ALL));
@@ -145,20 +135,19 @@ class UpkeepIT {
 
     @Test
     void spaceOfDeletedValuesComesBackWithoutFurtherWrites() throws IOException {
-        Volume volume = new Volume(directory);
         try (NodeStorage storage = volume.open()) {
             writeNoise(storage, 0, 4_000);
             Volume.apply(storage, each(0, 3_000, (key, number) -> new Change.Delete(Family.DATA, key)));
             storage.upkeep().onDeleted(Garbage.LEAST_BYTES - 1);
             storage.upkeep().reclaimDeleted();
-            assertThat(usedBytes(volume)).isGreaterThan(4_000_000);
+            assertThat(usedBytes()).isGreaterThan(4_000_000);
 
             storage.upkeep().onDeleted(1);
             storage.upkeep().reclaimDeleted();
 
             assertThat(storage.metrics().tableBytes()).isBetween(1_000_000L, 1_200_000L);
         }
-        assertThat(usedBytes(volume)).isLessThan(1_300_000L);
+        assertThat(usedBytes()).isLessThan(1_300_000L);
     }
 
     @Test
@@ -190,7 +179,7 @@ class UpkeepIT {
                 .toList());
     }
 
-    private static long usedBytes(Volume volume) throws IOException {
+    private long usedBytes() throws IOException {
         try (Stream<Path> files = Files.list(volume.dataDir().resolve(StoreFiles.ROCKSDB))) {
             return files.filter(file -> file.toString().matches(".*\\.(sst|log)"))
                     .mapToLong(file -> file.toFile().length())
@@ -201,7 +190,6 @@ class UpkeepIT {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void retiredVolumeBecomesANewNodeAndKeepsTheOldStoreOnlyIfItHasObjects(int objects) throws IOException {
-        Volume volume = new Volume(directory);
         NodeStorage retired = volume.open();
         Volume.write(retired, 1, objects, Durability.OS);
         Retirement.mark(retired);

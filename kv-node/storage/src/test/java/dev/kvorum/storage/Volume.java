@@ -10,16 +10,20 @@ import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.files.BootId;
 import dev.kvorum.storage.files.PageCache;
+import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.storage.recovery.Passage;
 import dev.kvorum.storage.rocks.StorageConfig;
 import dev.kvorum.storage.rocks.StoredKey;
+import dev.kvorum.testkit.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** A volume for tests, with a fake kernel boot id and mount, so that reboots and remounts can be simulated. */
 final class Volume {
@@ -82,22 +86,18 @@ final class Volume {
 
     /** Copies the volume as it is now. The copy has the same simulated boot id. */
     Volume copy(String name) {
-        try {
-            Path copy = directory.resolve(name);
-            Tree.copy(dataDir(), copy.resolve("data"));
-            return new Volume(copy, BootId.read(directory.resolve("boot_id")));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        Volume copy = new Volume(directory.resolve(name), BootId.read(directory.resolve("boot_id")));
+        Directories.copy(dataDir(), copy.dataDir());
+        return copy;
     }
 
     /** Simulates a kill: closes the storage, then restores the files to their state before the close. */
     void kill(NodeStorage storage) {
         try {
             Path killed = directory.resolve("killed");
-            Tree.copy(dataDir(), killed);
+            Directories.copy(dataDir(), killed);
             storage.close();
-            Tree.delete(dataDir());
+            Directories.delete(dataDir());
             Files.move(killed, dataDir());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -168,6 +168,43 @@ final class Volume {
         return storage(recover());
     }
 
+    /** Opens the volume, and fails the test unless the verdict is of this kind. */
+    NodeStorage open(Class<? extends Recovery> expected) {
+        Recovery verdict = recover();
+        assertThat(verdict).isInstanceOf(expected);
+        return storage(verdict);
+    }
+
+    /** Fails the test unless an open reports that the volume has lost data. */
+    Recovery.Amnesia amnesia() {
+        Recovery verdict = recover();
+        assertThat(verdict).isInstanceOf(Recovery.Amnesia.class);
+        return (Recovery.Amnesia) verdict;
+    }
+
+    /** Checks that the volume opens with this verdict, and holds the test objects from 1 to {@code last}. */
+    void assertOpensWith(Class<? extends Recovery> expected, long last) {
+        try (NodeStorage storage = open(expected)) {
+            assertHolds(storage, 1, last);
+        }
+    }
+
+    /** RocksDB's files whose names end like this, sorted by name. */
+    List<Path> files(String suffix) throws IOException {
+        try (Stream<Path> files = Files.list(dataDir().resolve(StoreFiles.ROCKSDB))) {
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Opens the volume, writes the test objects from 1 to {@code last} together, and closes it. */
+    void fill(long last) {
+        try (NodeStorage storage = open()) {
+            writeTogether(storage, 1, last);
+        }
+    }
+
     static NodeStorage storage(Recovery recovery) {
         return switch (recovery) {
             case Recovery.Fresh(NodeStorage storage) -> storage;
@@ -206,6 +243,13 @@ final class Volume {
             answers.await(1);
         }
         assertThat(answers.failed()).isEmpty();
+    }
+
+    /** Opens the volume, writes the test objects {@code from..to} one by one, and closes it. */
+    void write(long from, long to, Durability durability) {
+        try (NodeStorage storage = open()) {
+            write(storage, from, to, durability);
+        }
     }
 
     /**
