@@ -1,5 +1,6 @@
 package dev.kvorum.server.admin;
 
+import static dev.kvorum.server.door.DoorFixture.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.rules.Rules;
@@ -423,12 +424,6 @@ class AdminDoorIT {
         assertThat(get("/health/live").statusCode()).isEqualTo(live);
         assertThat(get("/health/ready").statusCode()).isEqualTo(ready);
         assertThat(get("/health/ready").body()).isEqualTo(readyBody);
-    }
-
-    private static void assertProblem(HttpResponse<String> answer, int status, String code, String detail) {
-        assertThat(answer.body()).contains("\"code\":\"" + code + "\"").contains("\"detail\":\"" + detail);
-        assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(answer.headers().firstValue("Content-Type")).contains("application/problem+json");
     }
 
     private HttpResponse<String> get(String path, String... headers) {

@@ -13,13 +13,13 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.keys.Policy;
-import dev.kvorum.server.door.AuditLines;
+import dev.kvorum.server.access.AccessControl;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.FakeAuthority;
 import dev.kvorum.server.door.FakeNode;
+import dev.kvorum.server.door.LoggedLines;
 import dev.kvorum.server.door.WebUsers;
 import dev.kvorum.testkit.Http;
-import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -42,7 +42,7 @@ class AdminUsersIT {
     private final DoorFixture fixture = new DoorFixture();
     private final FakeAuthority authority = new FakeAuthority();
     private final Http client = new Http();
-    private int port = opened(Map.of());
+    private int port = AuthorityDoorIT.opened(fixture, authority, Map.of());
 
     @AfterEach
     void close() {
@@ -53,7 +53,7 @@ class AdminUsersIT {
     @Test
     void everyRouteServesExactlyThoseWithItsRole(@TempDir Path directory) throws IOException {
         Path token = Files.writeString(directory.resolve("token"), password("token"));
-        port = opened(Map.of("KVORUM_ADMIN_TOKEN_FILE", token.toString()));
+        port = AuthorityDoorIT.opened(fixture, authority, Map.of("KVORUM_ADMIN_TOKEN_FILE", token.toString()));
         for (AdminRole role : AdminRole.values()) {
             fixture.node.users(
                     WebUsers.one("ada", new Rights("orders", Rights.on("orders").onKeys(), role, 0)));
@@ -155,11 +155,11 @@ class AdminUsersIT {
     @Test
     void changesAreAuditedWithTheirOutcome() {
         fixture.node.users(WebUsers.one("audited", new Rights("orders", List.of(), AdminRole.FULL, 0)));
-        try (AuditLines audit = new AuditLines()) {
+        try (LoggedLines audit = new LoggedLines(AccessControl.AUDIT_LOGGER)) {
             send("GET", "/admin/v1/users", "", bearer("audited"));
             send("PUT", SHOP, body("one").encode(), bearer("audited"));
             send("DELETE", SHOP, "", bearer("audited"));
-            assertThat(audit.of("audited"))
+            assertThat(audit.auditOf("audited"))
                     .containsExactly("login null ok", "PUT " + SHOP + " null http_409", "DELETE " + SHOP + " null ok");
         }
     }
@@ -196,7 +196,7 @@ class AdminUsersIT {
     void onlyAValidJobRaisesTheLevelAndOnlyOnceAllNodesCan(@TempDir Path keys) throws IOException {
         Files.writeString(keys.resolve("policy.yaml"), Policy.OPEN.text());
         Files.writeString(keys.resolve("backup.yaml"), "directory: " + keys);
-        port = opened(Map.of("KV_NODE_KEYS", keys.toString()));
+        port = AuthorityDoorIT.opened(fixture, authority, Map.of("KV_NODE_KEYS", keys.toString()));
         assertThat(post("backups", JsonObject.of())).contains("nodes_too_old");
         updateNodes();
         assertThat(post("restores", JsonObject.of("bucket", "none"))).contains("bucket_unknown");
@@ -235,17 +235,6 @@ class AdminUsersIT {
 
     private JsonObject put(JsonObject body) {
         return new JsonObject(send("PUT", SHOP, body.encode()).body());
-    }
-
-    private int opened(Map<String, String> variables) {
-        var node = new AdminDoor.Node(
-                fixture.node,
-                new AuthorityDoorIT.NoControl(),
-                authority,
-                () -> Future.failedFuture("no store"),
-                _ -> null);
-        AdminDoor door = new AdminDoor(fixture.vertx, DoorFixture.config(variables), node, fixture.metrics);
-        return fixture.on(() -> door.listen("127.0.0.1", 0));
     }
 
     private HttpResponse<String> send(String method, String path, String body, String... headers) {

@@ -1,5 +1,6 @@
 package dev.kvorum.server.admin;
 
+import static dev.kvorum.server.door.DoorFixture.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.AuthorityEffect.Trouble;
@@ -38,10 +39,10 @@ class AuthorityDoorIT {
     private final DoorFixture fixture = new DoorFixture();
     private final FakeAuthority authority = new FakeAuthority();
     private final Http client = Http.upgrading();
-    private final int port = opened();
+    private final int port = opened(fixture, authority, Map.of());
 
     /** A stub: these tests neither bootstrap nor drain a node. */
-    static final class NoControl implements ClusterControl {
+    private static final class NoControl implements ClusterControl {
         @Override
         public RepairControl repair() {
             throw new UnsupportedOperationException("RepairIT asks real nodes");
@@ -68,10 +69,10 @@ class AuthorityDoorIT {
         }
     }
 
-    private int opened() {
+    static int opened(DoorFixture fixture, FakeAuthority authority, Map<String, String> variables) {
         AdminDoor door = new AdminDoor(
                 fixture.vertx,
-                DoorFixture.config(Map.of()),
+                DoorFixture.config(variables),
                 new AdminDoor.Node(
                         fixture.node, new NoControl(), authority, () -> Future.failedFuture("no store"), _ -> null),
                 fixture.metrics);
@@ -337,11 +338,5 @@ class AuthorityDoorIT {
                 .flatMap(number -> Stream.of("Kvorum-Operator-Session", number))
                 .toArray(String[]::new);
         return client.send(method, "http://127.0.0.1:" + port + path, body, headers);
-    }
-
-    private static void assertProblem(HttpResponse<String> answer, int status, String code, String detail) {
-        assertThat(answer.body()).contains("\"code\":\"" + code + "\"").contains("\"detail\":\"" + detail);
-        assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(answer.headers().firstValue("Content-Type")).contains("application/problem+json");
     }
 }

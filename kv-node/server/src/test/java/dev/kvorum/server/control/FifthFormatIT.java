@@ -34,7 +34,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,16 +49,12 @@ class FifthFormatIT {
     private static final Key LED = new Key(1, "counter".getBytes(UTF_8));
     private static final Operation ADD = new Operation.Add(5);
 
+    @AutoClose
     private NodeStorage storage;
 
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
         storage = SampleVolumes.open("/fifth-format.zip", 5, "node-0", directory);
-    }
-
-    @AfterEach
-    void close() {
-        storage.close();
     }
 
     @Test

@@ -9,7 +9,6 @@ import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
-import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.PageLimits;
 import dev.kvorum.storage.Recovery;
@@ -110,12 +109,7 @@ public class FirstReleaseIT {
      * Checks that the node's Raft log and snapshot are readable, and describe the cluster's three nodes and 64 shards.
      */
     private static void assertRegistered(NodeStorage storage) throws IOException {
-        FoundingDocument.Kept kept = Objects.requireNonNull(new FoundingDocument(storage).load());
-        ServerConfig config = ServerConfig.load(null, new TreeMap<>(Map.of("KVORUM_NAME", "node-0")));
-        GroupWrites.Found found =
-                AuthorityStart.of(config, storage, kept).read().found();
-        AuthorityState state = found.state().read().state();
-        assertThat(found.damage()).isNull();
+        AuthorityState state = SampleVolumes.authority(storage, "node-0");
         assertThat(state.epoch()).isEqualTo(1);
         assertThat(state.shards()).hasSize(64);
         assertThat(state.voters()).hasSize(3).contains(storage.identity().nodeId());

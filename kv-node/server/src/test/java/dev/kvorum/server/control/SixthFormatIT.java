@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,16 +46,12 @@ class SixthFormatIT {
     private static final int LED = 2;
     private static final int QUORUM = 4;
 
+    @AutoClose
     private NodeStorage storage;
 
     @BeforeEach
     void open(@TempDir Path directory) throws IOException {
         storage = SampleVolumes.open("/sixth-format.zip", 6, "n", directory);
-    }
-
-    @AfterEach
-    void close() {
-        storage.close();
     }
 
     @Test

@@ -1,18 +1,22 @@
 package dev.kvorum.server.door;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.config.ServerConfig;
+import dev.kvorum.server.http.HttpDoor;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.net.Sockets;
+import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.testkit.Pause;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -51,6 +55,28 @@ public final class DoorFixture implements AutoCloseable {
         return new GatedRequests(config(variables).doors().now().gate(), requests);
     }
 
+    /** A RESP door in front of the fake store, behind a gate with the default limits. */
+    public RespDoor respDoor(DoorSettings settings) {
+        return respDoor(settings, gated(Map.of()));
+    }
+
+    public RespDoor respDoor(DoorSettings settings, GatedRequests store) {
+        return new RespDoor(vertx, settings, store, node, metrics.meter("resp"));
+    }
+
+    public HttpDoor httpDoor(DoorSettings settings, Requests store) {
+        return new HttpDoor(vertx, settings, store, node, metrics.meter("http"));
+    }
+
+    /** Opens the door on a free port, and returns that. */
+    public int listen(RespDoor door) {
+        return on(() -> door.listen("127.0.0.1", 0));
+    }
+
+    public int listen(HttpDoor door) {
+        return on(() -> door.listen("127.0.0.1", 0));
+    }
+
     /** Runs the work on the event loop, and waits for its future. */
     public <T> T on(Supplier<Future<T>> work) {
         Promise<T> done = Promise.promise();
@@ -68,25 +94,8 @@ public final class DoorFixture implements AutoCloseable {
 
     /** Blocks the event loop while the calling thread runs {@code work}, to imitate a pause of the node's process. */
     public <T> T standStillDuring(Supplier<T> work) {
-        CountDownLatch still = new CountDownLatch(1);
-        CountDownLatch over = new CountDownLatch(1);
-        loop.runOnContext(now -> {
-            still.countDown();
-            await(over);
-        });
-        await(still);
-        try {
+        try (var _ = new Stall(loop)) {
             return work.get();
-        } finally {
-            over.countDown();
-        }
-    }
-
-    private static void await(CountDownLatch latch) {
-        try {
-            latch.await(20, TimeUnit.SECONDS);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -102,6 +111,13 @@ public final class DoorFixture implements AutoCloseable {
                 Duration.ofSeconds(10),
                 Duration.ofMillis(1),
                 () -> on(() -> Future.succeededFuture(condition.getAsBoolean())));
+    }
+
+    /** Checks an error of the HTTP API or the admin API. Only the start of its detail is compared. */
+    public static void assertProblem(HttpResponse<String> answer, int status, String code, String detail) {
+        assertThat(answer.body()).contains("\"code\":\"" + code + "\"").contains("\"detail\":\"" + detail);
+        assertThat(answer.statusCode()).isEqualTo(status);
+        assertThat(answer.headers().firstValue("Content-Type")).contains("application/problem+json");
     }
 
     private static <T> T await(Future<T> future) {

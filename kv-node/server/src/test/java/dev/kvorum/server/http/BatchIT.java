@@ -1,5 +1,6 @@
 package dev.kvorum.server.http;
 
+import static dev.kvorum.server.door.DoorFixture.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.access.Access;
@@ -33,7 +34,7 @@ class BatchIT extends HttpTalk {
         assertThat(column(answer, "status")).containsExactly("201", "412", "200", "201", "200", "204", "404");
         assertThat(answer.body().replace('"', '\''))
                 .contains("'value':{'n':1e400}", "'keyBase64':'/w==','status':200,'valueBase64':'/g=='");
-        assertThat(column(send(client, request("POST", PATH + "?values=base64", body(GET))), "valueBase64"))
+        assertThat(column(send("POST", PATH + "?values=base64", body(GET)), "valueBase64"))
                 .containsExactly("eyJuIjoxZTQwMH0=");
         assertThat(answer.body()).containsOnlyOnce("\"expiresAtMs\":");
         assertThat(batch("").body()).isEqualTo("{\"results\":[]}");
@@ -49,11 +50,10 @@ class BatchIT extends HttpTalk {
     @Test
     void operationsOnOneKeyKeepTheirOrderAndTheirMemoryIsCharged() {
         DoorSettings settings = DoorFixture.doors();
-        var door = new HttpDoor(fixture.vertx, settings, fixture.requests, fixture.node, fixture.metrics.meter("http"));
         String body = body("{'op':'get','key':'j'},"
                 + ("{'op':'put','key':'k','value':'" + "v".repeat(999) + "'},").repeat(500) + GET);
         fixture.run(fixture.requests::hold);
-        try (RawSocket socket = new RawSocket(fixture.on(() -> door.listen("127.0.0.1", 0)))) {
+        try (RawSocket socket = new RawSocket(fixture.listen(fixture.httpDoor(settings, fixture.requests)))) {
             socket.send(
                     "POST " + PATH + " HTTP/1.1\r\nHost: a\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
             fixture.waitUntilHeld(2);
@@ -111,7 +111,7 @@ class BatchIT extends HttpTalk {
     }
 
     private HttpResponse<String> batch(String operations, String... headers) {
-        return send(client, request("POST", PATH, body(operations), headers));
+        return send("POST", PATH, body(operations), headers);
     }
 
     private static String body(String operations) {

@@ -25,7 +25,7 @@ class HeaderRulesIT extends HttpTalk {
     @Test
     void aTagOfAnotherServerMatchesNothing() {
         assertThat(put("If-Match", "\"word\"")).isEqualTo(412);
-        String etag = header(send(client, request("PUT", KEY, "v")), "ETag");
+        String etag = header(send("PUT", KEY, "v"), "ETag");
         for (String tags : new String[] {"\"word\"", "\"\"", "W/\"a,b\", \"c\""}) {
             assertThat(put("If-Match", tags)).as(tags).isEqualTo(412);
         }
@@ -93,11 +93,11 @@ class HeaderRulesIT extends HttpTalk {
     }
 
     private int put(String... headers) {
-        return send(client, request("PUT", KEY, "hello", headers)).statusCode();
+        return send("PUT", KEY, "hello", headers).statusCode();
     }
 
     private int post(String... headers) {
-        return send(client, request("POST", "/api/v1/put", PLAIN, headers)).statusCode();
+        return send("POST", "/api/v1/put", PLAIN, headers).statusCode();
     }
 
     private String raw(String request) {

@@ -1,5 +1,6 @@
 package dev.kvorum.server.http;
 
+import static dev.kvorum.server.door.DoorFixture.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.request.ClientReply;
@@ -35,17 +36,17 @@ class HttpDoorIT extends HttpTalk {
             return;
         }
         try (Http own = new Http(HttpClient.newBuilder().version(version), null)) {
-            HttpResponse<String> created = send(own, request("PUT", KEYS + "k", "hello", "Content-Type", "text/plain"));
+            HttpResponse<String> created = own.send(request("PUT", KEYS + "k", "hello", "Content-Type", "text/plain"));
             assertThat(created.version()).isEqualTo(version);
             assertThat(created.statusCode()).isEqualTo(201);
-            HttpResponse<String> read = send(own, request("GET", KEYS + "k", ""));
+            HttpResponse<String> read = own.send(request("GET", KEYS + "k", ""));
             assertThat(read.statusCode()).isEqualTo(200);
             assertThat(read.body()).isEqualTo("hello");
             assertThat(header(read, "Content-Type")).isEqualTo("text/plain");
             assertThat(header(read, "ETag")).isEqualTo(header(created, "ETag"));
-            HttpResponse<String> gone = send(own, request("DELETE", KEYS + "k", ""));
+            HttpResponse<String> gone = own.send(request("DELETE", KEYS + "k", ""));
             assertThat(gone.statusCode()).isEqualTo(204);
-            assertProblem(send(own, request("GET", KEYS + "k", "")), 404, "not_found", "this key has no value");
+            assertProblem(own.send(request("GET", KEYS + "k", "")), 404, "not_found", "this key has no value");
         }
     }
 
@@ -78,7 +79,7 @@ class HttpDoorIT extends HttpTalk {
 
     @Test
     void theAnswerToAReadIsThisAndNothingElse() {
-        send(client, request("PUT", KEYS + "k", "hi", "Content-Type", "a/b"));
+        send("PUT", KEYS + "k", "hi", "Content-Type", "a/b");
         try (RawSocket socket = new RawSocket(port)) {
             socket.send("GET " + KEYS + "k HTTP/1.1\r\nHost: x\r\n\r\nHEAD " + KEYS + "k HTTP/1.1\r\nHost: x\r\n\r\n");
             String head = lines(
@@ -126,10 +127,10 @@ class HttpDoorIT extends HttpTalk {
                 .isEqualTo("[{\"contentType\":\"text/plain\",\"value\":\"two\"},"
                         + "{\"contentType\":\"text/plain\",\"value\":\"one\"}]");
         String context = header(both, "Kvorum-Context");
-        HttpResponse<String> settled = send(client, request("PUT", KEYS + "k", "three", "Kvorum-Context", context));
+        HttpResponse<String> settled = send("PUT", KEYS + "k", "three", "Kvorum-Context", context);
         assertThat(settled.statusCode()).isEqualTo(204);
         assertThat(get(KEYS + "k").body()).isEqualTo("three");
-        HttpResponse<String> late = send(client, request("PUT", KEYS + "k", "four", "Kvorum-Context", context));
+        HttpResponse<String> late = send("PUT", KEYS + "k", "four", "Kvorum-Context", context);
         assertThat(late.statusCode()).isEqualTo(204);
         assertThat(get(KEYS + "k").statusCode()).isEqualTo(300);
     }
@@ -156,29 +157,24 @@ class HttpDoorIT extends HttpTalk {
     @Test
     void aWriteMayAskForAValueOrForNone() {
         assertProblem(
-                send(client, request("PUT", KEYS + "k", "v", "If-Match", "*")),
-                412,
-                "precondition_failed",
-                "the key has no value");
-        HttpResponse<String> created = send(client, request("PUT", KEYS + "k", "v", "If-None-Match", "*"));
+                send("PUT", KEYS + "k", "v", "If-Match", "*"), 412, "precondition_failed", "the key has no value");
+        HttpResponse<String> created = send("PUT", KEYS + "k", "v", "If-None-Match", "*");
         assertThat(created.statusCode()).isEqualTo(201);
-        HttpResponse<String> second = send(client, request("PUT", KEYS + "k", "w", "If-None-Match", "*"));
+        HttpResponse<String> second = send("PUT", KEYS + "k", "w", "If-None-Match", "*");
         assertProblem(second, 412, "precondition_failed", "the key has a value already");
         assertThat(header(second, "ETag")).isEqualTo(header(created, "ETag"));
     }
 
     @Test
     void etagsDecideWhetherAValueIsSentOrWritten() {
-        String etag = header(send(client, request("PUT", KEYS + "k", "v")), "ETag");
+        String etag = header(send("PUT", KEYS + "k", "v"), "ETag");
         assertThat(get(KEYS + "k", "If-None-Match", "\"0\", W/" + etag).statusCode())
                 .isEqualTo(304);
         assertThat(get(KEYS + "k", "If-None-Match", "\"0000000000000000\"").statusCode())
                 .isEqualTo(200);
-        assertThat(send(client, request("PUT", KEYS + "k", "w", "If-Match", etag))
-                        .statusCode())
-                .isEqualTo(204);
+        assertThat(send("PUT", KEYS + "k", "w", "If-Match", etag).statusCode()).isEqualTo(204);
         assertProblem(
-                send(client, request("DELETE", KEYS + "k", "", "If-Match", etag)),
+                send("DELETE", KEYS + "k", "", "If-Match", etag),
                 412,
                 "precondition_failed",
                 "the key has a value with another ETag than the condition asks for");
@@ -187,7 +183,7 @@ class HttpDoorIT extends HttpTalk {
     @Test
     void parametersAndHeadersReachTheNode() {
         String query = "?r=1&w=all&durability=os&zones=2&timeout=300ms";
-        send(client, request("PUT", "/v1/buckets/orders/keys/k" + query, "v", "Kvorum-TTL", "5m"));
+        send("PUT", "/v1/buckets/orders/keys/k" + query, "v", "Kvorum-TTL", "5m");
         fixture.run(() -> {
             assertThat(last().levels()).isEqualTo(new Levels(1, 3, Durability.OS, 2));
             assertThat(last().timeoutMs()).isEqualTo(300);
@@ -223,7 +219,7 @@ class HttpDoorIT extends HttpTalk {
     void tooMuchIsRefusedBeforeItIsKept() {
         assertThat(status("PUT", KEYS + "k", "v".repeat(10_239))).isEqualTo(201);
         assertProblem(
-                send(client, request("PUT", KEYS + "k", "v".repeat(10_240))),
+                send("PUT", KEYS + "k", "v".repeat(10_240)),
                 413,
                 "value_too_large",
                 "a body of 10240 bytes; at most 10239 bytes are allowed");

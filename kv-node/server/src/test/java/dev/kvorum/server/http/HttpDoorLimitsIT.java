@@ -127,9 +127,8 @@ class HttpDoorLimitsIT extends HttpTalk {
 
     @Test
     void aDoorThatClosesAnswersWhatItWasAsked() {
-        HttpDoor door = new HttpDoor(
-                fixture.vertx, DoorFixture.doors(), fixture.requests, fixture.node, fixture.metrics.meter("http"));
-        int closingPort = fixture.on(() -> door.listen("127.0.0.1", 0));
+        HttpDoor door = fixture.httpDoor(DoorFixture.doors(), fixture.requests);
+        int closingPort = fixture.listen(door);
         fixture.run(fixture.requests::hold);
         try (RawSocket socket = new RawSocket(closingPort)) {
             socket.send(GET);

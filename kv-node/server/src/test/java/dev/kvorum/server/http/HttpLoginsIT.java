@@ -1,5 +1,6 @@
 package dev.kvorum.server.http;
 
+import static dev.kvorum.server.door.DoorFixture.assertProblem;
 import static dev.kvorum.server.door.WebUsers.basic;
 import static dev.kvorum.server.door.WebUsers.bearer;
 import static dev.kvorum.server.door.WebUsers.password;
@@ -9,7 +10,8 @@ import dev.kvorum.core.access.AdminRole;
 import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.access.Users;
 import dev.kvorum.keys.Policy;
-import dev.kvorum.server.door.AuditLines;
+import dev.kvorum.server.access.AccessControl;
+import dev.kvorum.server.door.LoggedLines;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.WebUsers;
 import dev.kvorum.server.keyring.KeysDirectory;
@@ -67,9 +69,9 @@ class HttpLoginsIT extends HttpTalk {
                 "Bearer " + "x".repeat(1_025))) {
             var put = request("POST", "/api/v1/put", "{\"key\":\"k\",\"value\":1}", "Authorization", header);
             fixture.node.policy(Policy.OPEN);
-            assertThat(send(client, put).statusCode()).isBetween(200, 204);
+            assertThat(client.send(put).statusCode()).isBetween(200, 204);
             fixture.node.policy(WebUsers.NO_ANONYMOUS);
-            assertProblem(send(client, put), 503, "starting", "");
+            assertProblem(client.send(put), 503, "starting", "");
         }
     }
 
@@ -79,13 +81,13 @@ class HttpLoginsIT extends HttpTalk {
         String url = "http://127.0.0.1:" + at + "/api/v1/put";
         var put =
                 Http.request("POST", url, "{\"key\":\"k\",\"value\":1}", "Authorization", "Bearer " + "x".repeat(300));
-        assertProblem(send(client, put), 401, "unauthenticated", "the user or the password is wrong");
+        assertProblem(client.send(put), 401, "unauthenticated", "the user or the password is wrong");
 
         fixture.node.users(null);
-        assertThat(send(client, put).statusCode()).isEqualTo(200);
+        assertThat(client.send(put).statusCode()).isEqualTo(200);
 
         fixture.node.policy(WebUsers.NO_ANONYMOUS);
-        assertProblem(send(client, put), 503, "starting", "");
+        assertProblem(client.send(put), 503, "starting", "");
     }
 
     @Test
@@ -96,8 +98,7 @@ class HttpLoginsIT extends HttpTalk {
         assertProblem(get(KEY, bearer("shop")), 404, "not_found", "");
         assertThat(get("/v1/ring", "Authorization", "Negotiate abc").statusCode())
                 .isEqualTo(200);
-        assertThat(send(client, request("POST", batch, delete.formatted(""), bearer("shop")))
-                        .statusCode())
+        assertThat(send("POST", batch, delete.formatted(""), bearer("shop")).statusCode())
                 .isEqualTo(200);
         for (var ofUser : List.of(
                 request("GET", "/api/v1/getValue?key=k", "", bearer("shop")),
@@ -106,7 +107,7 @@ class HttpLoginsIT extends HttpTalk {
                 request("GET", "/api/v1/getValue?key=k", "", "Authorization", basic("", password("shop"))),
                 request("PUT", KEY, "v", "Authorization", "Bearer " + "x".repeat(20), "Idempotency-Key", "1"),
                 request("POST", batch, delete.formatted(",\"idempotencyKey\":\"1\""), bearer("shop")))) {
-            assertProblem(send(client, ofUser), 503, "starting", "");
+            assertProblem(client.send(ofUser), 503, "starting", "");
         }
         fixture.node.policy(WebUsers.NO_ANONYMOUS);
         assertProblem(get(KEY, bearer("shop")), 503, "starting", "");
@@ -161,11 +162,11 @@ class HttpLoginsIT extends HttpTalk {
     @Test
     void aRefusalComesBeforeTheBodyAndIsAuditedWithoutTheKey() {
         fixture.node.users(WebUsers.one("early", Rights.on("default")));
-        try (AuditLines audit = new AuditLines();
+        try (LoggedLines audit = new LoggedLines(AccessControl.AUDIT_LOGGER);
                 RawSocket socket = new RawSocket(port)) {
             socket.send(head("PUT", bearer("early")[1]) + "Expect: 100-continue\r\nContent-Length: 9\r\n\r\n");
             assertThat(socket.readThrough("}")).startsWith("HTTP/1.1 403");
-            assertThat(audit.of("early"))
+            assertThat(audit.auditOf("early"))
                     .containsExactly("login null ok", "PUT /v1/buckets/{bucket}/keys/{key} orders forbidden");
         }
     }
@@ -202,7 +203,7 @@ class HttpLoginsIT extends HttpTalk {
     @Test
     void aForeignPageCannotUseThePasswordThatABrowserRemembers() {
         String[] headers = {"Authorization", basic("shop", password("shop")), "Origin", "https://other.example"};
-        assertProblem(send(client, request("POST", "/api/v1/put", "{}", headers)), 403, "bad_request", "a POST from");
+        assertProblem(send("POST", "/api/v1/put", "{}", headers), 403, "bad_request", "a POST from");
     }
 
     @Test
@@ -212,11 +213,11 @@ class HttpLoginsIT extends HttpTalk {
         var ask = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + tls + "/v1/buckets/default/keys/k"));
         try (Http shop = showing("spiffe://shop");
                 Http other = showing("spiffe://other")) {
-            assertProblem(send(shop, ask.build()), 403, "forbidden", "user shop");
-            assertProblem(send(other, ask.build()), 401, "unauthenticated", "send");
-            assertProblem(send(shop, ask.copy().headers(bearer("wrong")).build()), 401, "unauthenticated", "the user");
-            assertProblem(send(shop, ask.build()), 403, "forbidden", "user shop");
-            assertProblem(send(other, ask.headers(bearer("shop")).build()), 403, "forbidden", "user shop");
+            assertProblem(shop.send(ask.build()), 403, "forbidden", "user shop");
+            assertProblem(other.send(ask.build()), 401, "unauthenticated", "send");
+            assertProblem(shop.send(ask.copy().headers(bearer("wrong")).build()), 401, "unauthenticated", "the user");
+            assertProblem(shop.send(ask.build()), 403, "forbidden", "user shop");
+            assertProblem(other.send(ask.headers(bearer("shop")).build()), 403, "forbidden", "user shop");
         }
     }
 

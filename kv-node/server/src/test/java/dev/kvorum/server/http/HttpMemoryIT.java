@@ -32,9 +32,7 @@ class HttpMemoryIT {
                     Map.of("KVORUM_CLIENT_MEMORY_BYTES", Integer.toString(BUDGET_BYTES)))
             .doors();
     private final Budget budget = settings.budget();
-    private final HttpDoor door =
-            new HttpDoor(fixture.vertx, settings, fixture.requests, fixture.node, fixture.metrics.meter("http"));
-    private final int port = fixture.on(() -> door.listen("127.0.0.1", 0));
+    private final int port = fixture.listen(fixture.httpDoor(settings, fixture.requests));
     private long takenByOthers;
 
     @AfterEach

@@ -2,6 +2,7 @@ package dev.kvorum.server.http;
 
 import static dev.kvorum.core.access.Access.READ;
 import static dev.kvorum.core.access.Access.WRITE;
+import static dev.kvorum.server.door.DoorFixture.assertProblem;
 import static dev.kvorum.server.door.WebUsers.bearer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -100,8 +101,7 @@ class HttpRightsIT extends HttpTalk {
                 ? "{\"operations\":[{\"op\":\"delete\",\"key\":\"eu:1\"}]}"
                 : route == HttpRoute.PUT_VALUE ? "{\"key\":\"eu:1\",\"value\":1}" : "";
         return route.methods().stream()
-                .map(method ->
-                        send(client, request(method, path, body, headers)).statusCode())
+                .map(method -> send(method, path, body, headers).statusCode())
                 .toList();
     }
 
@@ -109,21 +109,21 @@ class HttpRightsIT extends HttpTalk {
     void onlyAnAdministratorMeasuresTheCluster() {
         var capacity = request("GET", "/v1/capacity?volume=1Gi", "", bearer("shop"));
         grant(new Right("orders", "", List.of(READ, WRITE)));
-        assertProblem(send(client, capacity), 403, "forbidden", "user shop needs the admin role View");
+        assertProblem(client.send(capacity), 403, "forbidden", "user shop needs the admin role View");
 
         fixture.node.users(WebUsers.one("shop", new Rights("orders", List.of(), AdminRole.VIEW, 0)));
-        assertThat(send(client, capacity).statusCode()).isEqualTo(200);
+        assertThat(client.send(capacity).statusCode()).isEqualTo(200);
     }
 
     @Test
     void aUserWhoMayOnlyWriteGetsNeitherConditionsNorTags() {
         grant(new Right("orders", "", List.of(WRITE)));
-        HttpResponse<String> written = send(client, request("PUT", KEYS + "/k", "v", bearer("shop")));
+        HttpResponse<String> written = send("PUT", KEYS + "/k", "v", bearer("shop"));
         assertThat(written.statusCode()).isEqualTo(201);
         assertThat(header(written, "ETag")).isEmpty();
         for (String condition : List.of("If-Match", "If-None-Match")) {
             var put = request("PUT", KEYS + "/k", "v", "Authorization", bearer("shop")[1], condition, "*");
-            assertProblem(send(client, put), 403, "forbidden", "user shop may not read this key");
+            assertProblem(client.send(put), 403, "forbidden", "user shop may not read this key");
         }
     }
 

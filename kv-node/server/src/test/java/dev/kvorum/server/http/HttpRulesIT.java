@@ -30,11 +30,11 @@ class HttpRulesIT extends HttpTalk {
                     .expectContinue(true)
                     .timeout(Duration.ofSeconds(5))
                     .build();
-            assertThat(send(own, put).statusCode()).isEqualTo(201);
-            assertThat(send(own, request("GET", KEYS + "k", "")).body()).isEqualTo("hello");
+            assertThat(own.send(put).statusCode()).isEqualTo(201);
+            assertThat(own.send(request("GET", KEYS + "k", "")).body()).isEqualTo("hello");
         }
         try (Http own = Http.upgrading()) {
-            assertThat(send(own, request("GET", KEYS + "k", "")).version()).isEqualTo(HttpClient.Version.HTTP_2);
+            assertThat(own.send(request("GET", KEYS + "k", "")).version()).isEqualTo(HttpClient.Version.HTTP_2);
         }
     }
 
@@ -104,18 +104,18 @@ class HttpRulesIT extends HttpTalk {
         assertThat(putIfMatch(first + "," + second)).isEqualTo(412);
         assertThat(putIfMatch("W/" + etag("three"))).isEqualTo(204);
         String last = etag("four");
-        assertThat(send(client, request("DELETE", KEYS + "k", "", "If-Match", second + ", " + last))
+        assertThat(send("DELETE", KEYS + "k", "", "If-Match", second + ", " + last)
                         .statusCode())
                 .isEqualTo(204);
         assertThat(putIfMatch(second + ", " + last)).isEqualTo(412);
     }
 
     private String etag(String value) {
-        return header(send(client, request("PUT", KEYS + "k", value)), "ETag");
+        return header(send("PUT", KEYS + "k", value), "ETag");
     }
 
     private int putIfMatch(String tags) {
-        return send(client, request("PUT", KEYS + "k", "v", "If-Match", tags)).statusCode();
+        return send("PUT", KEYS + "k", "v", "If-Match", tags).statusCode();
     }
 
     @ParameterizedTest
@@ -127,13 +127,13 @@ class HttpRulesIT extends HttpTalk {
                             request("PUT", KEYS + "k", "", "Content-Type", "application/json"), (name, value) -> true)
                     .PUT(HttpRequest.BodyPublishers.ofByteArray(json))
                     .build();
-            assertThat(send(client, put).statusCode()).isIn(201, 204);
+            assertThat(client.send(put).statusCode()).isIn(201, 204);
             assertThat(get("/api/v1/getValue?key=k").body()).isEqualTo("{\"key\":\"k\",\"value\":{\"n\":\"é\"}}");
             byte[] plain = (mark + "{\"key\":\"p\",\"value\":[1,\"é\"]}").getBytes(Charset.forName(encoding));
             HttpRequest post = HttpRequest.newBuilder(request("POST", "/api/v1/put", ""), (name, value) -> true)
                     .POST(HttpRequest.BodyPublishers.ofByteArray(plain))
                     .build();
-            HttpResponse<String> written = send(client, post);
+            HttpResponse<String> written = client.send(post);
             assertThat(written.body()).isEqualTo("{\"key\":\"p\",\"status\":\"ok\"}");
             assertThat(get("/api/v1/getValue?key=p").body()).isEqualTo("{\"key\":\"p\",\"value\":[1,\"é\"]}");
         }

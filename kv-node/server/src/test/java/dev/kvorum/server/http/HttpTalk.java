@@ -1,7 +1,5 @@
 package dev.kvorum.server.http;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.testkit.Http;
 import java.net.http.HttpRequest;
@@ -20,13 +18,7 @@ class HttpTalk {
     final int port = opened(Map.of());
 
     int opened(Map<String, String> variables) {
-        HttpDoor door = new HttpDoor(
-                fixture.vertx,
-                DoorFixture.config(variables).doors(),
-                fixture.requests,
-                fixture.node,
-                fixture.metrics.meter("http"));
-        return fixture.on(() -> door.listen("127.0.0.1", 0));
+        return fixture.listen(fixture.httpDoor(DoorFixture.config(variables).doors(), fixture.requests));
     }
 
     @AfterEach
@@ -35,26 +27,20 @@ class HttpTalk {
         fixture.close();
     }
 
-    static void assertProblem(HttpResponse<String> answer, int status, String code, String detail) {
-        assertThat(answer.body()).contains("\"code\":\"" + code + "\"").contains("\"detail\":\"" + detail);
-        assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(header(answer, "Content-Type")).isEqualTo("application/problem+json");
-    }
-
     int status(String method, String path, String body) {
-        return send(client, request(method, path, body)).statusCode();
+        return send(method, path, body).statusCode();
     }
 
     HttpResponse<String> get(String path, String... headers) {
-        return send(client, request("GET", path, "", headers));
+        return send("GET", path, "", headers);
+    }
+
+    HttpResponse<String> send(String method, String path, String body, String... headers) {
+        return client.send(request(method, path, body, headers));
     }
 
     HttpRequest request(String method, String path, String body, String... headers) {
         return Http.request(method, "http://127.0.0.1:" + port + path, body, headers);
-    }
-
-    static HttpResponse<String> send(Http client, HttpRequest request) {
-        return client.send(request);
     }
 
     static String header(HttpResponse<?> answer, String name) {

@@ -1,5 +1,6 @@
 package dev.kvorum.server.http;
 
+import static dev.kvorum.server.door.DoorFixture.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.access.Access;
@@ -18,13 +19,14 @@ import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.EventReader;
 import dev.kvorum.server.door.WebUsers;
 import dev.kvorum.server.json.JsonText;
+import dev.kvorum.testkit.Pause;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,12 +116,13 @@ class HttpWatchIT extends HttpTalk {
         var head = HttpRequest.newBuilder(URI.create(url)).HEAD().build();
         try (EventReader only = new EventReader(version, url)) {
             only.until("progress");
-            assertThat(send(client, head).statusCode()).isEqualTo(503);
+            assertThat(client.send(head).statusCode()).isEqualTo(503);
         }
-        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (send(client, head).statusCode() != 200) {
-            assertThat(System.nanoTime()).as("the place is given back").isLessThan(endNs);
-        }
+        Pause.until(
+                "the place is given back",
+                Duration.ofSeconds(30),
+                Duration.ofMillis(1),
+                () -> client.send(head).statusCode() == 200);
     }
 
     @Test

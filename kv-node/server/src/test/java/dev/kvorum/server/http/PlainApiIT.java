@@ -1,5 +1,6 @@
 package dev.kvorum.server.http;
 
+import static dev.kvorum.server.door.DoorFixture.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.server.door.RawSocket;
@@ -23,8 +24,7 @@ class PlainApiIT extends HttpTalk {
             "[1, 2]",
             "{\"a\" : {\"b\":12345678901234567890}}"
         }) {
-            HttpResponse<String> put =
-                    send(client, request("POST", "/api/v1/put", "{\"key\":\"a b\",\"value\":" + value + "}"));
+            HttpResponse<String> put = send("POST", "/api/v1/put", "{\"key\":\"a b\",\"value\":" + value + "}");
             assertThat(put.statusCode()).isEqualTo(200);
             assertThat(put.body()).isEqualTo("{\"key\":\"a b\",\"status\":\"ok\"}");
             assertThat(get("/api/v1/getValue?key=a+b").body()).isEqualTo("{\"key\":\"a b\",\"value\":" + value + "}");
@@ -35,7 +35,7 @@ class PlainApiIT extends HttpTalk {
 
     @Test
     void thePlainApiShowsOtherValuesAsTextOrInBase64() {
-        send(client, request("PUT", KEYS + "t", "t\"ext\n"));
+        send("PUT", KEYS + "t", "t\"ext\n");
         assertThat(get("/api/v1/getValue?key=t").body()).isEqualTo("{\"key\":\"t\",\"value\":\"t\\\"ext\\n\"}");
         try (RawSocket socket = new RawSocket(port)) {
             socket.send("PUT " + KEYS + "b HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n\u00ff\u00fe");
@@ -58,7 +58,7 @@ class PlainApiIT extends HttpTalk {
             [1]                              | the body is not a JSON object
             """)
     void aPlainPutThatIsWrongIsRefusedByName(String body, String detail) {
-        assertProblem(send(client, request("POST", "/api/v1/put", body)), 400, "bad_request", detail);
+        assertProblem(send("POST", "/api/v1/put", body), 400, "bad_request", detail);
     }
 
     @Test
@@ -67,7 +67,7 @@ class PlainApiIT extends HttpTalk {
         assertThat(status("POST", "/api/v1/put", "{\"key\":\"k\",\"value\":\"" + value.substring(1) + "\"}"))
                 .isEqualTo(200);
         assertProblem(
-                send(client, request("POST", "/api/v1/put", "{\"key\":\"k\",\"value\":\"" + value + "\"}")),
+                send("POST", "/api/v1/put", "{\"key\":\"k\",\"value\":\"" + value + "\"}"),
                 413,
                 "value_too_large",
                 "key and value have 10241 bytes; together they have at most 10240");

@@ -2,9 +2,7 @@ package dev.kvorum.server.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import dev.kvorum.server.door.LoggedLines;
 import dev.kvorum.server.door.RawSocket;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -16,7 +14,6 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
 
 @Isolated("reads the log lines of Netty in this JVM")
 class LateConnectionsIT {
@@ -25,18 +22,15 @@ class LateConnectionsIT {
 
     @Test
     void aConnectionToAPortThatIsClosingIsClosedWithoutAWarning() {
-        Logger netty = (Logger) LoggerFactory.getLogger(ServerBootstrap.class);
-        ListAppender<ILoggingEvent> logged = new ListAppender<>();
-        logged.start();
-        netty.addAppender(logged);
+        var netty = new LoggedLines(ServerBootstrap.class.getName());
         EventLoopGroup acceptor = new MultiThreadIoEventLoopGroup(1, sockets.ioHandlerFactory());
         try (RawSocket late = new RawSocket(portWithoutLoops(acceptor))) {
             assertThat(late.readUntilGone()).isTrue();
         } finally {
             var _ = acceptor.shutdownGracefully(0, 5, TimeUnit.SECONDS).syncUninterruptibly();
-            netty.detachAppender(logged);
+            netty.close();
         }
-        assertThat(logged.list).isEmpty();
+        assertThat(netty.all()).isEmpty();
     }
 
     /** A server as Vert.x leaves it for a moment while it closes: it still listens, but has no event loop. */

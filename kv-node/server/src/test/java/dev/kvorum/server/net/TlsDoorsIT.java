@@ -12,10 +12,8 @@ import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
-import dev.kvorum.server.http.HttpDoor;
 import dev.kvorum.server.keyring.DoorKind;
 import dev.kvorum.server.keyring.KeysDirectory;
-import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.testkit.Http;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -65,12 +63,10 @@ class TlsDoorsIT {
         keys = new KeysDirectory(directory).write(0, 0);
         ServerConfig config = DoorFixture.config(keys.variables(provider));
         doors = config.doors();
-        var redis = new RespDoor(
-                fixture.vertx, doors, fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
-        var web = new HttpDoor(fixture.vertx, doors, fixture.requests, fixture.node, fixture.metrics.meter("http"));
-        resp = fixture.on(() -> redis.listen("127.0.0.1", 0));
+        var redis = fixture.respDoor(doors);
+        resp = fixture.listen(redis);
         endpoint = fixture.on(() -> redis.listenAsEndpoint("127.0.0.1", 0, config));
-        http = fixture.on(() -> web.listen("127.0.0.1", 0));
+        http = fixture.listen(fixture.httpDoor(doors, fixture.requests));
     }
 
     @AfterEach

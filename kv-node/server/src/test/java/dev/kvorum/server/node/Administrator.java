@@ -79,6 +79,24 @@ final class Administrator implements AutoCloseable {
                 .toList();
     }
 
+    /** Orders a job at node 0, and returns it when it has ended. */
+    JsonObject job(String method, String path, String body) {
+        String job = "jobs/" + ask(0, method, path, body).getString("id");
+        LoopbackNodes.awaitTrue(path + " ends", () -> get(0, job).getValue("endedAtMs") != null);
+        return get(0, job);
+    }
+
+    /** The sum of the node's samples whose names, with their labels, match the pattern. */
+    long metric(int node, String pattern) {
+        return send(node, "GET", ":9600/metrics", "")
+                .body()
+                .lines()
+                .map(line -> line.split(" "))
+                .filter(sample -> sample[0].matches(pattern))
+                .mapToLong(sample -> (long) Double.parseDouble(sample[sample.length - 1]))
+                .sum();
+    }
+
     @Override
     public void close() {
         http.close();

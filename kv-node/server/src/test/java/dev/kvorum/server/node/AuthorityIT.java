@@ -11,80 +11,65 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.door.AuthorityControl.Decision;
 import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.door.CurrentRing;
-import dev.kvorum.testkit.Http;
-import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the authority on three real nodes. Every node must accept commands for it, and clients must be able to read and
  * write while it is stopped.
  */
-class AuthorityIT {
-
-    @TempDir
-    Path directory;
+class AuthorityIT extends OnRealNodes {
 
     @Test
     void whatIsDecidedAtOneNodeHoldsAtEvery() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            nodes.foundAll();
-            awaitRegistered(nodes, 0);
-            assertThat(decide(nodes, 1, 0, new Command.OpenSession("first")))
-                    .isEqualTo(new CommandResult.SessionOpened(1));
-            assertThat(decide(nodes, 2, 0, new Command.OpenSession("second")))
-                    .isEqualTo(new CommandResult.SessionOpened(2));
-            assertThat(decide(nodes, 0, 1, new Command.DeclareBucket(BucketSettings.named("late"))))
-                    .isInstanceOfSatisfying(
-                            CommandResult.Refused.class,
-                            refused -> assertThat(refused.code()).isEqualTo(RefusalCode.SESSION_SUPERSEDED));
-            assertThat(decide(nodes, 0, 2, new Command.DeclareBucket(BucketSettings.named("late"))))
-                    .isInstanceOf(CommandResult.Done.class);
-            for (int node = 0; node < 3; node++) {
-                int at = node;
-                LoopbackNodes.awaitTrue("node " + node + " knows the bucket", () -> hasBucket(nodes, at));
-            }
-            for (int node = 0; node < 3; node++) {
-                assertThat(put(nodes.host(node), "late", "key-" + node)).isEqualTo(201);
-                assertThat(get(nodes.host((node + 1) % 3), "late", "key-" + node))
-                        .isEqualTo(200);
-            }
+        startCluster();
+        awaitRegistered(nodes, 0);
+        assertThat(decide(nodes, 1, 0, new Command.OpenSession("first"))).isEqualTo(new CommandResult.SessionOpened(1));
+        assertThat(decide(nodes, 2, 0, new Command.OpenSession("second")))
+                .isEqualTo(new CommandResult.SessionOpened(2));
+        assertThat(decide(nodes, 0, 1, new Command.DeclareBucket(BucketSettings.named("late"))))
+                .isInstanceOfSatisfying(
+                        CommandResult.Refused.class,
+                        refused -> assertThat(refused.code()).isEqualTo(RefusalCode.SESSION_SUPERSEDED));
+        assertThat(decide(nodes, 0, 2, new Command.DeclareBucket(BucketSettings.named("late"))))
+                .isInstanceOf(CommandResult.Done.class);
+        for (int node = 0; node < 3; node++) {
+            int at = node;
+            LoopbackNodes.awaitTrue("node " + node + " knows the bucket", () -> hasBucket(at));
+        }
+        for (int node = 0; node < 3; node++) {
+            assertThat(nodes.http(node, "PUT", "late/keys/key-" + node).statusCode())
+                    .isEqualTo(201);
+            assertThat(nodes.http((node + 1) % 3, "GET", "late/keys/key-" + node)
+                            .statusCode())
+                    .isEqualTo(200);
         }
     }
 
     @Test
     void everyNodeRegistersAndOneLeads() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            nodes.foundAll();
-            for (int node = 0; node < 3; node++) {
-                awaitRegistered(nodes, node);
-            }
-            NodeId leader = Objects.requireNonNull(view(nodes, 0).leader());
-            assertThat(view(nodes, 1).leader()).isEqualTo(leader);
-            assertThat(view(nodes, 2).leader()).isEqualTo(leader);
-            nodes.restart(1);
-            nodes.awaitLinked();
-            LoopbackNodes.awaitTrue("the second start is registered", () -> boot(nodes, 0, 1) == 2);
-        }
+        startCluster();
+        nodes.awaitRegistered();
+        NodeId leader = Objects.requireNonNull(view(nodes, 0).leader());
+        assertThat(view(nodes, 1).leader()).isEqualTo(leader);
+        assertThat(view(nodes, 2).leader()).isEqualTo(leader);
+        nodes.restart(1);
+        nodes.awaitLinked();
+        LoopbackNodes.awaitTrue("the second start is registered", () -> boot(nodes, 0, 1) == 2);
     }
 
     @Test
     void withTheWholeGroupStoppedReadsAndWritesGoOn() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            nodes.foundAll();
-            for (int node = 0; node < 3; node++) {
-                nodes.endAuthority(node);
-            }
-            for (int key = 0; key < 60; key++) {
-                assertThat(Redis.call(nodes.host(key % 3), "SET", "calm" + key, "v" + key))
-                        .isEqualTo("+OK\r\n");
-            }
-            for (int key = 0; key < 60; key++) {
-                assertThat(Redis.call(nodes.host((key + 1) % 3), "GET", "calm" + key))
-                        .contains("v" + key);
-            }
+        startCluster();
+        for (int node = 0; node < 3; node++) {
+            nodes.endAuthority(node);
+        }
+        for (int key = 0; key < 60; key++) {
+            set(key % 3, "calm" + key, "v" + key);
+        }
+        for (int key = 0; key < 60; key++) {
+            assertThat(call((key + 1) % 3, "GET", "calm" + key)).contains("v" + key);
         }
     }
 
@@ -109,27 +94,14 @@ class AuthorityIT {
      */
     static long boot(LoopbackNodes nodes, int node, int of) {
         AuthorityState state = view(nodes, node).state();
-        NodeId id =
-                Objects.requireNonNull(nodes.server(of).process().identity()).id();
+        NodeId id = nodes.id(of);
         var entry = state.node(id);
         var start = entry == null ? null : entry.registered();
         return start == null ? 0 : start.boot();
     }
 
-    private static boolean hasBucket(LoopbackNodes nodes, int node) {
+    private boolean hasBucket(int node) {
         @Nullable CurrentRing founded = nodes.server(node).process().founded();
         return founded != null && founded.bucket("late") != null;
-    }
-
-    private static int put(String host, String bucket, String key) throws Exception {
-        return Http.once("PUT", url(host, bucket, key), "value").statusCode();
-    }
-
-    private static int get(String host, String bucket, String key) throws Exception {
-        return Http.once("GET", url(host, bucket, key), "").statusCode();
-    }
-
-    private static String url(String host, String bucket, String key) {
-        return "http://" + host + ":8080/v1/buckets/" + bucket + "/keys/" + key;
     }
 }

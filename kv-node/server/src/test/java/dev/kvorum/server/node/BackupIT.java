@@ -26,7 +26,7 @@ class BackupIT {
     @BeforeAll
     void backUp(@TempDir Path directory) throws Exception {
         site = new BackupSite(directory, 3);
-        site.found(site.document("it", 4));
+        site.found(site.nodes.document("it", 4));
         assertThat(site.ask(0, "MSET a 1 b 2 c 3 d 4")).isEqualTo("+OK");
         full = site.job("backups", JsonObject.of("name", "full"), "completed").getString("id");
         assertThat(site.ask(0, "DEL a")).isEqualTo(":1");

@@ -12,12 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Three real nodes back up into a directory, as an administrator asks them to. */
-class BackupRoutesIT {
-    @TempDir
-    Path directory = Path.of("");
+class BackupRoutesIT extends OnRealNodes {
 
     @Test
     void backupsAreTakenRehearsedRestoredAndDeleted() throws Exception {
@@ -25,34 +22,32 @@ class BackupRoutesIT {
         Path store = directory.resolve("store");
         Files.writeString(keys.resolve("policy.yaml"), Policy.OPEN.text());
         var variables = Map.of("KV_NODE_KEYS", keys.toString(), "KVORUM_REQUEST_TIMEOUT_MS", "5000");
-        try (var nodes = new LoopbackNodes(directory, variables);
-                var admin = new Administrator(nodes)) {
-            nodes.shards = 8;
-            nodes.foundAll();
-            needsAStore(admin, keys, store);
-            refusesBadRequests(admin);
-            namesTheMissingStoreAndCancels(admin);
-            Files.createDirectory(store);
-            takesAndRestores(admin, new Wire(nodes.host(0)));
-            deletesOnlyWhatIsNotNeeded(admin);
-        }
+        start(variables);
+        nodes.shards = 8;
+        nodes.foundAll();
+        needsAStore(admin, keys, store);
+        refusesBadRequests();
+        namesTheMissingStoreAndCancels();
+        Files.createDirectory(store);
+        takesAndRestores();
+        deletesOnlyWhatIsNotNeeded();
     }
 
     private void needsAStore(Administrator admin, Path keys, Path store) throws IOException {
         awaitTrue("the level is raised", () -> admin.get(0, "ring").getInteger("featureLevel") > 10);
-        awaitAll(admin, "no_backup_store");
+        awaitAll("no_backup_store");
         assertThat(admin.code(0, "POST", "backups", "")).isEqualTo("no_backup_store");
         Files.move(Files.writeString(directory.resolve("next"), "directory: " + store), keys.resolve("backup.yaml"));
-        awaitAll(admin, "backup_store_failed");
+        awaitAll("backup_store_failed");
     }
 
-    private static void awaitAll(Administrator admin, String code) {
+    private void awaitAll(String code) {
         IntStream.range(0, 3)
                 .forEach(node -> awaitTrue(
                         code, () -> admin.code(node, "GET", "backups", "").equals(code)));
     }
 
-    private static void refusesBadRequests(Administrator admin) {
+    private void refusesBadRequests() {
         for (String body : List.of("[", "{'name':'a b'}", "{'full':1}", "{'ful':true}")) {
             assertThat(admin.code(0, "POST", "backups", json(body))).as(body).isEqualTo("bad_request");
         }
@@ -66,51 +61,44 @@ class BackupRoutesIT {
         assertThat(admin.get(0, "jobs").getJsonArray("jobs")).isEmpty();
     }
 
-    private static void namesTheMissingStoreAndCancels(Administrator admin) {
+    private void namesTheMissingStoreAndCancels() {
         String job = "jobs/" + admin.ask(0, "POST", "backups", "").getString("id");
         awaitTrue("the cause shows", () -> admin.get(1, job).encode().contains("store_missing"));
         assertThat(admin.ask(2, "DELETE", job, "").getJsonObject("cause").getString("code"))
                 .isEqualTo("cancelled");
     }
 
-    private static void takesAndRestores(Administrator admin, Wire client) throws IOException {
-        set(client, "eu:1", "old");
-        set(client, "us:1", "old");
-        String full = complete(admin, "POST", "backups", "{'name':'a'}").getString("id");
-        assertThat(complete(admin, "POST", "backups", "{'name':'a'}").getString("id"))
-                .isEqualTo(full);
-        set(client, "eu:2", "old");
-        assertThat(complete(admin, "POST", "backups", "").getString("parent")).isEqualTo(full);
-        assertThat(complete(admin, "POST", "backups/latest/rehearsals", "").getLong("keys"))
+    private void takesAndRestores() {
+        set(0, "eu:1", "old");
+        set(0, "us:1", "old");
+        String full = complete("POST", "backups", "{'name':'a'}").getString("id");
+        assertThat(complete("POST", "backups", "{'name':'a'}").getString("id")).isEqualTo(full);
+        set(0, "eu:2", "old");
+        assertThat(complete("POST", "backups", "").getString("parent")).isEqualTo(full);
+        assertThat(complete("POST", "backups/latest/rehearsals", "").getLong("keys"))
                 .isEqualTo(3);
-        set(client, "eu:1", "new");
-        set(client, "us:1", "new");
+        set(0, "eu:1", "new");
+        set(0, "us:1", "new");
         String order = "{'bucket':'default','prefix':'eu:','existing':'overwrite'}";
-        assertThat(complete(admin, "POST", "restores", order).getLong("keys")).isEqualTo(2);
-        assertThat(client.resp(List.of("GET", "eu:1"))).contains("old");
-        assertThat(client.resp(List.of("GET", "us:1"))).contains("new");
+        assertThat(complete("POST", "restores", order).getLong("keys")).isEqualTo(2);
+        assertThat(call(0, "GET", "eu:1")).contains("old");
+        assertThat(call(0, "GET", "us:1")).contains("new");
     }
 
-    private static void deletesOnlyWhatIsNotNeeded(Administrator admin) {
+    private void deletesOnlyWhatIsNotNeeded() {
         List<String> chain = admin.column(0, "backups", "backups", "id");
         assertThat(chain)
                 .map(id -> admin.code(0, "DELETE", "backups/" + id, ""))
                 .containsExactly("backup_needed", "backup_needed");
-        String next = complete(admin, "POST", "backups", "{'full':true}").getString("id");
-        chain.reversed().forEach(id -> complete(admin, "DELETE", "backups/" + id, ""));
+        String next = complete("POST", "backups", "{'full':true}").getString("id");
+        chain.reversed().forEach(id -> complete("DELETE", "backups/" + id, ""));
         assertThat(admin.column(0, "backups", "backups", "id")).containsExactly(next);
         assertThat(admin.get(0, "backups/latest").getString("id")).isEqualTo(next);
         assertThat(admin.code(0, "GET", "backups/" + chain.getFirst(), "")).isEqualTo("backup_unknown");
     }
 
-    private static void set(Wire client, String key, String value) throws IOException {
-        assertThat(client.resp(List.of("SET", key, value))).contains("+OK");
-    }
-
-    private static JsonObject complete(Administrator admin, String method, String path, String body) {
-        String job = "jobs/" + admin.ask(0, method, path, json(body)).getString("id");
-        awaitTrue(path + " ends", () -> admin.get(0, job).getValue("endedAtMs") != null);
-        JsonObject ended = admin.get(0, job);
+    private JsonObject complete(String method, String path, String body) {
+        JsonObject ended = admin.job(method, path, json(body));
         assertThat(ended.getString("phase")).as(ended.encode()).isEqualTo("completed");
         return ended;
     }

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.keys.KeyFiles;
 import dev.kvorum.keys.Policy;
-import dev.kvorum.server.json.BootstrapJson;
 import dev.kvorum.testkit.Directories;
-import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -49,12 +47,7 @@ final class BackupSite implements AutoCloseable {
         admin = new Administrator(nodes);
     }
 
-    JsonObject document(String clusterId, int shards) {
-        return new JsonObject(new String(BootstrapJson.write(nodes.document(clusterId)), StandardCharsets.UTF_8))
-                .put("shards", shards);
-    }
-
-    void found(JsonObject document) throws IOException {
+    void found(JsonObject document) {
         IntStream.range(0, count).forEach(node -> admin.ask(node, "POST", "cluster", document.encode()));
         nodes.awaitLinked();
         nodes.awaitFirstHomes();
@@ -144,11 +137,9 @@ final class BackupSite implements AutoCloseable {
     }
 
     /** The reply to a command in a database: 0 is a quorum bucket, 1 a leader bucket. */
-    String ask(int database, String line) throws IOException {
-        try (var talk = new RedisTalk(nodes.host(0), 6380)) {
-            return talk.ask(List.of(List.of("SELECT", "" + database), List.of(line.split(" ", -1))))
-                    .getLast();
-        }
+    String ask(int database, String line) {
+        return Redis.ask(nodes.host(0), 6380, Redis.parse("SELECT " + database + ";" + line))
+                .getLast();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.kvorum.server.node;
 
 import static dev.kvorum.server.node.LoopbackNodes.awaitTrue;
+import static dev.kvorum.server.node.Redis.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,53 +20,32 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Deletes a bucket of each mode on three real nodes, of which one is down. */
 @Timeout(120)
-class BucketDeletionIT {
+class BucketDeletionIT extends OnRealNodes {
     private static final int KEYS = 400;
     private static final int VALUE_BYTES = 5_000;
     private static final String DELETED = "bucket queue was deleted";
 
-    private final LoopbackNodes nodes;
-    private final Administrator admin;
-
-    BucketDeletionIT(@TempDir Path directory) throws Exception {
-        nodes = new LoopbackNodes(directory, Map.of("KVORUM_REQUEST_TIMEOUT_MS", "20000"));
-        admin = new Administrator(nodes);
-    }
-
-    @AfterEach
-    void stop() {
-        admin.close();
-        nodes.close();
-    }
-
     @Test
     void clientsAreToldTheSpaceIsFreedAndNoKeyComesBack() throws Exception {
+        start(Map.of("KVORUM_REQUEST_TIMEOUT_MS", "20000"));
         nodes.buckets.add(BucketSettings.led("queue").with(new BucketTraits(true, false, 10_240, false)));
         nodes.buckets.add(BucketSettings.named("shop").withDatabase(1));
         nodes.foundAll();
         nodes.awaitLinked();
         nodes.awaitFirstHomes();
         fill();
-        // Nodes serve before the authority has its first leader, and before it knows their builds.
-        awaitTrue("buckets can be deleted", () -> {
-            var state = AuthorityIT.view(nodes, 0).state();
-            return state.features().contains(Feature.BUCKET_DELETION)
-                    && state.nodes().values().stream().allMatch(node -> node.registered() != null);
-        });
+        nodes.awaitFeature(Feature.BUCKET_DELETION);
         nodes.stop(2);
         assertThat(ask(0, "SELECT 1;SET {a}hinted v")).containsOnly("+OK");
         JsonArray ids = admin.get(0, "node").getJsonArray("bucketIds");
@@ -95,7 +75,7 @@ class BucketDeletionIT {
     }
 
     /** One slot has more keys than a page of the purge, and the list has pages under hidden keys. */
-    private void fill() throws IOException {
+    private void fill() {
         var random = new Random(1);
         StringBuilder commands = new StringBuilder("SET {a}0 kept;SELECT 1");
         for (int i = 0; i < KEYS; i++) {
@@ -139,15 +119,7 @@ class BucketDeletionIT {
         return new RedisTalk(nodes.host(node), 6379);
     }
 
-    private List<String> ask(int node, String commands) throws IOException {
-        try (RedisTalk talk = connect(node)) {
-            return talk.ask(parse(commands));
-        }
-    }
-
-    private static List<List<String>> parse(String commands) {
-        return Stream.of(commands.split(";", -1))
-                .map(command -> List.of(command.split(" ", -1)))
-                .toList();
+    private List<String> ask(int node, String commands) {
+        return Redis.ask(nodes.host(node), parse(commands));
     }
 }

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -348,9 +347,7 @@ class BucketDoorsIT {
     }
 
     private List<String> ask(String commands) throws IOException {
-        return talk.ask(Stream.of(commands.split("; ", -1))
-                .map(line -> List.of(line.split(" ", -1)))
-                .toList());
+        return talk.ask(Redis.parse(commands));
     }
 
     private String last(String commands) throws IOException {

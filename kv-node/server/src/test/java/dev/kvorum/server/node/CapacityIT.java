@@ -15,51 +15,44 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Compares estimates with what real nodes hold. {@code -Dkvorum.keys=1000000} also compares them with the disks. */
-class CapacityIT {
+class CapacityIT extends OnRealNodes {
 
     private static final int KEYS = Integer.getInteger("kvorum.keys", 2_000);
     private static final int BATCH = 250;
 
     private final Random random = new Random(1);
 
-    @TempDir
-    Path directory;
-
     @Test
     void figuresAreGivenOrMeasured() throws Exception {
-        try (var nodes = new LoopbackNodes(directory);
-                var admin = new Administrator(nodes)) {
-            nodes.buckets.add(BucketSettings.led("one").with(new BucketTraits(true, false, 10_240, false)));
-            nodes.foundAll();
-            String given =
-                    "keys=1E9&key_bytes=20&value_bytes=0.2kB&ops=100k&write_percent=20&volume=200+gib&cores=2000m";
-            assertThat(capacity(admin, given + "&zones=3").encode())
-                    .startsWith("{\"nodes\":6,\"limitedBy\":\"disk\",\"bytesPerKey\":269,\"dataBytes\":807000000000,"
-                            + "\"cores\":5.3,\"shards\":256,\"basis\":\"defaults\",");
+        start(Map.of());
+        nodes.buckets.add(BucketSettings.led("one").with(new BucketTraits(true, false, 10_240, false)));
+        nodes.foundAll();
+        String given = "keys=1E9&key_bytes=20&value_bytes=0.2kB&ops=100k&write_percent=20&volume=200+gib&cores=2000m";
+        assertThat(capacity(given + "&zones=3").encode())
+                .startsWith("{\"nodes\":6,\"limitedBy\":\"disk\",\"bytesPerKey\":269,\"dataBytes\":807000000000,"
+                        + "\"cores\":5.3,\"shards\":256,\"basis\":\"defaults\",");
 
-            for (int first = 0; first < KEYS; first += BATCH) {
-                write(admin, first == 0 ? "one" : "default", first);
-            }
-            JsonObject measured = awaitMeasured(admin);
-            assertThat(measured.getMap()).containsEntry("basis", "measured").containsEntry("bytesPerKey", 269);
-            if (KEYS >= 1_000_000) {
-                compareWithDisks(measured.getLong("dataBytes"));
-            }
+        for (int first = 0; first < KEYS; first += BATCH) {
+            write(admin, first == 0 ? "one" : "default", first);
+        }
+        JsonObject measured = awaitMeasured();
+        assertThat(measured.getMap()).containsEntry("basis", "measured").containsEntry("bytesPerKey", 269);
+        if (KEYS >= 1_000_000) {
+            compareWithDisks(measured.getLong("dataBytes"));
         }
     }
 
     /** Rates are renewed once a second, and a replica may lag. */
-    private static JsonObject awaitMeasured(Administrator admin) {
+    private JsonObject awaitMeasured() {
         LoopbackNodes.awaitTrue("keys and writes are counted", () -> {
-            JsonObject figures = capacity(admin, "").getJsonObject("figures");
+            JsonObject figures = capacity("").getJsonObject("figures");
             return Math.abs(figures.getLong("keys") - KEYS) < KEYS / 50
                     && figures.getLong("ops") > 0
                     && figures.getLong("write_percent") > 0;
         });
-        return capacity(admin, "");
+        return capacity("");
     }
 
     private void compareWithDisks(long estimate) throws Exception {
@@ -70,7 +63,7 @@ class CapacityIT {
         }
     }
 
-    private static JsonObject capacity(Administrator admin, String query) {
+    private JsonObject capacity(String query) {
         return new JsonObject(
                 admin.send(0, "GET", ":8080/v1/capacity?" + query, "").body());
     }

@@ -9,27 +9,23 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what clients see when a node shuts down cleanly: their connections end, but no request is refused. */
-class CleanStopIT {
+class CleanStopIT extends OnRealNodes {
 
     private static final int PIPELINE = 20;
 
-    @TempDir
-    Path directory;
-
     @Test
     void everyCommandOfAConnectionIsCarriedOutUntilItEnds() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory);
-                ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+        start(Map.of());
+        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             nodes.foundAll();
             List<Future<Long>> counted = new ArrayList<>();
             for (int client = 0; client < 4; client++) {
@@ -41,7 +37,7 @@ class CleanStopIT {
 
             for (int client = 0; client < 4; client++) {
                 long answered = counted.get(client).get();
-                String value = Redis.call(nodes.host(1), "GET", "counter-" + client);
+                String value = call(1, "GET", "counter-" + client);
                 long held =
                         Long.parseLong(value.substring(value.indexOf('\n') + 1).trim());
                 assertThat(answered).isPositive();
@@ -74,15 +70,15 @@ class CleanStopIT {
 
     @Test
     void httpClientIsToldToConnectAnewBeforeItsConnectionEnds() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory);
-                Http client = new Http()) {
+        start(Map.of());
+        try (Http http = new Http()) {
             nodes.foundAll();
             HttpRequest put =
                     Http.request("PUT", "http://" + nodes.host(0) + ":8080/v1/buckets/default/keys/key", "value");
-            assertThat(client.send(put).headers().firstValue("Connection")).isEmpty();
+            assertThat(http.send(put).headers().firstValue("Connection")).isEmpty();
 
             var stopped = nodes.server(0).stop().toCompletionStage().toCompletableFuture();
-            HttpResponse<String> last = client.send(put);
+            HttpResponse<String> last = http.send(put);
 
             assertThat(last.statusCode()).isLessThan(300);
             assertThat(last.headers().firstValue("Connection")).contains("close");

@@ -3,7 +3,6 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.testkit.Http;
-import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;
@@ -54,7 +53,7 @@ class ClusterSmokeTest {
     }
 
     /** Writes by HTTP through one node, and reads by RESP through another. */
-    private void writeAndRead(String prefix, int writer, int reader) throws IOException, InterruptedException {
+    private void writeAndRead(String prefix, int writer, int reader) {
         for (int key = 0; key < KEYS; key++) {
             String url = "http://" + nodes.host(writer) + ":8080/v1/buckets/default/keys/" + prefix + key;
             HttpResponse<String> answer = client.send("PUT", url, "v" + key);

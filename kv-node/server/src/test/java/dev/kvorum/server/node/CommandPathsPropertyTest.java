@@ -28,8 +28,6 @@ import dev.kvorum.server.door.GatedRequests;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
-import dev.kvorum.server.http.HttpDoor;
-import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.testkit.RedisTalk;
 import dev.kvorum.testkit.RedisTalk.Said;
 import java.io.IOException;
@@ -107,11 +105,9 @@ class CommandPathsPropertyTest {
     CommandPathsPropertyTest() throws IOException {
         DoorSettings settings = DoorFixture.doors();
         var gated = new GatedRequests(settings.now().gate(), store);
-        var resp = new RespDoor(fixture.vertx, settings, gated, fixture.node, fixture.metrics.meter("resp"));
-        var http = new HttpDoor(fixture.vertx, settings, store, fixture.node, fixture.metrics.meter("http"));
-        talk = new RedisTalk(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), fixture.on(() -> resp.listen("127.0.0.1", 0))));
-        httpPort = fixture.on(() -> http.listen("127.0.0.1", 0));
+        talk = new RedisTalk(new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), fixture.listen(fixture.respDoor(settings, gated))));
+        httpPort = fixture.listen(fixture.httpDoor(settings, store));
     }
 
     @BeforeAll

@@ -14,8 +14,6 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.server.keyring.KeysDirectory;
 import dev.kvorum.storage.StoreHashes;
 import dev.kvorum.testkit.Directories;
-import dev.kvorum.testkit.RedisTalk;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,7 +21,6 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -117,23 +114,13 @@ final class CopyingCluster implements AutoCloseable {
     }
 
     private boolean set(List<String> keys, String value) {
-        List<String> replies;
-        try {
-            replies = ask(
-                    DOOR, keys.stream().map(key -> List.of("SET", key, value)).toList());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        List<String> replies = Redis.ask(
+                nodes.host(DOOR),
+                keys.stream().map(key -> List.of("SET", key, value)).toList());
         IntStream.range(0, keys.size())
                 .filter(key -> replies.get(key).equals("+OK"))
                 .forEach(key -> acknowledged.put(keys.get(key), value));
         return replies.stream().allMatch("+OK"::equals);
-    }
-
-    private List<String> ask(int node, List<List<String>> commands) throws IOException {
-        try (RedisTalk talk = new RedisTalk(nodes.host(node), 6379)) {
-            return talk.ask(commands);
-        }
     }
 
     /** Makes the target lack all shards, and starts the client. */
@@ -180,17 +167,17 @@ final class CopyingCluster implements AutoCloseable {
     }
 
     private boolean isAnswered(int shard) {
-        Ring ring =
-                Objects.requireNonNull(nodes.server(DOOR).process().founded()).ring();
+        Ring ring = nodes.ring(DOOR);
         List<String> keys = acknowledged.keySet().stream()
                 .filter(key -> ring.shardOf(key.getBytes(StandardCharsets.UTF_8)) == shard)
                 .toList();
         try {
-            List<String> replies =
-                    ask(target, keys.stream().map(key -> List.of("GET", key)).toList());
+            List<String> replies = Redis.ask(
+                    nodes.host(target),
+                    keys.stream().map(key -> List.of("GET", key)).toList());
             IntStream.range(0, keys.size()).forEach(key -> assertIsNotLost(keys.get(key), replies.get(key)));
             return replies.stream().noneMatch(reply -> reply.startsWith("-"));
-        } catch (IOException down) {
+        } catch (UncheckedIOException down) {
             return false;
         }
     }

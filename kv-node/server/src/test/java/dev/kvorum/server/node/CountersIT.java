@@ -4,26 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.server.data.Loop;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests concurrent increments through three real nodes. */
-class CountersIT {
+class CountersIT extends OnRealNodes {
 
     private static final int CLIENTS = 6;
     private static final int TIMES = 40;
     private static final int ROUNDS = 10;
-
-    @TempDir
-    Path directory;
 
     /**
      * Increments get distinct results only while one node is the counter's home. So if the home changes during an
@@ -31,26 +26,25 @@ class CountersIT {
      */
     @Test
     void noTwoClientsOfOneHomeAreGivenOneNumber() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory);
-                ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
+        start(Map.of());
+        try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
             nodes.foundAll();
             String counter = "counter-0";
             List<Integer> numbers = List.of();
             for (int round = 1; numbers.isEmpty(); round++) {
                 assertThat(round).as("rounds without one calm one").isLessThanOrEqualTo(ROUNDS);
                 nodes.awaitFirstHomes();
-                long takeOvers = takeOvers(nodes);
+                long takeOvers = takeOvers();
                 counter = "counter-" + round;
-                List<Integer> counted = countOnAll(nodes, threads, counter);
-                numbers = takeOvers(nodes) == takeOvers ? counted : List.of();
+                List<Integer> counted = countOnAll(threads, counter);
+                numbers = takeOvers() == takeOvers ? counted : List.of();
             }
             assertThat(new TreeSet<>(numbers)).hasSize(CLIENTS * TIMES).last().isEqualTo(CLIENTS * TIMES);
-            assertThat(Redis.call(nodes.host(2), "GET", counter)).endsWith("\r\n" + CLIENTS * TIMES + "\r\n");
+            assertThat(call(2, "GET", counter)).endsWith("\r\n" + CLIENTS * TIMES + "\r\n");
         }
     }
 
-    private static List<Integer> countOnAll(LoopbackNodes nodes, ExecutorService threads, String counter)
-            throws Exception {
+    private List<Integer> countOnAll(ExecutorService threads, String counter) throws Exception {
         List<Future<List<Integer>>> counted = new ArrayList<>();
         for (int client = 0; client < CLIENTS; client++) {
             String host = nodes.host(client % 3);
@@ -63,7 +57,7 @@ class CountersIT {
         return numbers;
     }
 
-    private static List<Integer> count(String host, String counter) throws IOException {
+    private static List<Integer> count(String host, String counter) {
         List<Integer> numbers = new ArrayList<>();
         for (int i = 0; i < TIMES; i++) {
             String reply = Redis.call(host, "INCR", counter);
@@ -73,7 +67,7 @@ class CountersIT {
         return numbers;
     }
 
-    private static long takeOvers(LoopbackNodes nodes) {
+    private long takeOvers() {
         long sum = 0;
         for (int node = 0; node < 3; node++) {
             for (Loop loop : nodes.server(node).process().loops()) {

@@ -10,17 +10,16 @@ import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.GatedRequests;
+import dev.kvorum.server.door.LoggedLines;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.ReplySink;
-import dev.kvorum.server.http.HttpDoor;
-import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.server.thread.Contexts;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -31,20 +30,14 @@ class DoorBugsIT {
 
     private static final String LOGGED = "internal error while serving";
 
+    @AutoClose
     private final LoggedLines log = new LoggedLines();
-
-    @AfterEach
-    void close() {
-        log.close();
-    }
 
     @Test
     void anHttpAnswerThatCannotBeWrittenCostsItsConnection() {
         try (DoorFixture fixture = new DoorFixture()) {
             GatedRequests gated = fixture.gated(Map.of());
-            var door = new HttpDoor(
-                    fixture.vertx, DoorFixture.doors(), gated, fixture.node, fixture.metrics.meter("http"));
-            int port = fixture.on(() -> door.listen("127.0.0.1", 0));
+            int port = fixture.listen(fixture.httpDoor(DoorFixture.doors(), gated));
             String rest = " HTTP/1.1\r\nHost: x\r\n\r\n";
             answerUnwritably(fixture, port, "GET /v1/buckets/default/keys/k" + rest, 1);
             answerUnwritably(fixture, port, "PUT /v1/buckets/default/keys/k" + rest, 1);
@@ -58,9 +51,7 @@ class DoorBugsIT {
     void aRespReplyThatCannotBeWrittenCostsItsConnection() {
         try (DoorFixture fixture = new DoorFixture()) {
             GatedRequests gated = fixture.gated(Map.of());
-            var door = new RespDoor(
-                    fixture.vertx, DoorFixture.doors(), gated, fixture.node, fixture.metrics.meter("resp"));
-            int port = fixture.on(() -> door.listen("127.0.0.1", 0));
+            int port = fixture.listen(fixture.respDoor(DoorFixture.doors(), gated));
             answerUnwritably(fixture, port, "GET a\r\nSET b 1\r\nINCR b\r\n", 2);
             answerUnwritably(fixture, port, "MSET a 1 b 2 c 3\r\n", 3);
             assertThat(log.count(LOGGED)).isEqualTo(2);
@@ -74,13 +65,7 @@ class DoorBugsIT {
     @Test
     void anExceptionWhileARequestIsReadCostsItsConnection() {
         try (DoorFixture fixture = new DoorFixture()) {
-            var door = new HttpDoor(
-                    fixture.vertx,
-                    DoorFixture.doors(),
-                    (request, sink) -> fail(),
-                    fixture.node,
-                    fixture.metrics.meter("http"));
-            int port = fixture.on(() -> door.listen("127.0.0.1", 0));
+            int port = fixture.listen(fixture.httpDoor(DoorFixture.doors(), (request, sink) -> fail()));
             for (String method : new String[] {"GET", "PUT"}) {
                 try (RawSocket socket = new RawSocket(port)) {
                     socket.send(method + " /v1/buckets/default/keys/k HTTP/1.1\r\nHost: x\r\n\r\n");

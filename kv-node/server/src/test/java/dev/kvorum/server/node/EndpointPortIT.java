@@ -9,23 +9,19 @@ import dev.kvorum.server.door.DoorFixture;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that share a host must all start, although only one of them can have port 6380. */
 class EndpointPortIT {
-
+    @AutoClose
     private final DoorFixture fixture = new DoorFixture();
+
     private final List<Integer> tried = new CopyOnWriteArrayList<>();
     private final EndpointOpening opening = new EndpointOpening(fixture.vertx, fixture.node, port -> {
         tried.add(port);
         return Future.failedFuture("in use");
     });
-
-    @AfterEach
-    void close() {
-        fixture.close();
-    }
 
     @Test
     void theUsualPortMayBeTaken() {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.server.control.FirstReleaseIT;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,7 +22,7 @@ class FirstBackupIT {
             FirstReleaseIT.unpack("/first-backup.zip", site.store);
             JsonObject origin = site.await("cluster/search", JsonObject.of(), seen -> seen.getValue("origin") != null)
                     .getJsonObject("origin");
-            JsonObject document = site.document("restored", 8).put("origin", origin);
+            JsonObject document = site.nodes.document("restored", 8).put("origin", origin);
             for (BackupSite.Harm harm : BackupSite.Harm.values()) {
                 site.assertNoticed(harm, origin.getString("backup"), () -> refusal(site, document));
             }
@@ -50,7 +49,7 @@ class FirstBackupIT {
         return refused;
     }
 
-    private static void assertHoldsAll(BackupSite site, int database) throws IOException {
+    private static void assertHoldsAll(BackupSite site, int database) {
         assertThat(site.ask(database, "MGET kept changed deleted added")).isEqualTo("*4 $3 old $3 new $-1 $3 new");
         assertThat(site.ask(database, "EXPIRETIME expiring")).isEqualTo(":4000000000");
         assertThat(site.ask(database, "HGET hash field")).isEqualTo("$5 value");

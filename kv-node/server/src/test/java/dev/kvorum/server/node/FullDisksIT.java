@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kvorum.testkit.Shell;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +23,7 @@ class FullDisksIT {
         String path = directory.toString();
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=1g", "tmpfs", path), "cannot mount here");
         try (var site = new BackupSite(directory, 3)) {
-            site.found(site.document("it", 4));
+            site.found(site.nodes.document("it", 4));
             site.job("backups", JsonObject.of("name", "empty"), "completed");
             for (int database : DATABASES) {
                 assertThat(site.ask(database, "MSET {a}1 1 {a}2 2")).isEqualTo("+OK");
@@ -51,7 +50,7 @@ class FullDisksIT {
         return state.getBoolean("full", false);
     }
 
-    private static void assertOnlyShrinks(BackupSite site, int database) throws IOException {
+    private static void assertOnlyShrinks(BackupSite site, int database) {
         assertThat(site.ask(database, "SET {a}3 3")).contains("storage_full");
         assertThat(site.ask(database, "DBSIZE")).isEqualTo(":2");
         assertThat(site.ask(database, "KEYS *")).contains("{a}1", "{a}2");

@@ -12,6 +12,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.version.Limits;
+import dev.kvorum.server.door.LoggedLines;
 import dev.kvorum.server.json.JsonDocument;
 import dev.kvorum.server.node.Wire.Answer;
 import dev.kvorum.server.node.Wire.Request;
@@ -42,7 +43,7 @@ final class FuzzedNode {
         // Jazzer reports every connection that its target opens, unless it is told which are meant.
         String own = nodes.host(0);
         var _ = BugDetectors.allowNetworkConnections((host, port) -> host.equals(own));
-        NodeId id = Objects.requireNonNull(nodes.server(0).process().identity()).id();
+        NodeId id = nodes.id(0);
         var only = new RingNode(id, "node-0", "zone-0", 1, nodes.host(0), new Ports(8080, 6379, 7600, 7601, 9600));
         nodes.found(
                 0,

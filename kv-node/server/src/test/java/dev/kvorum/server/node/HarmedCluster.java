@@ -10,9 +10,7 @@ import dev.kvorum.storage.files.DurableFiles;
 import dev.kvorum.storage.rocks.StorageConfig;
 import dev.kvorum.testkit.Directories;
 import dev.kvorum.testkit.Http;
-import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -67,14 +65,10 @@ final class HarmedCluster implements AutoCloseable {
     }
 
     private boolean set(Map<String, String> values) {
-        try (RedisTalk talk = new RedisTalk(nodes.host(0), 6379)) {
-            var commands = values.entrySet().stream()
-                    .map(each -> List.of("SET", each.getKey(), each.getValue()))
-                    .toList();
-            return talk.ask(commands).stream().allMatch("+OK"::equals);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        var commands = values.entrySet().stream()
+                .map(each -> List.of("SET", each.getKey(), each.getValue()))
+                .toList();
+        return Redis.ask(nodes.host(0), commands).stream().allMatch("+OK"::equals);
     }
 
     /**

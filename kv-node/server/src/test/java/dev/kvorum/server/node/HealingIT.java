@@ -3,6 +3,7 @@ package dev.kvorum.server.node;
 import static dev.kvorum.server.node.HarmedCluster.HARMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.server.door.LoggedLines;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

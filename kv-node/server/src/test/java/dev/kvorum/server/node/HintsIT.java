@@ -3,50 +3,39 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.testkit.Http;
-import java.io.IOException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests hinted handoff on real nodes. A node that was down must receive the writes and deletes that it missed, without
  * the help of read repair.
  */
-class HintsIT {
+class HintsIT extends OnRealNodes {
 
     private static final int KEYS = 300;
 
-    @TempDir
-    Path directory;
-
     @Test
     void whatHappenedWhileANodeWasAwayReachesItWithoutARead() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory);
-                Http client = Http.upgrading()) {
-            nodes.foundAll();
-            for (int key = 0; key < KEYS; key++) {
-                assertThat(Redis.call(nodes.host(0), "SET", "k" + key, "old")).isEqualTo("+OK\r\n");
-            }
-            nodes.stop(2);
-            writeAndDelete(nodes);
-            nodes.startAgain(2);
-            nodes.awaitLinked();
-            for (int key = 0; key < KEYS; key++) {
-                String name = "k" + key;
-                String expected = key % 3 == 0 ? "404" : "200 new" + key;
-                LoopbackNodes.awaitTrue(
-                        "node 2 shows " + expected + " for " + name,
-                        () -> ownReplica(client, nodes.host(2), name).equals(expected));
-            }
+        startCluster();
+        for (int key = 0; key < KEYS; key++) {
+            set(0, "k" + key, "old");
+        }
+        nodes.stop(2);
+        writeAndDelete();
+        nodes.startAgain(2);
+        nodes.awaitLinked();
+        for (int key = 0; key < KEYS; key++) {
+            String name = "k" + key;
+            String expected = key % 3 == 0 ? "404" : "200 new" + key;
+            LoopbackNodes.awaitTrue(
+                    "node 2 shows " + expected + " for " + name,
+                    () -> ownReplica(client, nodes.host(2), name).equals(expected));
         }
     }
 
-    private static void writeAndDelete(LoopbackNodes nodes) throws IOException {
+    private void writeAndDelete() {
         for (int key = 0; key < KEYS; key++) {
             boolean goes = key % 3 == 0;
-            String reply = goes
-                    ? Redis.call(nodes.host(0), "DEL", "k" + key)
-                    : Redis.call(nodes.host(1), "SET", "k" + key, "new" + key);
+            String reply = goes ? call(0, "DEL", "k" + key) : call(1, "SET", "k" + key, "new" + key);
             assertThat(reply).isEqualTo(goes ? ":1\r\n" : "+OK\r\n");
         }
     }

@@ -6,45 +6,36 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
-import dev.kvorum.testkit.Http;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Follows a hot key of a bucket with one slot on three real nodes: who is shown it, and how its home moves. */
-class HotKeysIT {
+class HotKeysIT extends OnRealNodes {
 
     private static final String KEY = "locks/keys/secret";
     private static final String PASSWORD = "the-long-password-of-the-viewer";
 
-    @TempDir
-    Path directory;
-
     @Test
     void aHotKeyIsShownToItsReadersAndItsHomeMoves() throws Exception {
-        try (var nodes = new LoopbackNodes(directory);
-                var admin = new Administrator(nodes);
-                var client = Http.upgrading()) {
-            nodes.buckets.add(BucketSettings.led("locks").with(new BucketTraits(true, false, 10_240, false)));
-            nodes.foundAll();
-            LoopbackNodes.awaitTrue(
-                    "the key is written", () -> nodes.http(0, "PUT", KEY).statusCode() < 300);
-            assertThat(topKey(nodes, admin, client, "other").getMap()).containsOnlyKeys("bucket", "shard", "perSecond");
-            JsonObject shown = topKey(nodes, admin, client, "sec");
-            assertThat(shown.getMap()).containsEntry("bucket", "locks").containsEntry("key", "secret");
-            moveHome(nodes, admin, shown.getInteger("shard"));
-        }
+        start(Map.of());
+        nodes.buckets.add(BucketSettings.led("locks").with(new BucketTraits(true, false, 10_240, false)));
+        nodes.foundAll();
+        LoopbackNodes.awaitTrue(
+                "the key is written", () -> nodes.http(0, "PUT", KEY).statusCode() < 300);
+        assertThat(topKey("other").getMap()).containsOnlyKeys("bucket", "shard", "perSecond");
+        JsonObject shown = topKey("sec");
+        assertThat(shown.getMap()).containsEntry("bucket", "locks").containsEntry("key", "secret");
+        moveHome(shown.getInteger("shard"));
     }
 
     /** Reads the key until a user who may read this prefix finds it in the stats. */
-    private static JsonObject topKey(LoopbackNodes nodes, Administrator admin, Http client, String prefix) {
+    private JsonObject topKey(String prefix) {
         JsonObject user = JsonObject.of("defaultBucket", "locks", "password", PASSWORD, "admin", "View")
                 .put("rights", List.of(Map.of("bucket", "locks", "prefix", prefix, "allow", List.of("read"))));
         LoopbackNodes.awaitTrue(
@@ -65,8 +56,8 @@ class HotKeysIT {
         return top.getJsonObject(0);
     }
 
-    private static void moveHome(LoopbackNodes nodes, Administrator admin, int shard) {
-        Ring ring = Objects.requireNonNull(nodes.server(0).process().founded()).ring();
+    private void moveHome(int shard) {
+        Ring ring = nodes.ring(0);
         RingNode next =
                 Objects.requireNonNull(ring.node(ring.entry(shard).replicas().getLast()));
         String move = JsonObject.of("node", next.id().toString(), "epoch", ring.epoch())

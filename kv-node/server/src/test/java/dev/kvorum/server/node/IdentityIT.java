@@ -6,11 +6,9 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.config.ServerConfig;
-import dev.kvorum.server.door.Reading;
 import dev.kvorum.testkit.Directories;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,19 +48,14 @@ class IdentityIT {
     }
 
     private static long foreign(LoopbackNodes nodes, int node) {
-        return nodes.server(node).process().readings().stream()
-                .filter(reading -> reading.name().equals("greetings_refused_total"))
-                .filter(reading -> "foreign_cluster".equals(reading.labelValue()))
-                .mapToLong(Reading::value)
-                .sum();
+        return nodes.reading(node, "greetings_refused_total", "foreign_cluster");
     }
 
     @Test
     void aCopyOfALivingNodesVolumeIsFencedWhereverItStarts() throws Exception {
         try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
             founded(nodes, "ours");
-            NodeId id =
-                    Objects.requireNonNull(nodes.server(2).process().identity()).id();
+            NodeId id = nodes.id(2);
             nodes.stop(2);
             Path copy = directory.resolve("copy");
             Directories.copy(nodes.volume(2), copy);
@@ -83,9 +76,7 @@ class IdentityIT {
 
     private static void founded(LoopbackNodes nodes, String clusterId) throws Exception {
         nodes.foundAll(clusterId);
-        for (int node = 0; node < 3; node++) {
-            AuthorityIT.awaitRegistered(nodes, node);
-        }
+        nodes.awaitRegistered();
     }
 
     /** A node process that poses as a member of the cluster. It runs on a copied or foreign volume. */

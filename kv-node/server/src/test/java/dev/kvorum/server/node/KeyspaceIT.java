@@ -6,47 +6,40 @@ import dev.kvorum.core.ring.Slots;
 import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests listing and counting keys on three real nodes. */
-class KeyspaceIT {
+class KeyspaceIT extends OnRealNodes {
 
     private static final int ENDPOINT = 6380;
     private static final String[] AS_RELEASED_CLIENT = {"MATCH", "*", "COUNT", "500"};
 
-    @TempDir
-    Path directory;
-
     @Test
     void everyKindOfClientFindsEveryKeyOnce() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            nodes.foundAll();
-            nodes.awaitFirstHomes();
-            SortedSet<String> keys = spreadAndInOneSlot();
-            set(nodes.host(0), keys);
-            Redis.call(nodes.host(1), "SET", "gone", "v");
-            Redis.call(nodes.host(1), "DEL", "gone");
-            Redis.call(nodes.host(1), "SET", "over", "v", "PX", "1");
+        startCluster();
+        nodes.awaitFirstHomes();
+        SortedSet<String> keys = spreadAndInOneSlot();
+        setAll(nodes.host(0), keys);
+        call(1, "SET", "gone", "v");
+        call(1, "DEL", "gone");
+        call(1, "SET", "over", "v", "PX", "1");
 
-            int counted = 0;
-            List<String> ofReleasedClient = new ArrayList<>();
-            for (int node = 0; node < 3; node++) {
-                String host = nodes.host(node);
-                counted += number(Redis.call(host, "DBSIZE"));
-                ofReleasedClient.addAll(scanOnOneConnection(host, () -> Redis.call(host, "CLUSTER", "NODES")));
-            }
-            assertThat(counted).isEqualTo(keys.size());
-            assertThat(ofReleasedClient).containsExactlyInAnyOrderElementsOf(keys);
-            plainClientsGetAllKeys(nodes.host(1), keys);
-            endpointCoversTheCluster(nodes, keys);
-            scanGivesAllOrAnErrorWhileNodesStop(nodes, keys);
+        int counted = 0;
+        List<String> ofReleasedClient = new ArrayList<>();
+        for (int node = 0; node < 3; node++) {
+            String host = nodes.host(node);
+            counted += number(Redis.call(host, "DBSIZE"));
+            ofReleasedClient.addAll(scanOnOneConnection(host, () -> Redis.call(host, "CLUSTER", "NODES")));
         }
+        assertThat(counted).isEqualTo(keys.size());
+        assertThat(ofReleasedClient).containsExactlyInAnyOrderElementsOf(keys);
+        plainClientsGetAllKeys(nodes.host(1), keys);
+        endpointCoversTheCluster(keys);
+        scanGivesAllOrAnErrorWhileNodesStop(keys);
     }
 
     private static void plainClientsGetAllKeys(String host, SortedSet<String> keys) throws IOException {
@@ -56,19 +49,19 @@ class KeyspaceIT {
                 .containsExactlyInAnyOrderElementsOf(keys);
     }
 
-    private static List<String> scanOnOneConnection(String host, Meanwhile meanwhile) throws IOException {
+    private static List<String> scanOnOneConnection(String host, Runnable meanwhile) throws IOException {
         try (RedisTalk talk = new RedisTalk(host, 6379)) {
             return scan(
                     words -> {
                         String reply = talk.ask(List.of(List.of(words))).getFirst();
-                        meanwhile.happens();
+                        meanwhile.run();
                         return reply.replace(" ", "\r\n") + "\r\n";
                     },
                     AS_RELEASED_CLIENT);
         }
     }
 
-    private static void endpointCoversTheCluster(LoopbackNodes nodes, SortedSet<String> keys) throws IOException {
+    private void endpointCoversTheCluster(SortedSet<String> keys) throws IOException {
         int[] calls = {0};
         assertThat(scan(words -> Redis.call(nodes.host(calls[0]++ % 3), ENDPOINT, words)))
                 .containsExactlyInAnyOrderElementsOf(keys);
@@ -78,12 +71,11 @@ class KeyspaceIT {
                 .isEqualTo(Redis.call(nodes.host(1), ENDPOINT, "CLUSTER", "MYID"));
     }
 
-    private static void scanGivesAllOrAnErrorWhileNodesStop(LoopbackNodes nodes, SortedSet<String> keys)
-            throws Exception {
+    private void scanGivesAllOrAnErrorWhileNodesStop(SortedSet<String> keys) throws Exception {
         nodes.stop(2);
         assertThat(scan(nodes.host(0), () -> {})).containsExactlyInAnyOrderElementsOf(keys);
         LoopbackNodes.await(nodes.server(1).process().drain());
-        assertThat(Redis.call(nodes.host(0), "SCAN", "0")).startsWith("-CLUSTERDOWN");
+        assertThat(call(0, "SCAN", "0")).startsWith("-CLUSTERDOWN");
     }
 
     private static SortedSet<String> spreadAndInOneSlot() {
@@ -99,58 +91,48 @@ class KeyspaceIT {
 
     @Test
     void aScanMeetsWhatStaysOnceWhileOthersComeAndGo() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            nodes.foundAll();
-            nodes.awaitFirstHomes();
-            TreeSet<String> keys = new TreeSet<>();
-            for (int i = 0; i < 1_500; i++) {
-                keys.add("{one}" + i);
-                keys.add("stay-" + i);
-            }
-            set(nodes.host(0), keys);
-            int[] written = new int[1];
-            List<String> met = scan(nodes.host(0), () -> {
-                String key = (written[0] % 2 == 0 ? "{one}new-" : "new-") + written[0]++;
-                Redis.call(nodes.host(1), "SET", key, "v");
-                Redis.call(nodes.host(2), "SET", "stay-" + written[0] % 1_500, "again");
-            });
-            met.removeIf(key -> key.contains("new-"));
-            assertThat(met).containsExactlyInAnyOrderElementsOf(keys);
+        startCluster();
+        nodes.awaitFirstHomes();
+        TreeSet<String> keys = new TreeSet<>();
+        for (int i = 0; i < 1_500; i++) {
+            keys.add("{one}" + i);
+            keys.add("stay-" + i);
         }
+        setAll(nodes.host(0), keys);
+        int[] written = new int[1];
+        List<String> met = scan(nodes.host(0), () -> {
+            String key = (written[0] % 2 == 0 ? "{one}new-" : "new-") + written[0]++;
+            call(1, "SET", key, "v");
+            call(2, "SET", "stay-" + written[0] % 1_500, "again");
+        });
+        met.removeIf(key -> key.contains("new-"));
+        assertThat(met).containsExactlyInAnyOrderElementsOf(keys);
     }
 
     @Test
     void patternsAndTypesChooseAndOnlyTheHomeCountsASlot() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            nodes.foundAll();
-            nodes.awaitFirstHomes();
-            set(nodes.host(0), List.of("{a}1", "{a}2", "{a}x", "{b}1"));
-            int slot = Slots.slotOf("{a}".getBytes(StandardCharsets.US_ASCII));
-            int counted = 0;
-            for (int node = 0; node < 3; node++) {
-                String host = nodes.host(node);
-                counted += number(Redis.call(host, "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)));
-                assertThat(Redis.call(host, ENDPOINT, "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
-                        .isEqualTo(":3\r\n");
-            }
-            assertThat(counted).isEqualTo(3);
-            assertThat(scan(nodes.host(0), () -> {}, "MATCH", "{a}[0-9]", "TYPE", "string"))
-                    .containsExactlyInAnyOrder("{a}1", "{a}2");
-            assertThat(scan(nodes.host(1), () -> {}, "TYPE", "list")).isEmpty();
+        startCluster();
+        nodes.awaitFirstHomes();
+        setAll(nodes.host(0), List.of("{a}1", "{a}2", "{a}x", "{b}1"));
+        int slot = Slots.slotOf("{a}".getBytes(StandardCharsets.US_ASCII));
+        int counted = 0;
+        for (int node = 0; node < 3; node++) {
+            String host = nodes.host(node);
+            counted += number(Redis.call(host, "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)));
+            assertThat(Redis.call(host, ENDPOINT, "CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
+                    .isEqualTo(":3\r\n");
         }
+        assertThat(counted).isEqualTo(3);
+        assertThat(scan(nodes.host(0), () -> {}, "MATCH", "{a}[0-9]", "TYPE", "string"))
+                .containsExactlyInAnyOrder("{a}1", "{a}2");
+        assertThat(scan(nodes.host(1), () -> {}, "TYPE", "list")).isEmpty();
     }
 
-    /** An action that a test runs between two pages of a scan. */
-    @FunctionalInterface
-    private interface Meanwhile {
-        void happens() throws IOException;
-    }
-
-    private static List<String> scan(String host, Meanwhile meanwhile, String... options) throws IOException {
+    private static List<String> scan(String host, Runnable meanwhile, String... options) throws IOException {
         return scan(
                 words -> {
                     String reply = Redis.call(host, words);
-                    meanwhile.happens();
+                    meanwhile.run();
                     return reply;
                 },
                 options);
@@ -178,7 +160,7 @@ class KeyspaceIT {
         return keys;
     }
 
-    private static void set(String host, Iterable<String> keys) throws IOException {
+    private static void setAll(String host, Iterable<String> keys) {
         List<String> words = new ArrayList<>(List.of("MSET"));
         for (String key : keys) {
             words.add(key);

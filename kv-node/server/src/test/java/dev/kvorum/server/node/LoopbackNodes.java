@@ -5,18 +5,23 @@ import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
+import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.door.ClusterControl;
+import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.json.BootstrapJson;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.testkit.Http;
 import dev.kvorum.testkit.Pause;
 import io.vertx.core.Future;
-import java.io.IOException;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,8 +34,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -182,6 +187,21 @@ final class LoopbackNodes implements AutoCloseable {
         return servers.get(node);
     }
 
+    NodeId id(int node) {
+        return Objects.requireNonNull(server(node).process().identity()).id();
+    }
+
+    Ring ring(int node) {
+        return Objects.requireNonNull(server(node).process().founded()).ring();
+    }
+
+    long reading(int node, String name, String label) {
+        return server(node).process().readings().stream()
+                .filter(reading -> reading.name().equals(name) && label.equals(reading.labelValue()))
+                .mapToLong(Reading::value)
+                .sum();
+    }
+
     Stream<LaneMachine> machines(int node) {
         return server(node).process().loops().stream().flatMap(loop -> loop.machines().stream());
     }
@@ -196,8 +216,7 @@ final class LoopbackNodes implements AutoCloseable {
         List<RingNode> nodes = new ArrayList<>();
         List<NodeId> voters = new ArrayList<>();
         for (int node = 0; node < servers.size(); node++) {
-            NodeId id = Objects.requireNonNull(servers.get(node).process().identity())
-                    .id();
+            NodeId id = id(node);
             voters.add(id);
             nodes.add(new RingNode(
                     id, "node-" + node, "zone-" + node % 3, 1, host(node), new Ports(8080, 6379, 7600, 7601, 9600)));
@@ -213,6 +232,13 @@ final class LoopbackNodes implements AutoCloseable {
                 nodes,
                 voters,
                 buckets);
+    }
+
+    /** The bootstrap document as the admin API takes it, with this number of shards. */
+    JsonObject document(String clusterId, int shardCount) {
+        return Buffer.buffer(BootstrapJson.write(document(clusterId)))
+                .toJsonObject()
+                .put("shards", shardCount);
     }
 
     ClusterControl.Founding found(int node, Bootstrap document) throws Exception {
@@ -232,16 +258,25 @@ final class LoopbackNodes implements AutoCloseable {
     }
 
     /** Waits until every node is ready and answers reads, so that the test's first request finds a quorum. */
-    void awaitLinked() throws IOException {
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
-        for (int node = 0; node < servers.size(); node++) {
-            while (!answers(node)) {
-                if (System.nanoTime() > deadlineNs) {
-                    throw new AssertionError("node " + node + " has no quorum after " + WAIT_SECONDS + " s");
-                }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-            }
-        }
+    void awaitLinked() {
+        var waiting = new ArrayList<>(IntStream.range(0, servers.size()).boxed().toList());
+        awaitTrue("every node has a quorum", () -> {
+            waiting.removeIf(this::answers);
+            return waiting.isEmpty();
+        });
+    }
+
+    void awaitRegistered() {
+        IntStream.range(0, servers.size()).forEach(node -> AuthorityIT.awaitRegistered(this, node));
+    }
+
+    /** Nodes serve keys before the authority has its first leader, and before it knows their builds. */
+    void awaitFeature(Feature feature) {
+        awaitTrue("the authority knows all nodes, and has " + feature, () -> {
+            var state = AuthorityIT.view(this, 0).state();
+            return state.features().contains(feature)
+                    && state.nodes().values().stream().allMatch(node -> node.registered() != null);
+        });
     }
 
     /**
@@ -262,7 +297,7 @@ final class LoopbackNodes implements AutoCloseable {
                         node.home(entry.shard()).equals(entry.replicas().getFirst()));
     }
 
-    private boolean answers(int node) throws IOException {
+    private boolean answers(int node) {
         if (servers.get(node).process().standing().state() != NodeStanding.State.READY) {
             return false;
         }

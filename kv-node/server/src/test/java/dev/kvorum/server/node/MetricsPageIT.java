@@ -12,10 +12,9 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the reference page of metrics lists what a serving node exposes. */
-class MetricsPageIT {
+class MetricsPageIT extends OnRealNodes {
 
     private static final Path PAGE = Path.of("../../docs/reference/metrics.md");
     private static final Pattern HELP = Pattern.compile("# HELP (\\S+) (.*)");
@@ -44,17 +43,13 @@ class MetricsPageIT {
             |---|---|
             """;
 
-    @TempDir
-    Path directory = Path.of("");
-
     @Test
     void thePageSaysWhatANodeExposes() throws Exception {
         String page;
         KeysDirectory keys = new KeysDirectory(directory.resolve("keys")).write(1, 1);
-        try (LoopbackNodes nodes = new LoopbackNodes(directory, keys.variables("boringssl"))) {
-            nodes.foundAll();
-            page = page(metrics(scrape(nodes.host(0))));
-        }
+        start(keys.variables("boringssl"));
+        nodes.foundAll();
+        page = page(metrics(scrape(nodes.host(0))));
         if (Boolean.getBoolean("kvorum.write")) {
             Files.writeString(PAGE, page);
         }

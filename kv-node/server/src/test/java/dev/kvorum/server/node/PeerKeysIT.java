@@ -21,6 +21,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.keys.Credential;
 import dev.kvorum.keys.KeyFiles;
+import dev.kvorum.server.door.LoggedLines;
 import dev.kvorum.server.keyring.KeysDirectory;
 import dev.kvorum.server.keyring.LoadedKeys;
 import dev.kvorum.server.peer.ControlLinks;

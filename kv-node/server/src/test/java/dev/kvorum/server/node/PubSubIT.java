@@ -8,40 +8,34 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Messages, notifications and blocked clients across three real nodes with two event loops each. */
-class PubSubIT {
+class PubSubIT extends OnRealNodes {
     @Test
     @Timeout(120)
-    void clientsOfDifferentNodesHearEachOther(@TempDir Path directory) throws Exception {
-        try (LoopbackNodes nodes =
-                new LoopbackNodes(directory, Map.of("KVORUM_LOOPS", "2", "KVORUM_REQUEST_TIMEOUT_MS", "20000"))) {
-            nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, 10_240, false)));
-            nodes.foundAll();
-            nodes.awaitLinked();
-            nodes.awaitFirstHomes();
-            for (String bucket : List.of("default", "led")) {
-                try (RedisTalk writer = open(nodes, 0, bucket)) {
-                    messagesArrive(nodes, bucket, writer);
-                    lineIsServedInOrder(nodes, bucket, writer);
-                }
+    void clientsOfDifferentNodesHearEachOther() throws Exception {
+        start(Map.of("KVORUM_LOOPS", "2", "KVORUM_REQUEST_TIMEOUT_MS", "20000"));
+        nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, 10_240, false)));
+        nodes.foundAll();
+        nodes.awaitLinked();
+        nodes.awaitFirstHomes();
+        for (String bucket : List.of("default", "led")) {
+            try (RedisTalk writer = open(0, bucket)) {
+                messagesArrive(bucket, writer);
+                lineIsServedInOrder(bucket, writer);
             }
-            waitOutlastsTheLeader(nodes);
         }
+        waitOutlastsTheLeader();
     }
 
-    private static void messagesArrive(LoopbackNodes nodes, String bucket, RedisTalk writer) throws IOException {
-        try (RedisTalk listener = open(nodes, 1, bucket)) {
+    private void messagesArrive(String bucket, RedisTalk writer) throws IOException {
+        try (RedisTalk listener = open(1, bucket)) {
             assertThat(ask(listener, "CONFIG SET notify-keyspace-events Ex$")).isEqualTo("+OK");
             ask(listener, "SUBSCRIBE news");
             assertThat(ask(writer, "PUBLISH news a;PUBSUB NUMSUB news")).isEqualTo(":1;*2 $4 news :1");
@@ -62,43 +56,39 @@ class PubSubIT {
                 "the subscription ends", () -> ask(writer, "PUBLISH news c").equals(":0"));
     }
 
-    private static void lineIsServedInOrder(LoopbackNodes nodes, String bucket, RedisTalk writer) throws IOException {
-        try (RedisTalk first = open(nodes, 2, bucket);
-                RedisTalk second = open(nodes, 2, bucket)) {
-            try (RedisTalk leaving = open(nodes, 2, bucket)) {
-                first.send(commands("BLPOP other jobs 0;PING"));
-                awaitBlocked(nodes, 2, 1);
-                leaving.send(commands("BLPOP jobs 0"));
-                awaitBlocked(nodes, 2, 2);
-                second.send(commands("BLPOP jobs 0"));
-                awaitBlocked(nodes, 2, 3);
+    private void lineIsServedInOrder(String bucket, RedisTalk writer) throws IOException {
+        try (RedisTalk first = open(2, bucket);
+                RedisTalk second = open(2, bucket)) {
+            try (RedisTalk leaving = open(2, bucket)) {
+                first.send(Redis.parse("BLPOP other jobs 0;PING"));
+                awaitBlocked(2, 1);
+                leaving.send(Redis.parse("BLPOP jobs 0"));
+                awaitBlocked(2, 2);
+                second.send(Redis.parse("BLPOP jobs 0"));
+                awaitBlocked(2, 3);
             }
-            awaitBlocked(nodes, 2, 2);
+            awaitBlocked(2, 2);
             write(writer, "KV.ONCE 3 RPUSH jobs a b");
             assertThat(List.of(first.reply(), first.reply(), second.reply()))
                     .containsExactly("*2 $4 jobs $1 a", "+PONG", "*2 $4 jobs $1 b");
         }
     }
 
-    private static void waitOutlastsTheLeader(LoopbackNodes nodes) throws Exception {
+    private void waitOutlastsTheLeader() throws Exception {
         NodeProcess any = nodes.server(0).process();
-        NodeId home = any.home(Objects.requireNonNull(any.founded())
-                .ring()
-                .shardOf(nodes.buckets.getLast().slots().first()));
+        NodeId home =
+                any.home(nodes.ring(0).shardOf(nodes.buckets.getLast().slots().first()));
         int leader = IntStream.range(0, 3)
-                .filter(node -> Objects.requireNonNull(
-                                nodes.server(node).process().identity())
-                        .id()
-                        .equals(home))
+                .filter(node -> nodes.id(node).equals(home))
                 .findFirst()
                 .orElseThrow();
-        try (RedisTalk atLeader = open(nodes, leader, "led");
-                RedisTalk elsewhere = open(nodes, (leader + 1) % 3, "led");
-                RedisTalk writer = open(nodes, (leader + 2) % 3, "led")) {
-            atLeader.send(commands("BZPOPMIN due 0"));
-            elsewhere.send(commands("BZPOPMIN due 0"));
-            awaitBlocked(nodes, leader, 1);
-            awaitBlocked(nodes, (leader + 1) % 3, 1);
+        try (RedisTalk atLeader = open(leader, "led");
+                RedisTalk elsewhere = open((leader + 1) % 3, "led");
+                RedisTalk writer = open((leader + 2) % 3, "led")) {
+            atLeader.send(Redis.parse("BZPOPMIN due 0"));
+            elsewhere.send(Redis.parse("BZPOPMIN due 0"));
+            awaitBlocked(leader, 1);
+            awaitBlocked((leader + 1) % 3, 1);
             nodes.stop(leader);
             assertThat(atLeader.reply()).isEqualTo("*-1");
             write(writer, "KV.ONCE 4 ZADD due 1 job");
@@ -106,8 +96,8 @@ class PubSubIT {
         }
     }
 
-    private static void awaitBlocked(LoopbackNodes nodes, int node, int count) throws IOException {
-        try (RedisTalk talk = open(nodes, node, "default")) {
+    private void awaitBlocked(int node, int count) throws IOException {
+        try (RedisTalk talk = open(node, "default")) {
             LoopbackNodes.awaitTrue(
                     count + " clients wait", () -> ask(talk, "INFO clients").contains("blocked_clients:" + count));
         }
@@ -123,7 +113,7 @@ class PubSubIT {
         return replies.getLast();
     }
 
-    private static RedisTalk open(LoopbackNodes nodes, int node, String bucket) throws IOException {
+    private RedisTalk open(int node, String bucket) throws IOException {
         RedisTalk talk = new RedisTalk(nodes.host(node), 6379);
         assertThat(ask(talk, "KV.BUCKET " + bucket)).isEqualTo("+OK");
         return talk;
@@ -131,15 +121,9 @@ class PubSubIT {
 
     private static String ask(RedisTalk talk, String lines) {
         try {
-            return String.join(";", talk.ask(commands(lines)));
+            return String.join(";", talk.ask(Redis.parse(lines)));
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
-    }
-
-    private static List<List<String>> commands(String lines) {
-        return Stream.of(lines.split(";", -1))
-                .map(line -> List.of(line.split(" ", -1)))
-                .toList();
     }
 }

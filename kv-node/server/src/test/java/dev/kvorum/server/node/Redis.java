@@ -1,41 +1,65 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.server.door.RawSocket;
+import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** A minimal Redis client: sends one command over a new connection, and returns the raw reply. */
+/** Sends Redis commands over a new connection. All its I/O failures are an {@link UncheckedIOException}. */
 final class Redis {
-
     private static final int PORT = 6379;
-    private static final int TIMEOUT_MS = 10_000;
 
     private Redis() {}
 
-    static String call(String host, String... words) throws IOException {
+    /** Sends one command, and returns the raw reply. */
+    static String call(String host, String... words) {
         return call(host, PORT, words);
     }
 
-    static String call(String host, int port, String... words) throws IOException {
-        StringBuilder request = new StringBuilder();
-        append(request, words);
-        append(request, "QUIT");
-        try (Socket socket = new Socket(host, port)) {
-            socket.setSoTimeout(TIMEOUT_MS);
-            socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.UTF_8));
-            String all = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    static String call(String host, int port, String... words) {
+        try (RawSocket socket = connect(host, port)) {
+            String all = socket.send(Wire.command(List.of(words)) + Wire.command(List.of("QUIT")))
+                    .readAll();
             return all.substring(0, all.lastIndexOf("+OK\r\n"));
         }
     }
 
-    private static void append(StringBuilder request, String... words) {
-        request.append('*').append(words.length).append("\r\n");
-        for (String word : words) {
-            request.append('$')
-                    .append(word.getBytes(StandardCharsets.UTF_8).length)
-                    .append("\r\n")
-                    .append(word)
-                    .append("\r\n");
+    /** Sends the commands at once, and returns each reply as one line. */
+    static List<String> ask(String host, List<List<String>> commands) {
+        return ask(host, PORT, commands);
+    }
+
+    static List<String> ask(String host, int port, List<List<String>> commands) {
+        try (RedisTalk talk = new RedisTalk(host, port)) {
+            return talk.ask(commands);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Sends inline commands after one that prepares the connection, and returns the lines of their replies. */
+    static Stream<String> inline(String host, int port, String preparation, String... commands) {
+        try (RawSocket socket = connect(host, port)) {
+            socket.send(preparation + "\r\n" + String.join("\r\n", commands) + "\r\n");
+            return socket.endSending().readAll().lines().skip(1);
+        }
+    }
+
+    /** Splits a text into commands at semicolons, and those into words at blanks. */
+    static List<List<String>> parse(String commands) {
+        return Stream.of(commands.split("; ?", -1))
+                .map(line -> List.of(line.split(" ", -1)))
+                .toList();
+    }
+
+    private static RawSocket connect(String host, int port) {
+        try {
+            return new RawSocket(new Socket(host, port));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
     }
 }

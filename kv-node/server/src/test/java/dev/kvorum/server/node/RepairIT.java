@@ -17,69 +17,60 @@ import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests anti-entropy on real nodes: replicas must converge without read repair and without hinted handoff. */
-class RepairIT {
+class RepairIT extends OnRealNodes {
 
     /**
      * The number of test keys. Half of them share one slot, so that repairing that slot takes several pages of results.
      */
     private static final int KEYS = 1_200;
 
-    @TempDir
-    Path directory;
-
     @Test
     void nodeFetchesExactlyTheWritesAndDeletesThatNobodyRemembersForIt() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory, Map.of("KVORUM_HINT_BYTES", "0"));
-                Http client = Http.upgrading()) {
-            found(nodes);
-            write(nodes, key -> List.of("SET", name(key), "old"));
-            nodes.stop(2);
-            write(nodes, key -> key % 3 == 0 ? List.of("DEL", name(key)) : List.of("SET", name(key), "new"));
-            nodes.restart(0);
-            nodes.restart(1);
-            nodes.startAgain(2);
+        start(Map.of("KVORUM_HINT_BYTES", "0"));
+        found(nodes);
+        write(key -> List.of("SET", name(key), "old"));
+        nodes.stop(2);
+        write(key -> key % 3 == 0 ? List.of("DEL", name(key)) : List.of("SET", name(key), "new"));
+        nodes.restart(0);
+        nodes.restart(1);
+        nodes.startAgain(2);
 
-            awaitShown(nodes, 2, "\"differingSlots\":0,\"oldestDifferenceMs\":0,\"repairedKeys\":" + KEYS + ",");
-            for (int key = 0; key < KEYS; key++) {
-                String path = URLEncoder.encode(name(key), StandardCharsets.UTF_8);
-                assertThat(HintsIT.ownReplica(client, nodes.host(2), path)).isEqualTo(key % 3 == 0 ? "404" : "200 new");
-            }
+        awaitShown(nodes, 2, "\"differingSlots\":0,\"oldestDifferenceMs\":0,\"repairedKeys\":" + KEYS + ",");
+        for (int key = 0; key < KEYS; key++) {
+            String path = URLEncoder.encode(name(key), StandardCharsets.UTF_8);
+            assertThat(HintsIT.ownReplica(client, nodes.host(2), path)).isEqualTo(key % 3 == 0 ? "404" : "200 new");
         }
     }
 
     @Test
     void fullCheckFindsAMissingObjectOfWhichTheTreeKnowsNothing() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory);
-                Http client = Http.upgrading()) {
-            found(nodes);
-            Redis.call(nodes.host(0), "SET", "k", "v");
-            LoopbackNodes.awaitTrue(
-                    "node 2 has the key",
-                    () -> HintsIT.ownReplica(client, nodes.host(2), "k").equals("200 v"));
-            nodes.stop(2);
-            removeBehindTheTree(nodes, new Key(0, new byte[] {'k'}));
-            nodes.startAgain(2);
-            nodes.awaitLinked();
-            assertThat(HintsIT.ownReplica(client, nodes.host(2), "k")).isEqualTo("404");
+        start(Map.of());
+        found(nodes);
+        call(0, "SET", "k", "v");
+        LoopbackNodes.awaitTrue(
+                "node 2 has the key",
+                () -> HintsIT.ownReplica(client, nodes.host(2), "k").equals("200 v"));
+        nodes.stop(2);
+        removeBehindTheTree(new Key(0, new byte[] {'k'}));
+        nodes.startAgain(2);
+        nodes.awaitLinked();
+        assertThat(HintsIT.ownReplica(client, nodes.host(2), "k")).isEqualTo("404");
 
-            assertThat(ask(nodes.host(2), "GET", "repair/check")).contains("method_not_allowed");
-            assertThat(ask(nodes.host(2), "POST", "repair/check")).containsPattern("\"uncheckedSlots\":[1-9]");
+        assertThat(ask(nodes.host(2), "GET", "repair/check")).contains("method_not_allowed");
+        assertThat(ask(nodes.host(2), "POST", "repair/check")).containsPattern("\"uncheckedSlots\":[1-9]");
 
-            awaitShown(nodes, 2, "\"repairedKeys\":1,\"uncheckedSlots\":0}");
-            assertThat(HintsIT.ownReplica(client, nodes.host(2), "k")).isEqualTo("200 v");
-        }
+        awaitShown(nodes, 2, "\"repairedKeys\":1,\"uncheckedSlots\":0}");
+        assertThat(HintsIT.ownReplica(client, nodes.host(2), "k")).isEqualTo("200 v");
     }
 
-    private static void removeBehindTheTree(LoopbackNodes nodes, Key key) throws IOException {
+    private void removeBehindTheTree(Key key) throws IOException {
         Recovery opened = NodeStorage.open(StorageConfig.of(nodes.volume(2), "node-2"));
         try (NodeStorage storage = ((Recovery.Clean) opened).storage()) {
             var removal = new Change.Delete(Family.DATA, StoredKey.of(key.slot(), key.bucket(), key.bytes()));
@@ -91,7 +82,7 @@ class RepairIT {
      * Ignores the results of writes. No wait is needed, because the storage commits all accepted writes before it
      * closes.
      */
-    private static final class Unheard implements CommitListener {
+    static final class Unheard implements CommitListener {
         @Override
         public void committed(long[] ids, int count) {}
 
@@ -110,7 +101,7 @@ class RepairIT {
         return (key % 2 == 0 ? "{one}" : "k") + key;
     }
 
-    private static void write(LoopbackNodes nodes, IntFunction<List<String>> command) throws IOException {
+    private void write(IntFunction<List<String>> command) throws IOException {
         try (RedisTalk talk = new RedisTalk(nodes.host(0), 6379)) {
             for (int first = 0; first < KEYS; first += 50) {
                 assertThat(talk.ask(IntStream.range(first, first + 50)

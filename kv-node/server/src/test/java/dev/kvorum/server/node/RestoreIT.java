@@ -13,8 +13,6 @@ import dev.kvorum.server.json.BootstrapJson;
 import dev.kvorum.server.keyring.KeysDirectory;
 import dev.kvorum.storage.PageLimits;
 import dev.kvorum.storage.Scan;
-import dev.kvorum.testkit.RedisTalk;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +51,7 @@ class RestoreIT {
         variables = withStoreIn(directory);
         source = new LoopbackNodes(directory.resolve("source"), variables, 1);
         source.found(
-                0, BootstrapJson.read(document(source, "first", 4).toBuffer().getBytes()));
+                0, BootstrapJson.read(source.document("first", 4).toBuffer().getBytes()));
         source.awaitLinked();
         declare(source, BucketSettings.named("typo"));
         declare(source, WIDE);
@@ -101,7 +99,7 @@ class RestoreIT {
             JsonObject origin =
                     await(admin, 0, "search", new JsonObject(), "found").getJsonObject("origin");
             JsonObject document =
-                    document(nodes, "second", 8).put("origin", origin.put("restoredAtMs", System.currentTimeMillis()));
+                    nodes.document("second", 8).put("origin", origin.put("restoredAtMs", System.currentTimeMillis()));
             JsonObject lacking = document.copy();
             lacking.put(
                     "buckets",
@@ -137,7 +135,7 @@ class RestoreIT {
         Map<String, String> withStore = withStoreIn(own);
         try (var nodes = new LoopbackNodes(own.resolve("source"), withStore, 1);
                 var admin = new Administrator(nodes)) {
-            admin.ask(0, "POST", "cluster", document(nodes, "first", 4).encode());
+            admin.ask(0, "POST", "cluster", nodes.document("first", 4).encode());
             nodes.awaitLinked();
             declare(nodes, CARTS);
             declare(nodes, WIDE);
@@ -178,7 +176,7 @@ class RestoreIT {
             JsonObject origin =
                     await(admin, 0, "search", new JsonObject(), "found").getJsonObject("origin");
             JsonObject document =
-                    document(nodes, "second", 2).put("origin", origin.put("restoredAtMs", System.currentTimeMillis()));
+                    nodes.document("second", 2).put("origin", origin.put("restoredAtMs", System.currentTimeMillis()));
             load(admin, 0, document);
             assertThat(objects(nodes, 0)).isEqualTo(2);
             admin.ask(0, "POST", "cluster", document.encode());
@@ -217,7 +215,7 @@ class RestoreIT {
         flip(piece("0000-"));
     }
 
-    private static void assertRestored(LoopbackNodes nodes) throws IOException {
+    private static void assertRestored(LoopbackNodes nodes) {
         assertThat(redis(nodes, each(KEYS, "GET k#;") + "PING"))
                 .isEqualTo(redis(source, each(KEYS, "GET k#;") + "PING"));
         awaitLeaders(nodes);
@@ -227,8 +225,7 @@ class RestoreIT {
     }
 
     private static void backUpBesideTheSource(Administrator copy) {
-        String job = "jobs/" + copy.ask(0, "POST", "backups", "{}").getString("id");
-        awaitTrue(job + " ends", () -> copy.get(0, job).getValue("endedAtMs") != null);
+        copy.job("POST", "backups", "{}");
         awaitTrue(
                 "an ancestor is no other cluster",
                 () -> copy.get(0, "jobs").encode().contains("\"otherClusters\":[]"));
@@ -251,7 +248,7 @@ class RestoreIT {
         nodes.stop(2);
         Files.move(nodes.volume(2), directory.resolve("lost"));
         nodes.startAgain(2);
-        load(admin, 2, document(nodes, "third", 8).put("origin", document.getValue("origin")));
+        load(admin, 2, nodes.document("third", 8).put("origin", document.getValue("origin")));
         admin.invite(0, 2);
         assertThat(objects(nodes, 2)).as("what it had loaded").isZero();
         nodes.awaitEndAndRestart(2);
@@ -296,12 +293,6 @@ class RestoreIT {
         Files.write(file, bytes);
     }
 
-    private static JsonObject document(LoopbackNodes nodes, String clusterId, int shards) {
-        return Buffer.buffer(BootstrapJson.write(nodes.document(clusterId)))
-                .toJsonObject()
-                .put("shards", shards);
-    }
-
     /** So the buckets' numbers do not follow their names. */
     private static void declare(LoopbackNodes nodes, BucketSettings bucket) throws Exception {
         NodeProcess node = nodes.server(0).process();
@@ -316,13 +307,8 @@ class RestoreIT {
 
     private static void awaitLeaders(LoopbackNodes nodes) {
         nodes.awaitFirstHomes();
-        // Nodes serve keys before the authority has its first leader.
-        awaitTrue("the authority takes jobs", () -> {
-            var state = AuthorityIT.view(nodes, 0).state();
-            return state.features().contains(Feature.BUCKET_DELETION)
-                    && state.nodes().values().stream().allMatch(node -> node.registered() != null)
-                    && !nodes.server(0).process().doubtsTime();
-        });
+        nodes.awaitFeature(Feature.BUCKET_DELETION);
+        awaitTrue("the node trusts its clock", () -> !nodes.server(0).process().doubtsTime());
         for (String key : List.of("list", "scores", "word")) {
             awaitTrue(
                     key + " has a leader",
@@ -336,9 +322,7 @@ class RestoreIT {
 
     private static JsonObject job(LoopbackNodes nodes, String path, String body) {
         try (var admin = new Administrator(nodes)) {
-            String job = "jobs/" + admin.ask(0, "POST", path, body).getString("id");
-            awaitTrue(job + " ends", () -> admin.get(0, job).getValue("endedAtMs") != null);
-            return admin.get(0, job);
+            return admin.job("POST", path, body);
         }
     }
 
@@ -348,11 +332,7 @@ class RestoreIT {
                 .collect(Collectors.joining());
     }
 
-    private static List<String> redis(LoopbackNodes nodes, String commands) throws IOException {
-        try (var talk = new RedisTalk(nodes.host(0), 6379)) {
-            return talk.ask(Stream.of(commands.split(";", -1))
-                    .map(command -> List.of(command.split(" ", -1)))
-                    .toList());
-        }
+    private static List<String> redis(LoopbackNodes nodes, String commands) {
+        return Redis.ask(nodes.host(0), Redis.parse(commands));
     }
 }

@@ -9,9 +9,7 @@ import dev.kvorum.storage.Count;
 import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,20 +17,16 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests changes to a running cluster: it grows, splits its shards, and has all its original nodes replaced. Meanwhile a
  * client writes keys, increments counters and scans.
  */
-class RingChangesIT {
+class RingChangesIT extends OnRealNodes {
     private static final int KEYS = 400;
     private static final int COUNTERS = 16;
 
-    private final LoopbackNodes nodes;
-    private final Administrator admin;
     private final List<Object> scanned = new ArrayList<>();
     private final List<String> respScanned = new ArrayList<>();
     private String cursor = "";
@@ -40,19 +34,9 @@ class RingChangesIT {
     private int scans;
     private int rounds;
 
-    RingChangesIT(@TempDir Path directory) throws Exception {
-        nodes = new LoopbackNodes(directory, Map.of("KVORUM_MIN_BACKGROUND_PERCENT", "100"));
-        admin = new Administrator(nodes);
-    }
-
-    @AfterEach
-    void stop() {
-        admin.close();
-        nodes.close();
-    }
-
     @Test
     void noKeyAndNoCountIsLostWhileAllFoundersAreReplaced() throws Exception {
+        start(Map.of("KVORUM_MIN_BACKGROUND_PERCENT", "100"));
         nodes.foundAll();
         assertThat(ask(0, KEYS, key -> List.of("SET", "old-" + key, "v".repeat(1_000))))
                 .filteredOn(reply -> !reply.equals("+OK"))
@@ -94,11 +78,11 @@ class RingChangesIT {
         assertThat(admin.change(2, 0, 1, 2, 3, 4, 5)).isEqualTo(id);
     }
 
-    private void split() throws IOException {
+    private void split() {
         admin.ask(3, "POST", "ring/split", "{\"shards\":128}");
         assertThat(admin.get(3, "ring").getInteger("shards")).isEqualTo(128);
         List<Integer> firstSlots = Pattern.compile("\\*3\r\n:(\\d+)")
-                .matcher(Redis.call(nodes.host(3), "CLUSTER", "SLOTS"))
+                .matcher(call(3, "CLUSTER", "SLOTS"))
                 .results()
                 .map(range -> Integer.valueOf(range.group(1)))
                 .toList();
@@ -142,7 +126,7 @@ class RingChangesIT {
         LoopbackNodes.awaitTrue(
                 "three members are left",
                 () -> admin.column(3, "members", "members", "name").size() == 3);
-        assertThat(Redis.call(nodes.host(3), "CLUSTER", "NODES")).doesNotContain(absent.getString("id"));
+        assertThat(call(3, "CLUSTER", "NODES")).doesNotContain(absent.getString("id"));
         assertThat(nodes.server(3).process().store().witnessed(absent.getString("volumeId")))
                 .isZero();
         nodes.startAgain(2);
@@ -198,15 +182,12 @@ class RingChangesIT {
     }
 
     private void scanEndpointOf(int at) {
-        try (RedisTalk talk = new RedisTalk(nodes.host(at), 6380)) {
-            String page = talk.ask(List.of(List.of("SCAN", respCursor))).getFirst();
-            assertThat(page).startsWith("*2 ");
-            List<String> words = List.of(page.split(" ", -1));
-            words.stream().filter(word -> word.startsWith("old-")).forEach(respScanned::add);
-            respCursor = words.get(2);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        String page = Redis.ask(nodes.host(at), 6380, List.of(List.of("SCAN", respCursor)))
+                .getFirst();
+        assertThat(page).startsWith("*2 ");
+        List<String> words = List.of(page.split(" ", -1));
+        words.stream().filter(word -> word.startsWith("old-")).forEach(respScanned::add);
+        respCursor = words.get(2);
         if (respCursor.equals("0")) {
             assertThat(respScanned).hasSize(KEYS).doesNotHaveDuplicates();
             respScanned.clear();
@@ -227,10 +208,7 @@ class RingChangesIT {
     }
 
     private List<String> ask(int node, int count, IntFunction<List<String>> command) {
-        try (RedisTalk talk = new RedisTalk(nodes.host(node), 6379)) {
-            return talk.ask(IntStream.range(0, count).mapToObj(command).toList());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return Redis.ask(
+                nodes.host(node), IntStream.range(0, count).mapToObj(command).toList());
     }
 }

@@ -7,10 +7,10 @@ import dev.kvorum.testkit.Http;
 import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,20 +27,16 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests a rolling restart while clients write through all three nodes. Although nothing fails, each key's home moves to
  * another node and back. No acknowledged write may be lost on the way.
  */
-class RollingRestartIT {
+class RollingRestartIT extends OnRealNodes {
 
     private static final int NODES = 3;
     private static final int COUNTERS = 32;
     private static final int PAUSE_MS = 10;
-
-    @TempDir
-    Path directory;
 
     @Test
     void noNumberIsGivenTwice() throws Exception {
@@ -49,9 +45,8 @@ class RollingRestartIT {
                 .toList();
         Queue<String> given = new ConcurrentLinkedQueue<>();
 
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            restartUnder(nodes, host -> given.addAll(count(host, increments)));
-        }
+        start(Map.of());
+        restartUnder(host -> given.addAll(count(host, increments)));
 
         assertThat(given).hasSizeGreaterThan(COUNTERS).doesNotHaveDuplicates();
     }
@@ -72,11 +67,11 @@ class RollingRestartIT {
 
     @Test
     void noItemLeavesABasketThatIsWrittenWithContexts() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory);
-                Http client = Http.within(Duration.ofSeconds(10), Duration.ofSeconds(10))) {
-            Basket basket = new Basket(client);
+        start(Map.of());
+        try (Http http = Http.within(Duration.ofSeconds(10), Duration.ofSeconds(10))) {
+            Basket basket = new Basket(http);
 
-            restartUnder(nodes, basket::addItem);
+            restartUnder(basket::addItem);
 
             assertThat(basket.acknowledged).hasSizeGreaterThan(NODES);
             assertThat(items(basket.read(nodes.host(0)))).containsAll(basket.acknowledged);
@@ -92,7 +87,7 @@ class RollingRestartIT {
                 .toList());
     }
 
-    private static void restartUnder(LoopbackNodes nodes, Work work) throws Exception {
+    private void restartUnder(Work work) throws Exception {
         nodes.foundAll();
         nodes.awaitFirstHomes();
         AtomicBoolean done = new AtomicBoolean();
@@ -102,14 +97,14 @@ class RollingRestartIT {
                 String host = nodes.host(node);
                 clients.add(threads.submit(() -> repeat(work, host, done)));
             }
-            restartInTurn(nodes, done);
+            restartInTurn(done);
         }
         for (Future<?> client : clients) {
             client.get();
         }
     }
 
-    private static void restartInTurn(LoopbackNodes nodes, AtomicBoolean done) throws Exception {
+    private void restartInTurn(AtomicBoolean done) throws Exception {
         try {
             for (int node = 0; node < NODES; node++) {
                 nodes.restart(node);

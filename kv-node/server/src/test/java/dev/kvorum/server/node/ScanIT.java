@@ -19,7 +19,6 @@ import dev.kvorum.server.scan.ReplicaKeys;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Read;
 import dev.kvorum.storage.commit.Change;
-import dev.kvorum.storage.commit.CommitListener;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.rocks.StoredKey;
@@ -29,39 +28,34 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests listing a cluster's keys over HTTP. {@link RingChangesIT} tests the same while shards move. */
-class ScanIT {
+class ScanIT extends OnRealNodes {
     @Test
-    void replicaThatMissedWritesNeitherHidesNorRevivesKeys(@TempDir Path directory) throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            nodes.buckets.add(BucketSettings.named("other"));
-            nodes.foundAll();
-            LoopbackNodes.awaitTrue(
-                    "scans are known",
-                    () -> nodes.http(0, "GET", "default/keys").statusCode() == 200);
-            for (String key : List.of("default/keys/kept", "default/keys/gone", "default/keys/%FF", "other/keys/b")) {
-                nodes.http(0, "PUT", key + "?w=all");
-            }
-            makeFirstNodeStale(nodes);
-
-            assertThat(all(nodes, "default/keys?limit=1")).containsExactlyInAnyOrder("kept", "/w==");
-            assertThat(all(nodes, "default/keys?prefix=ke")).containsExactly("kept");
-            assertThat(all(nodes, "other/keys?prefix=")).containsExactly("b");
-            assertThat(Redis.call(nodes.host(0), 6380, "DBSIZE")).isEqualTo(":2\r\n");
-            assertThat(Redis.call(nodes.host(0), "SCAN", "0", "MATCH", "gone"))
-                    .doesNotContain("gone")
-                    .startsWith("*2");
-
-            nodes.http(0, "PUT", "default/keys/session?w=2", "Kvorum-TTL", "1h");
-            assertExpiryGoesByTheClustersClock(nodes.server(0).process());
+    void replicaThatMissedWritesNeitherHidesNorRevivesKeys() throws Exception {
+        start(Map.of());
+        nodes.buckets.add(BucketSettings.named("other"));
+        nodes.foundAll();
+        LoopbackNodes.awaitTrue(
+                "scans are known", () -> nodes.http(0, "GET", "default/keys").statusCode() == 200);
+        for (String key : List.of("default/keys/kept", "default/keys/gone", "default/keys/%FF", "other/keys/b")) {
+            nodes.http(0, "PUT", key + "?w=all");
         }
+        makeFirstNodeStale();
+
+        assertThat(all("default/keys?limit=1")).containsExactlyInAnyOrder("kept", "/w==");
+        assertThat(all("default/keys?prefix=ke")).containsExactly("kept");
+        assertThat(all("other/keys?prefix=")).containsExactly("b");
+        assertThat(Redis.call(nodes.host(0), 6380, "DBSIZE")).isEqualTo(":2\r\n");
+        assertThat(call(0, "SCAN", "0", "MATCH", "gone")).doesNotContain("gone").startsWith("*2");
+
+        nodes.http(0, "PUT", "default/keys/session?w=2", "Kvorum-TTL", "1h");
+        assertExpiryGoesByTheClustersClock(nodes.server(0).process());
     }
 
     private static void assertExpiryGoesByTheClustersClock(NodeProcess node) throws IOException {
@@ -98,7 +92,7 @@ class ScanIT {
                 ((HomeKeys.Answer.Counted) counted).keys(), (long) listed.keys().size());
     }
 
-    private static void makeFirstNodeStale(LoopbackNodes nodes) throws Exception {
+    private void makeFirstNodeStale() throws Exception {
         NodeStorage store = nodes.server(0).process().store();
         Key gone = new Key(0, JsonText.utf8("gone"));
         byte[] former = ((Read.Found) store.getBlocking(gone.slot(), 0, gone.bytes())).value();
@@ -114,17 +108,11 @@ class ScanIT {
     }
 
     private static void apply(NodeStorage store, Change change) throws IOException {
-        store.submit(new WriteOp(change, Durability.OS, 0, new CommitListener() {
-            @Override
-            public void committed(long[] ids, int count) {}
-
-            @Override
-            public void failed(long[] ids, int count, Throwable cause) {}
-        }));
+        store.submit(new WriteOp(change, Durability.OS, 0, new RepairIT.Unheard()));
         CommitBarrier.await(store);
     }
 
-    private static List<Object> all(LoopbackNodes nodes, String path) {
+    private List<Object> all(String path) {
         List<Object> keys = new ArrayList<>();
         for (String cursor = ""; cursor != null; ) {
             JsonObject page = new JsonObject(

@@ -6,19 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
-import dev.kvorum.testkit.RedisTalk;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests Lua scripts on three real nodes. A bar separates the words of a command. */
-class ScriptsIT {
+class ScriptsIT extends OnRealNodes {
 
     private static final String COUNT = "return redis.call('incr', KEYS[1])";
     private static final String SHA = ScriptTexts.sha(COUNT.getBytes(UTF_8));
@@ -26,19 +20,9 @@ class ScriptsIT {
     private static final String LOAD = "FUNCTION|LOAD|REPLACE|#!lua name=a\n" + " ".repeat(100_000)
             + "redis.register_function('add', function(keys) return redis.call('incrby', keys[1], STEP) end)";
 
-    private final LoopbackNodes nodes;
-
-    ScriptsIT(@TempDir Path directory) throws Exception {
-        nodes = new LoopbackNodes(directory, Map.of("KVORUM_LOOPS", "1", "KVORUM_REQUEST_TIMEOUT_MS", "9000"));
-    }
-
-    @AfterEach
-    void close() {
-        nodes.close();
-    }
-
     @Test
     void scriptsRunThroughEveryNode() throws Exception {
+        start(Map.of("KVORUM_LOOPS", "1", "KVORUM_REQUEST_TIMEOUT_MS", "9000"));
         nodes.buckets.add(BucketSettings.led("redis").with(new BucketTraits(true, false, 10_240, true)));
         nodes.buckets.add(BucketSettings.named("locks").with(new BucketTraits(false, false, 10_240, true)));
         nodes.buckets.add(BucketSettings.led("slots").with(new BucketTraits(false, true, 10_240, true)));
@@ -130,13 +114,8 @@ class ScriptsIT {
 
     /** The reply to the last command. */
     private String ask(int node, String bucket, String... commands) {
-        try (var talk = new RedisTalk(nodes.host(node), 6379)) {
-            return talk.ask(Stream.concat(Stream.of("KV.BUCKET|" + bucket), Stream.of(commands))
-                            .map(command -> List.of(command.split("[|]", -1)))
-                            .toList())
-                    .getLast();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        var all = Stream.concat(Stream.of("KV.BUCKET|" + bucket), Stream.of(commands))
+                .map(command -> List.of(command.split("[|]", -1)));
+        return Redis.ask(nodes.host(node), all.toList()).getLast();
     }
 }

@@ -6,19 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.config.SetUpException;
-import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.Pause;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -108,11 +107,7 @@ class StandaloneIT {
     }
 
     private static void until(BooleanSupplier holds) {
-        long beganNs = System.nanoTime();
-        while (!holds.getAsBoolean()) {
-            assertThat(System.nanoTime() - beganNs).isLessThan(TimeUnit.MINUTES.toNanos(1));
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
+        Pause.until("the node has got that far", Duration.ofMinutes(1), Duration.ofMillis(10), holds);
     }
 
     private static String get(String portAndPath) throws IOException {
@@ -121,12 +116,8 @@ class StandaloneIT {
         }
     }
 
-    private static List<String> ask(String... commands) throws IOException {
-        try (var talk = new RedisTalk(HOST, 6379)) {
-            return talk.ask(Stream.of(commands)
-                    .map(line -> List.of(line.split(" ", -1)))
-                    .toList());
-        }
+    private static List<String> ask(String... commands) {
+        return Redis.ask(HOST, Redis.parse(String.join(";", commands)));
     }
 
     private List<String> files() throws IOException {

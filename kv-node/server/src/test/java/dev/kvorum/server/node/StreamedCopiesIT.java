@@ -2,7 +2,6 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.server.door.Reading;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,17 +19,12 @@ class StreamedCopiesIT {
             cluster.awaitCopies();
 
             cluster.assertTargetIsWhole();
-            assertThat(reading(cluster, "replica_events_total", "shard_ingested"))
+            assertThat(cluster.nodes.reading(cluster.target, "replica_events_total", "shard_ingested"))
                     .isEqualTo(CopyingCluster.SHARDS);
-            assertThat(reading(cluster, "replica_events_total", "write_staged")).isPositive();
-            assertThat(reading(cluster, "stream_bytes_total", "in")).isGreaterThan(7_000_000);
+            assertThat(cluster.nodes.reading(cluster.target, "replica_events_total", "write_staged"))
+                    .isPositive();
+            assertThat(cluster.nodes.reading(cluster.target, "stream_bytes_total", "in"))
+                    .isGreaterThan(7_000_000);
         }
-    }
-
-    private static long reading(CopyingCluster cluster, String name, String label) {
-        return cluster.nodes.server(cluster.target).process().readings().stream()
-                .filter(reading -> reading.name().equals(name) && label.equals(reading.labelValue()))
-                .mapToLong(Reading::value)
-                .sum();
     }
 }

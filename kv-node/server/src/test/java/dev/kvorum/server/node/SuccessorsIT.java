@@ -9,6 +9,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.server.door.LoggedLines;
 import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.keyring.KeysDirectory;
 import dev.kvorum.server.memory.Allowance;

@@ -18,46 +18,39 @@ import dev.kvorum.storage.files.IdentityFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests on real nodes that users last, and that closing a door ends the way back to an older release. */
-class UsersIT {
+class UsersIT extends OnRealNodes {
 
     private static final Map<String, String> ONE_LOOP = Map.of("KVORUM_LOOPS", "1");
     private static final String SHOP = "{\"defaultBucket\":\"shop\",\"password\":\"" + password("shop") + "\"}";
 
-    @TempDir
-    Path directory;
-
     @Test
     void aUserOutlastsAJoinARestartWithoutALeaderAndARecovery() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory, ONE_LOOP);
-                Administrator admin = new Administrator(nodes)) {
-            nodes.foundAll();
-            IntStream.range(0, 3).forEach(node -> AuthorityIT.awaitRegistered(nodes, node));
-            LoopbackNodes.awaitTrue(
-                    "the user is taken",
-                    () -> admin.code(0, "PUT", "users/shop", SHOP).equals("ok"));
-            assertKnowsUser(nodes, 0);
-            nodes.add();
-            admin.invite(0, 3);
-            assertKnowsUser(nodes, 3);
+        start(ONE_LOOP);
+        nodes.foundAll();
+        nodes.awaitRegistered();
+        LoopbackNodes.awaitTrue(
+                "the user is taken",
+                () -> admin.code(0, "PUT", "users/shop", SHOP).equals("ok"));
+        assertKnowsUser(0);
+        nodes.add();
+        admin.invite(0, 3);
+        assertKnowsUser(3);
 
-            for (int node = 0; node < 4; node++) {
-                nodes.stop(node);
-            }
-            nodes.startAgain(0);
-            assertKnowsUser(nodes, 0);
-
-            admin.ask(0, "POST", "recover", "{\"clusterId\":\"it\",\"generation\":2}");
-            nodes.awaitEndAndRestart(0);
-            assertKnowsUser(nodes, 0);
+        for (int node = 0; node < 4; node++) {
+            nodes.stop(node);
         }
+        nodes.startAgain(0);
+        assertKnowsUser(0);
+
+        admin.ask(0, "POST", "recover", "{\"clusterId\":\"it\",\"generation\":2}");
+        nodes.awaitEndAndRestart(0);
+        assertKnowsUser(0);
     }
 
-    private static void assertKnowsUser(LoopbackNodes nodes, int node) {
+    private void assertKnowsUser(int node) {
         LoopbackNodes.awaitTrue(
                 "it has a ring", () -> nodes.server(node).process().founded() != null);
         assertThat(nodes.http(node, "GET", "default/keys/k", bearer("shop")).body())
@@ -69,22 +62,20 @@ class UsersIT {
         Path keys = Files.createDirectory(directory.resolve("keys"));
         Files.writeString(keys.resolve("policy.yaml"), Policy.OPEN.text());
         var variables = Map.of("KVORUM_LOOPS", "1", "KV_NODE_KEYS", keys.toString());
-        try (LoopbackNodes nodes = new LoopbackNodes(directory, variables)) {
-            foundAsIfUpdated(nodes);
-            awaitLevel(nodes, Feature.STREAMS);
-            Path identity = nodes.volume(0).resolve("store/identity");
-            assertThat(IdentityFile.format(identity)).isEqualTo(3);
+        start(variables);
+        foundAsIfUpdated();
+        awaitLevel(Feature.STREAMS);
+        Path identity = nodes.volume(0).resolve("store/identity");
+        assertThat(IdentityFile.format(identity)).isEqualTo(3);
 
-            KeyFiles.write(
-                    keys, Map.of("policy.yaml", WebUsers.NO_ANONYMOUS.text().getBytes(UTF_8)));
+        KeyFiles.write(keys, Map.of("policy.yaml", WebUsers.NO_ANONYMOUS.text().getBytes(UTF_8)));
 
-            awaitLevel(nodes, Feature.SECURITY);
-            assertThat(IdentityFile.format(identity)).isEqualTo(4);
-        }
+        awaitLevel(Feature.SECURITY);
+        assertThat(IdentityFile.format(identity)).isEqualTo(4);
     }
 
     /** The leader waits an hour if a node has started twice and the log names an older build, even a refused one. */
-    private static void foundAsIfUpdated(LoopbackNodes nodes) throws Exception {
+    private void foundAsIfUpdated() throws Exception {
         nodes.restart(2);
         Bootstrap document = nodes.document("it");
         nodes.found(0, document);
@@ -96,7 +87,7 @@ class UsersIT {
         nodes.found(2, document);
     }
 
-    private static void awaitLevel(LoopbackNodes nodes, Feature feature) {
+    private void awaitLevel(Feature feature) {
         LoopbackNodes.awaitTrue(
                 "the level is that of " + feature,
                 () -> AuthorityIT.view(nodes, 0).state().featureLevel() == feature.level());

@@ -5,22 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.door.FakeUsers;
-import dev.kvorum.server.door.RawSocket;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.Socket;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests on real nodes that the scans and counts of the RESP door show each user exactly what it may read. */
-class VisibleKeysIT {
+class VisibleKeysIT extends OnRealNodes {
 
     private static final int NODE_PORT = 6379;
     private static final int ENDPOINT_PORT = 6380;
@@ -28,24 +21,9 @@ class VisibleKeysIT {
             "defaultBucket":"shop","rights":[{"bucket":"shop","prefix":"{t}a","allow":["read"]},
             {"bucket":"shop","prefix":"{t}c","allow":["read"]},{"bucket":"shop","allow":["write"]}]""";
 
-    private final LoopbackNodes nodes;
-    private final Administrator admin;
-
-    VisibleKeysIT(@TempDir Path directory) throws Exception {
-        nodes = new LoopbackNodes(
-                directory,
-                Map.of("KVORUM_LOOPS", "1", "KVORUM_REQUEST_TIMEOUT_MS", "9000", "KVORUM_ENDPOINT_PORT", "6380"));
-        admin = new Administrator(nodes);
-    }
-
-    @AfterEach
-    void close() {
-        admin.close();
-        nodes.close();
-    }
-
     @Test
     void scansAndCountsKeepToTheBucketAndThePrefixes() throws Exception {
+        start(Map.of("KVORUM_LOOPS", "1", "KVORUM_REQUEST_TIMEOUT_MS", "9000", "KVORUM_ENDPOINT_PORT", "6380"));
         nodes.buckets.add(BucketSettings.named("shop"));
         nodes.foundAll();
         addUser("all", "\"defaultBucket\":\"shop\"");
@@ -122,12 +100,7 @@ class VisibleKeysIT {
     }
 
     private List<String> ask(String user, int node, int port, String command) {
-        try (var socket = new RawSocket(new Socket(nodes.host(node), port))) {
-            socket.send("AUTH " + FakeUsers.password(user) + "\r\n" + command + "\r\n")
-                    .endSending();
-            return socket.readAll().lines().skip(1).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Redis.inline(nodes.host(node), port, "AUTH " + FakeUsers.password(user), command)
+                .toList();
     }
 }

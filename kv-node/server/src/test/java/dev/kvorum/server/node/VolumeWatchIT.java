@@ -9,6 +9,7 @@ import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.node.discard.OtherReplicas;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Level;
+import dev.kvorum.server.door.LoggedLines;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -12,64 +12,60 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.door.ClusterControl.Founding;
 import dev.kvorum.testkit.Directories;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a node whose volume was lost or replaced rejoins on a new one, and gets all its data back. */
-class VolumesIT {
+class VolumesIT extends OnRealNodes {
 
     private static final int LOST = 2;
 
-    @TempDir
-    Path directory;
-
     @Test
     void aWipedVolumeComesBackAsANewOneUnderTheOldId() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            Bootstrap document = founded(nodes);
-            NodeId former = id(nodes, LOST);
-            write(nodes, 0, "before");
+        start(Map.of());
+        Bootstrap document = founded(nodes);
+        NodeId former = nodes.id(LOST);
+        write(0, "before");
 
-            nodes.stop(LOST);
-            assertThat(Directories.delete(nodes.volume(LOST))).isTrue();
-            nodes.startAgain(LOST);
-            assertThat(nodes.server(LOST).process().standing().state()).isEqualTo(State.EMPTY);
-            assertThat(id(nodes, LOST)).isNotEqualTo(former);
-            assertThat(nodes.found(LOST, document)).isInstanceOf(Founding.Accepted.class);
-            nodes.awaitEndAndRestart(LOST);
+        nodes.stop(LOST);
+        assertThat(Directories.delete(nodes.volume(LOST))).isTrue();
+        nodes.startAgain(LOST);
+        assertThat(nodes.server(LOST).process().standing().state()).isEqualTo(State.EMPTY);
+        assertThat(nodes.id(LOST)).isNotEqualTo(former);
+        assertThat(nodes.found(LOST, document)).isInstanceOf(Founding.Accepted.class);
+        nodes.awaitEndAndRestart(LOST);
 
-            awaitRebuilt(nodes, LOST);
-            assertThat(id(nodes, LOST)).isEqualTo(former);
-            assertItHas(nodes, "before");
-        }
+        awaitRebuilt(LOST);
+        assertThat(nodes.id(LOST)).isEqualTo(former);
+        assertItHas("before");
     }
 
     @Test
     void aDamagedVolumeIsSetAsideAndComesBackAsANewOne() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            Bootstrap document = founded(nodes);
-            NodeId former = id(nodes, LOST);
-            String volume = volumeId(nodes, LOST);
-            write(nodes, 0, "before");
+        start(Map.of());
+        Bootstrap document = founded(nodes);
+        NodeId former = nodes.id(LOST);
+        String volume = volumeId(nodes, LOST);
+        write(0, "before");
 
-            nodes.stop(LOST);
-            damage(nodes.volume(LOST));
-            nodes.startAgain(LOST);
-            assertThat(volumeId(nodes, LOST)).isNotEqualTo(volume);
-            assertThat(id(nodes, LOST)).isEqualTo(former);
-            nodes.found(LOST, document);
+        nodes.stop(LOST);
+        damage(nodes.volume(LOST));
+        nodes.startAgain(LOST);
+        assertThat(volumeId(nodes, LOST)).isNotEqualTo(volume);
+        assertThat(nodes.id(LOST)).isEqualTo(former);
+        nodes.found(LOST, document);
 
-            awaitRebuilt(nodes, LOST);
-            LoopbackNodes.awaitTrue(
-                    "the progress shows each key once",
-                    () -> RepairIT.ask(nodes.host(LOST), "GET", "transitions")
-                            .contains("\"shardsDone\":64,\"shardsLeft\":0,\"keys\":60,"));
-            assertItHas(nodes, "before");
-        }
+        awaitRebuilt(LOST);
+        LoopbackNodes.awaitTrue(
+                "the progress shows each key once",
+                () -> RepairIT.ask(nodes.host(LOST), "GET", "transitions")
+                        .contains("\"shardsDone\":64,\"shardsLeft\":0,\"keys\":60,"));
+        assertItHas("before");
     }
 
     /**
@@ -78,72 +74,67 @@ class VolumesIT {
      */
     @Test
     void theDataOutliveEveryVolumeTheyWereWrittenOn() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            Bootstrap document = founded(nodes);
-            write(nodes, 0, "before");
-            for (int node = 0; node < 3; node++) {
-                nodes.stop(node);
-                assertThat(Directories.delete(nodes.volume(node))).isTrue();
-                nodes.startAgain(node);
-                nodes.found(node, document);
-                nodes.awaitEndAndRestart(node);
-                awaitRebuilt(nodes, node);
-                write(nodes, node, "after " + node);
-            }
-            for (int node = 0; node < 3; node++) {
-                assertItHas(nodes, "after " + node);
-            }
-            assertItHas(nodes, "before");
+        start(Map.of());
+        Bootstrap document = founded(nodes);
+        write(0, "before");
+        for (int node = 0; node < 3; node++) {
+            nodes.stop(node);
+            assertThat(Directories.delete(nodes.volume(node))).isTrue();
+            nodes.startAgain(node);
+            nodes.found(node, document);
+            nodes.awaitEndAndRestart(node);
+            awaitRebuilt(node);
+            write(node, "after " + node);
         }
+        for (int node = 0; node < 3; node++) {
+            assertItHas("after " + node);
+        }
+        assertItHas("before");
     }
 
     @Test
     void anOlderCopyIsToldByWhatTheOthersHaveSeen() throws Exception {
-        try (LoopbackNodes nodes = new LoopbackNodes(directory)) {
-            Bootstrap document = founded(nodes);
-            NodeId former = id(nodes, LOST);
-            nodes.stop(LOST);
-            Path copy = directory.resolve("copy");
-            Directories.copy(nodes.volume(LOST), copy);
-            nodes.startAgain(LOST);
-            nodes.awaitLinked();
-            write(nodes, LOST, "after the copy");
+        start(Map.of());
+        Bootstrap document = founded(nodes);
+        NodeId former = nodes.id(LOST);
+        nodes.stop(LOST);
+        Path copy = directory.resolve("copy");
+        Directories.copy(nodes.volume(LOST), copy);
+        nodes.startAgain(LOST);
+        nodes.awaitLinked();
+        write(LOST, "after the copy");
 
-            nodes.stop(LOST);
-            assertThat(Directories.delete(nodes.volume(LOST))).isTrue();
-            Directories.copy(copy, nodes.volume(LOST));
-            nodes.startAgain(LOST);
-            nodes.awaitEndAndRestart(LOST);
-            nodes.found(LOST, document);
+        nodes.stop(LOST);
+        assertThat(Directories.delete(nodes.volume(LOST))).isTrue();
+        Directories.copy(copy, nodes.volume(LOST));
+        nodes.startAgain(LOST);
+        nodes.awaitEndAndRestart(LOST);
+        nodes.found(LOST, document);
 
-            awaitRebuilt(nodes, LOST);
-            assertThat(id(nodes, LOST)).isEqualTo(former);
-            assertItHas(nodes, "after the copy");
-        }
+        awaitRebuilt(LOST);
+        assertThat(nodes.id(LOST)).isEqualTo(former);
+        assertItHas("after the copy");
     }
 
     static Bootstrap founded(LoopbackNodes nodes) throws Exception {
         nodes.foundAll();
-        for (int node = 0; node < 3; node++) {
-            AuthorityIT.awaitRegistered(nodes, node);
-        }
+        nodes.awaitRegistered();
         LoopbackNodes.awaitTrue(
                 "the cluster uses all that this build knows",
                 () -> AuthorityIT.view(nodes, 0).state().features().contains(Feature.ANTI_ENTROPY));
         return nodes.document("it");
     }
 
-    private static void write(LoopbackNodes nodes, int door, String prefix) throws IOException {
+    private void write(int door, String prefix) {
         for (int key = 0; key < 60; key++) {
-            assertThat(Redis.call(nodes.host(door), "SET", prefix + key, "v" + key))
-                    .isEqualTo("+OK\r\n");
+            set(door, prefix + key, "v" + key);
         }
     }
 
     /**
      * Waits until all nodes agree that this node is active on its present volume, and that all replicas are complete.
      */
-    private static void awaitRebuilt(LoopbackNodes nodes, int node) {
+    private void awaitRebuilt(int node) {
         for (int seer = 0; seer < 3; seer++) {
             int at = seer;
             LoopbackNodes.awaitTrue(
@@ -153,7 +144,7 @@ class VolumesIT {
 
     static boolean isRebuilt(LoopbackNodes nodes, int seer, int node) {
         AuthorityState state = AuthorityIT.view(nodes, seer).state();
-        NodeEntry entry = state.node(id(nodes, node));
+        NodeEntry entry = state.node(nodes.id(node));
         return entry != null
                 && entry.state() == NodeState.ACTIVE
                 && entry.registered() != null
@@ -167,26 +158,22 @@ class VolumesIT {
      * Asserts that the 60 keys with this prefix still have their values after node 2 has lost its volume and copied its
      * data back. Node 0 is stopped meanwhile, so that every read quorum includes node 2.
      */
-    private static void assertItHas(LoopbackNodes nodes, String prefix) throws Exception {
+    private void assertItHas(String prefix) throws Exception {
         nodes.stop(0);
-        LoopbackNodes.awaitTrue("two nodes serve", () -> serves(nodes));
+        LoopbackNodes.awaitTrue("two nodes serve", this::serves);
         for (int key = 0; key < 60; key++) {
-            assertThat(Redis.call(nodes.host(1 + key % 2), "GET", prefix + key)).contains("v" + key);
+            assertThat(call(1 + key % 2, "GET", prefix + key)).contains("v" + key);
         }
         nodes.startAgain(0);
         nodes.awaitLinked();
     }
 
-    private static boolean serves(LoopbackNodes nodes) {
+    private boolean serves() {
         try {
-            return Redis.call(nodes.host(LOST), "GET", "before0").startsWith("$");
-        } catch (IOException notYet) {
+            return call(LOST, "GET", "before0").startsWith("$");
+        } catch (UncheckedIOException notYet) {
             return false;
         }
-    }
-
-    private static NodeId id(LoopbackNodes nodes, int node) {
-        return Objects.requireNonNull(nodes.server(node).process().identity()).id();
     }
 
     static String volumeId(LoopbackNodes nodes, int node) {

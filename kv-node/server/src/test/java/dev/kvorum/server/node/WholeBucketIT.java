@@ -8,44 +8,24 @@ import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.door.EventReader;
 import dev.kvorum.server.door.FakeUsers;
-import dev.kvorum.server.door.RawSocket;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.Socket;
 import java.net.http.HttpClient;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests buckets with one slot and large values, and the commands on a whole bucket, on three real nodes. */
-class WholeBucketIT {
+class WholeBucketIT extends OnRealNodes {
 
     private static final String REDIS = ":8080/v1/buckets/redis/";
 
-    private final LoopbackNodes nodes;
-    private final Administrator admin;
-
-    WholeBucketIT(@TempDir Path directory) throws Exception {
-        nodes = new LoopbackNodes(directory, Map.of("KVORUM_LOOPS", "1", "KVORUM_REQUEST_TIMEOUT_MS", "9000"));
-        admin = new Administrator(nodes);
-    }
-
-    @AfterEach
-    void close() {
-        admin.close();
-        nodes.close();
-    }
-
     @Test
     void allDoorsObeyTheTraitsAndSeeTheWholeBucket() throws Exception {
+        start(Map.of("KVORUM_LOOPS", "1", "KVORUM_REQUEST_TIMEOUT_MS", "9000"));
         var traits = new BucketTraits(true, false, BucketTraits.MAX_PAIR_BYTES, false);
         nodes.buckets.add(BucketSettings.led("redis").with(traits));
         nodes.foundAll();
@@ -171,26 +151,13 @@ class WholeBucketIT {
     }
 
     private long deletions(int node) {
-        return admin.send(node, "GET", ":9600/metrics", "")
-                .body()
-                .lines()
-                .filter(line -> line.startsWith("kvorum_requests_total{protocol=\"resp\",operation=\"delete\""))
-                .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
-                .sum();
+        return admin.metric(node, "kvorum_requests_total\\{protocol=\"resp\",operation=\"delete\".*");
     }
 
     /** Sends the commands at once. Returns the lines of the replies, without the lengths of strings. */
     private List<String> ask(int node, String bucket, String... commands) {
-        try (var socket = new RawSocket(new Socket(nodes.host(node), 6379))) {
-            socket.send("KV.BUCKET " + bucket + "\r\n" + String.join("\r\n", commands) + "\r\n")
-                    .endSending();
-            return socket.readAll()
-                    .lines()
-                    .skip(1)
-                    .filter(line -> !line.matches("\\$\\d+"))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Redis.inline(nodes.host(node), 6379, "KV.BUCKET " + bucket, commands)
+                .filter(line -> !line.matches("\\$\\d+"))
+                .toList();
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A client for a node's doors that sends whatever it is given, unlike real clients. Each call uses a new connection.
@@ -48,9 +49,11 @@ record Wire(String host) {
 
     /** Sends one RESP command, and returns the raw reply. */
     String resp(List<String> words) throws IOException {
-        StringBuilder command = new StringBuilder("*" + words.size() + "\r\n");
-        words.forEach(word -> command.append(bulk(word)));
-        return exchange(RESP_PORT, command.toString());
+        return exchange(RESP_PORT, command(words));
+    }
+
+    static String command(List<String> words) {
+        return words.stream().map(Wire::bulk).collect(Collectors.joining("", "*" + words.size() + "\r\n", ""));
     }
 
     static String bulk(String text) {

@@ -102,13 +102,8 @@ class CommandOrderIT extends RespTalk {
     @Test
     void whoWaitedBehindACommandThatGotNoAnswerIsNotMadeToWaitAsLongAgain() {
         ClientReply.Failed late = ClientReply.Failed.unknown(ErrorCode.TIMEOUT, "because");
-        RespDoor hasty = new RespDoor(
-                fixture.vertx,
-                DoorFixture.config(Map.of("KVORUM_REQUEST_TIMEOUT_MS", "1")).doors(),
-                fixture.gated(Map.of()),
-                fixture.node,
-                fixture.metrics.meter("resp"));
-        int hastyPort = fixture.on(() -> hasty.listen("127.0.0.1", 0));
+        int hastyPort = fixture.listen(fixture.respDoor(
+                DoorFixture.config(Map.of("KVORUM_REQUEST_TIMEOUT_MS", "1")).doors()));
         fixture.run(() -> {
             fixture.requests.failWhen(request -> late);
             fixture.requests.hold();

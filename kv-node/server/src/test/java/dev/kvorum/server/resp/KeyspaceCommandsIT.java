@@ -62,9 +62,8 @@ class KeyspaceCommandsIT extends RespTalk {
     void aSettingLimitsScansToTheNodeExceptAtTheSingleEndpoint() {
         fixture.node.keys().become(List.of("a", "b", "c"));
         var config = DoorFixture.config(Map.of("KVORUM_SCAN_SCOPE", "node"));
-        var other = new RespDoor(
-                fixture.vertx, config.doors(), fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
-        int own = fixture.on(() -> other.listen("127.0.0.1", 0));
+        var other = fixture.respDoor(config.doors());
+        int own = fixture.listen(other);
         int endpoint = fixture.on(() -> other.listenAsEndpoint("127.0.0.1", 0, config));
 
         // The fake lists the node's keys as they were given, and those of the cluster by slot.

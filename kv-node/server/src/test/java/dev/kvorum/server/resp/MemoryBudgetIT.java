@@ -259,9 +259,7 @@ class MemoryBudgetIT {
         all.put("KVORUM_CLIENT_MEMORY_BYTES", Integer.toString(clientBytes));
         DoorSettings settings = DoorFixture.config(all).doors();
         budget = settings.budget();
-        var door = new RespDoor(
-                fixture.vertx, settings, fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
-        port = fixture.on(() -> door.listen("127.0.0.1", 0));
+        port = fixture.listen(fixture.respDoor(settings));
     }
 
     private static void send(RawSocket socket, String command, int times) {

@@ -7,11 +7,10 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.GatedRequests;
 import dev.kvorum.server.door.RawSocket;
-import dev.kvorum.server.http.HttpDoor;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,14 +22,11 @@ class OverloadIT {
     private static final String BUSY = "-BUSY overloaded too many requests wait; retry after 200 ms\r\n";
     private static final String GET = "GET /v1/buckets/default/keys/k HTTP/1.1\r\nHost: x\r\n\r\n";
 
+    @AutoClose
     private final DoorFixture fixture = new DoorFixture();
+
     private final GatedRequests gated =
             fixture.gated(Map.of("KVORUM_OVERLOAD_CLIENTS", "1", "KVORUM_REQUEST_QUEUE_BYTES", "65536"));
-
-    @AfterEach
-    void close() {
-        fixture.close();
-    }
 
     @Test
     void aFullQueueRefusesWholeCommandsAndStillAnswersPing() {
@@ -64,9 +60,8 @@ class OverloadIT {
 
     @Test
     void httpIsToldWhenToRetry() {
-        var door = new HttpDoor(fixture.vertx, DoorFixture.doors(), gated, fixture.node, fixture.metrics.meter("http"));
         try (RawSocket first = fillQueue();
-                RawSocket http = new RawSocket(fixture.on(() -> door.listen("127.0.0.1", 0)))) {
+                RawSocket http = new RawSocket(fixture.listen(fixture.httpDoor(DoorFixture.doors(), gated)))) {
             assertThat(http.send(GET).readThrough("}"))
                     .startsWith("HTTP/1.1 503 ")
                     .containsIgnoringCase("retry-after: 1")
@@ -110,8 +105,7 @@ class OverloadIT {
     }
 
     private RawSocket resp() {
-        var door = new RespDoor(fixture.vertx, DoorFixture.doors(), gated, fixture.node, fixture.metrics.meter("resp"));
-        return new RawSocket(fixture.on(() -> door.listen("127.0.0.1", 0)));
+        return new RawSocket(fixture.listen(fixture.respDoor(DoorFixture.doors(), gated)));
     }
 
     private void assertNothingCounts() {

@@ -3,38 +3,15 @@ package dev.kvorum.server.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.testkit.Shell;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs redis-cli and redis-benchmark against the node's Redis API. The tests are skipped where these are not installed.
  */
-class RedisToolsIT {
-
-    private final DoorFixture fixture = new DoorFixture();
-    private int port;
-
-    @BeforeEach
-    void open() {
-        RespDoor door = new RespDoor(
-                fixture.vertx,
-                DoorFixture.doors(),
-                fixture.gated(Map.of()),
-                fixture.node,
-                fixture.metrics.meter("resp"));
-        port = fixture.on(() -> door.listen("127.0.0.1", 0));
-    }
-
-    @AfterEach
-    void close() {
-        fixture.close();
-    }
+class RedisToolsIT extends RespTalk {
 
     @Test
     void theCommandLineToolWorksInBothVersionsOfTheProtocol() {

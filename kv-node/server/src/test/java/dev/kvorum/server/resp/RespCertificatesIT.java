@@ -20,7 +20,7 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,22 +32,17 @@ class RespCertificatesIT {
     private static final String WHO = "ACL WHOAMI\r\n";
     private static final String AS_BOSS = "AUTH " + FakeUsers.password("boss") + "\r\n";
 
+    @AutoClose
     private final DoorFixture fixture = new DoorFixture();
+
     private final int port;
 
     RespCertificatesIT(@TempDir Path directory) {
         var config = DoorFixture.config(Map.of(
                 "KV_NODE_KEYS", new KeysDirectory(directory).write(0, 0).path().toString()));
-        var door = new RespDoor(
-                fixture.vertx, config.doors(), fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
-        port = fixture.on(() -> door.listen("127.0.0.1", 0));
+        port = fixture.listen(fixture.respDoor(config.doors()));
         fixture.node.policy(FakeUsers.NO_PLAIN);
         fixture.node.users(FakeUsers.of(FakeUsers.user("shop", "orders"), FakeUsers.user("boss", "default")));
-    }
-
-    @AfterEach
-    void close() {
-        fixture.close();
     }
 
     @Test

@@ -17,43 +17,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RespDoorIT {
+class RespDoorIT extends RespTalk {
 
     private static final String EXCLUDE = "-ERR syntax error\r\n";
     private static final String[] IDS = {
         "abcd" + "0".repeat(36), "abcd000000000001" + "0".repeat(23) + "1", "abcd000000000002" + "0".repeat(23) + "2"
     };
 
-    private final DoorFixture fixture = new DoorFixture();
-    private int port;
-    private RawSocket socket = opened();
-
-    private RawSocket opened() {
-        RespDoor door = new RespDoor(
-                fixture.vertx,
-                DoorFixture.doors(),
-                fixture.gated(Map.of()),
-                fixture.node,
-                fixture.metrics.meter("resp"));
-        port = fixture.on(() -> door.listen("127.0.0.1", 0));
-        return new RawSocket(port);
-    }
-
     @BeforeEach
     void greets() {
         says("PING", "+PONG\r\n");
-    }
-
-    @AfterEach
-    void close() {
-        socket.close();
-        fixture.close();
     }
 
     @Test
@@ -195,9 +173,7 @@ class RespDoorIT {
     private int closingPort() {
         var doors = DoorFixture.config(Map.of("KVORUM_RESP_UNKNOWN_OUTCOME", "close"))
                 .doors();
-        var door = new RespDoor(
-                fixture.vertx, doors, fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
-        int closing = fixture.on(() -> door.listen("127.0.0.1", 0));
+        int closing = fixture.listen(fixture.respDoor(doors));
         var failed = ClientReply.Failed.unknown(ErrorCode.QUORUM_UNAVAILABLE, "because");
         fixture.run(() ->
                 fixture.requests.failWhen(request -> request.key().toString().equals("0/b") ? failed : null));
@@ -447,12 +423,5 @@ class RespDoorIT {
     private static Operation.Put put(String value) {
         return new Operation.Put(
                 Kind.BYTES, "text/plain", value.getBytes(StandardCharsets.UTF_8), Expiry.NEVER, Condition.NONE);
-    }
-
-    private void says(String line, String answer) {
-        socket.send(line + "\r\n");
-        assertThat(socket.read(answer.length()))
-                .as(line.substring(0, Math.min(60, line.length())))
-                .isEqualTo(answer);
     }
 }

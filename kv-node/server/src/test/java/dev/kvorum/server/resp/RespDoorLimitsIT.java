@@ -7,18 +7,13 @@ import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.resp.connection.RespConnection;
 import io.vertx.core.Future;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Tests the RESP API with incomplete commands, idle clients, too many clients, and commands during its shutdown. */
 class RespDoorLimitsIT {
-
+    @AutoClose
     private final DoorFixture fixture = new DoorFixture();
-
-    @AfterEach
-    void close() {
-        fixture.close();
-    }
 
     @Test
     void aCommandThatStopsHalfWayIsAnsweredAndTheConnectionClosed() {
@@ -46,8 +41,7 @@ class RespDoorLimitsIT {
 
     @Test
     void oneConnectionTooManyIsTurnedAway() {
-        RespDoor door = door(Map.of("KVORUM_CONNECTIONS", "1"));
-        int port = fixture.on(() -> door.listen("127.0.0.1", 0));
+        int port = fixture.listen(door(Map.of("KVORUM_CONNECTIONS", "1")));
         try (RawSocket first = new RawSocket(port)) {
             first.send("PING\r\n");
             assertThat(first.read(7)).isEqualTo("+PONG\r\n");
@@ -65,8 +59,7 @@ class RespDoorLimitsIT {
      */
     @Test
     void aConnectionThatWaitedForLongerThanARequestMayTakeIsClosed() {
-        RespDoor door = door(Map.of("KVORUM_REQUEST_TIMEOUT_MS", "1000"));
-        int port = fixture.on(() -> door.listen("127.0.0.1", 0));
+        int port = fixture.listen(door(Map.of("KVORUM_REQUEST_TIMEOUT_MS", "1000")));
         try (RawSocket early = fixture.standStillDuring(() -> silentFor(port, 1_200))) {
             assertThat(early.readUntilGone()).isTrue();
         }
@@ -84,8 +77,7 @@ class RespDoorLimitsIT {
 
     @Test
     void halfSentCommandsTogetherAreBounded() {
-        RespDoor door = door(Map.of("KVORUM_HALF_REQUEST_BYTES", "1048576"));
-        int port = fixture.on(() -> door.listen("127.0.0.1", 0));
+        int port = fixture.listen(door(Map.of("KVORUM_HALF_REQUEST_BYTES", "1048576")));
         String half = "*301\r\n$4\r\nMSET\r\n" + ("$10240\r\n" + "v".repeat(10_240) + "\r\n").repeat(120);
         try (RawSocket socket = new RawSocket(port)) {
             assertThat(socket.send(half).readThrough("\r\n"))
@@ -107,7 +99,7 @@ class RespDoorLimitsIT {
     @Test
     void aDoorThatClosesAnswersWhatItWasAsked() {
         RespDoor door = door(Map.of());
-        int port = fixture.on(() -> door.listen("127.0.0.1", 0));
+        int port = fixture.listen(door);
         fixture.run(fixture.requests::hold);
         try (RawSocket asking = new RawSocket(port);
                 RawSocket silent = new RawSocket(port)) {
@@ -124,16 +116,10 @@ class RespDoorLimitsIT {
     }
 
     private RawSocket opened(Map<String, String> variables) {
-        RespDoor door = door(variables);
-        return new RawSocket(fixture.on(() -> door.listen("127.0.0.1", 0)));
+        return new RawSocket(fixture.listen(door(variables)));
     }
 
     private RespDoor door(Map<String, String> variables) {
-        return new RespDoor(
-                fixture.vertx,
-                DoorFixture.config(variables).doors(),
-                fixture.gated(Map.of()),
-                fixture.node,
-                fixture.metrics.meter("resp"));
+        return fixture.respDoor(DoorFixture.config(variables).doors());
     }
 }

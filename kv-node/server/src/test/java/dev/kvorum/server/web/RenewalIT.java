@@ -19,12 +19,13 @@ import io.vertx.core.http.HttpVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class RenewalIT {
-
+    @AutoClose
     private final DoorFixture fixture = new DoorFixture();
+
     private final List<HttpServerRequest> unanswered = new ArrayList<>();
     private final WebServer server = new WebServer(
             fixture.vertx,
@@ -35,11 +36,6 @@ class RenewalIT {
     private final int port = fixture.on(() -> server.listen("127.0.0.1", 0));
     private final HttpClientAgent client = fixture.vertx.createHttpClient(
             new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));
-
-    @AfterEach
-    void close() {
-        fixture.close();
-    }
 
     @Test
     void busyConnectionIsToldOnceAndItsSuccessorNever() {

@@ -2,10 +2,8 @@ package dev.kvorum.server.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.kvorum.server.door.DoorFixture;
+import dev.kvorum.server.door.LoggedLines;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.RequestMeter;
 import io.vertx.core.http.HttpServerRequest;
@@ -16,31 +14,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
 
 @Isolated("reads the log lines of Netty in this JVM")
 class WebServerIT {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
 
-    private final Logger netty = (Logger) LoggerFactory.getLogger("io.netty.channel");
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    private final LoggedLines netty = new LoggedLines("io.netty.channel");
     private final DoorFixture fixture = new DoorFixture();
     private final Budget budget = Budget.of(24 << 20, 24 << 20);
     private final List<HttpServerRequest> unanswered = new ArrayList<>();
 
-    @BeforeEach
-    void watchTheLog() {
-        logged.start();
-        netty.addAppender(logged);
-    }
-
     @AfterEach
     void close() {
-        netty.detachAppender(logged);
+        netty.close();
         fixture.close();
     }
 
@@ -56,6 +45,6 @@ class WebServerIT {
         }
         fixture.waitUntil(
                 "the connection's memory is free", () -> budget.clients().usedBytes() == 0);
-        assertThat(logged.list).isEmpty();
+        assertThat(netty.all()).isEmpty();
     }
 }

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -80,12 +80,13 @@ class CommandRightsIT {
 
     private static final String LOGIN = "AUTH PASSWORD\r\n";
 
+    @AutoClose
     private final DoorFixture fixture = new DoorFixture();
+
     private final Commands commands = new Commands(fixture.node, fixture.vertx);
-    private final RespDoor door = new RespDoor(
-            fixture.vertx, DoorFixture.doors(), fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
+    private final RespDoor door = fixture.respDoor(DoorFixture.doors());
     private final List<Integer> ports = List.of(
-            fixture.on(() -> door.listen("127.0.0.1", 0)),
+            fixture.listen(door),
             fixture.on(() -> door.listenAsEndpoint("127.0.0.1", 0, DoorFixture.config(Map.of()))));
     private final List<Integer> touchedBuckets = new CopyOnWriteArrayList<>();
 
@@ -97,11 +98,6 @@ class CommandRightsIT {
             touchedBuckets.add(request.key().bucket());
             return null;
         }));
-    }
-
-    @AfterEach
-    void close() {
-        fixture.close();
     }
 
     @Test
