@@ -148,8 +148,8 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     Verdict run(long seed, Scenario scenario, Trail trail) {
         Course course = course(seed, scenario, trail);
         String failure = course.run();
-        return new Verdict(
-                seed, failure, trail.hash(), course.virtualMs(), course.answered(), course.backups(), trail.lines());
+        long virtualMs = course.world().schedule().nowMs();
+        return new Verdict(seed, failure, trail.hash(), virtualMs, course.answered(), course.backups(), trail.lines());
     }
 
     private Course course(long seed, Scenario scenario, Trail trail) {

@@ -52,7 +52,6 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private static final long START_US = 500_000;
 
     private final RunSettings settings;
-    private final Trail trail;
     private final World world;
     private final DotChecker checker;
     private final FenceChecker fences = new FenceChecker();
@@ -79,7 +78,6 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     /** A run whose drawn settings a test adjusts. */
     SeedRun(long seed, Scenario scenario, WorldSettings.Flaws flaws, Trail trail, UnaryOperator<RunSettings> adjust) {
         Luck luck = Luck.of(seed);
-        this.trail = trail;
         Scenario drawn = scenario.ofSeed(seed, flaws);
         RunSettings usual = adjust.apply(Draw.of(drawn, flaws, luck.settings()));
         hasOutage = scenario.hasOutage(seed, usual.world());
@@ -140,13 +138,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     @Override
-    public @Nullable String run() {
-        return Course.failureOf(this::whole, world.schedule(), trail);
-    }
-
-    @Override
-    public long virtualMs() {
-        return world.schedule().nowMs();
+    public World world() {
+        return world;
     }
 
     @Override
@@ -159,7 +152,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         return backups == null ? 0 : backups.completed();
     }
 
-    private void whole() {
+    @Override
+    public void simulate() {
         clocks.begin();
         world.nodes().forEach(Node::start);
         if (awaitsFounding) {
@@ -214,17 +208,13 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         return world.count(event);
     }
 
-    World world() {
-        return world;
-    }
-
     RunSettings settings() {
         return settings;
     }
 
     @Override
     public void onStore(Node node, Key key, KvObject object, long homeSinceUs) {
-        trail.mix(object.digest());
+        world.trail().mix(object.digest());
         if (once.takes(key, object)) {
             return;
         }
@@ -364,7 +354,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
                 received instanceof HandOver hint ? hint.write() : AgreementChecker.plain(received);
         fences.onReceived(node, from, message);
         rows.onReceived(node, from, message);
-        if (trail.tells() && !isProbe(message)) {
+        if (world.trail().tells() && !isProbe(message)) {
             world.tellClient(() -> node + " <- " + from + " " + received);
         }
     }

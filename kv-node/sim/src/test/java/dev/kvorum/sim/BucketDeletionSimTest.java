@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.state.AuthorityState;
-import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.RepairLimits;
-import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
@@ -194,29 +192,5 @@ class BucketDeletionSimTest {
         public void onRebuilt(Node node, int shard, long epoch) {
             chaos.onRebuilt(node);
         }
-
-        @Override
-        public void onReplacedInRound(Key key, KvObject object) {}
-
-        @Override
-        public void onStore(Node node, Key key, KvObject object, long homeSinceUs) {}
-
-        @Override
-        public void onSynced(Node node, Note note) {}
-
-        @Override
-        public void onUnsure(long clusterMs, long runsForMs) {}
-
-        @Override
-        public void onReply(Node node, ClientReply reply) {}
-
-        @Override
-        public void onSettled(Node node, long epoch) {}
-
-        @Override
-        public void onReceived(Node node, int from, ReplicationMessage message) {}
-
-        @Override
-        public void onSent(Node node, int to, ReplicationMessage message) {}
     }
 }

@@ -2,8 +2,6 @@ package dev.kvorum.sim.authority;
 
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.NodeEntry;
-import dev.kvorum.core.consensus.log.Damage;
-import dev.kvorum.core.consensus.log.HardState;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.course.Blows;
 import dev.kvorum.sim.engine.Action;
@@ -130,14 +128,7 @@ final class AuthorityChaos {
      * node's storage reports the damage at the next start.
      */
     private void damage(AuthorityNode node) {
-        Volume volume = node.volume();
-        if (!volume.log.isEmpty() && dice.chance(700)) {
-            long first = volume.log.firstKey();
-            volume.log.tailMap(dice.between(first, volume.log.lastKey()), true).clear();
-        } else {
-            volume.hardState = new HardState(Math.max(0, volume.hardState.term() - 1), null);
-        }
-        volume.damage = new Damage.SyncedLost("what was synced is damaged");
+        node.volume().damage = node.volume().spoil(dice, 700);
     }
 
     private @Nullable Volume takeCopy(AuthorityNode node) {

@@ -10,7 +10,6 @@ import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -185,8 +184,6 @@ final class AuthorityChecker {
     }
 
     static void law(boolean holds, String broken, @Nullable Object... arguments) {
-        if (!holds) {
-            throw new Violation(String.format(Locale.ROOT, broken, arguments));
-        }
+        Violation.unless(holds, broken, arguments);
     }
 }

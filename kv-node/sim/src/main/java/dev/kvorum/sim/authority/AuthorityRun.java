@@ -3,9 +3,9 @@ package dev.kvorum.sim.authority;
 import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Luck;
+import dev.kvorum.sim.engine.Stage;
 import dev.kvorum.sim.engine.Trail;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Simulates the authority for one seed: injects faults, then checks that it recovers. */
 public final class AuthorityRun implements Course {
@@ -23,13 +23,8 @@ public final class AuthorityRun implements Course {
     }
 
     @Override
-    public @Nullable String run() {
-        return Course.failureOf(this::whole, world.schedule(), world.trail());
-    }
-
-    @Override
-    public long virtualMs() {
-        return world.schedule().nowMs();
+    public Stage world() {
+        return world;
     }
 
     @Override
@@ -37,7 +32,8 @@ public final class AuthorityRun implements Course {
         return world.checker().answers();
     }
 
-    private void whole() {
+    @Override
+    public void simulate() {
         world.nodes().forEach(AuthorityNode::start);
         world.clients().begin();
         world.schedule().after(1_000_000, chaos::begin);

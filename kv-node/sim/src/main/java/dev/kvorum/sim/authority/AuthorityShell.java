@@ -212,7 +212,7 @@ public final class AuthorityShell {
         hear(new EnrolmentInput.Recovered(recovery.generation()));
         volume.apply(ForcedRecovery.firstWrite(
                 volume.replica(), now.group().authority().durable()));
-        checker.log().onRecovery();
+        checker.log().raft.onRecovery();
         return true;
     }
 
@@ -294,7 +294,7 @@ public final class AuthorityShell {
 
     private void onRole(Role role, long term) {
         if (role == Role.LEADER) {
-            checker.log().onLeader(volume.replica(), term);
+            checker.log().raft.onLeader(this, volume.replica(), term);
             host.tell(() -> "leads the authority in term " + term);
             hear(new EnrolmentInput.Leads(durable().state()));
         }

@@ -15,7 +15,7 @@ import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Network;
-import dev.kvorum.sim.engine.Schedule;
+import dev.kvorum.sim.engine.Stage;
 import dev.kvorum.sim.engine.Trail;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** The simulated nodes of one cluster, the impostors that try to join it, their network, and all pending events. */
-final class AuthorityWorld {
+final class AuthorityWorld extends Stage {
 
     static final String CLUSTER = "c-1";
 
@@ -37,9 +37,6 @@ final class AuthorityWorld {
     private static final int ZONES = 3;
 
     private final AuthoritySettings settings;
-    private final Schedule schedule = new Schedule();
-    private final Network network;
-    private final Trail trail;
     private final AuthorityShells shells;
     private final AuthorityClients clients;
     private final Bootstrap document;
@@ -47,9 +44,8 @@ final class AuthorityWorld {
     private final List<Impostor> impostors = new ArrayList<>();
 
     AuthorityWorld(AuthoritySettings settings, Luck luck, Trail trail) {
+        super(new Network(settings.network(), settings.nodes(), luck.network()), trail);
         this.settings = settings;
-        this.trail = trail;
-        network = new Network(settings.network(), settings.nodes(), luck.network());
         document = document(settings.nodes());
         shells = new AuthorityShells(document, settings.log(), settings.syncMostUs());
         clients = new AuthorityClients(this, luck.load());
@@ -101,18 +97,6 @@ final class AuthorityWorld {
 
     Bootstrap document() {
         return document;
-    }
-
-    Schedule schedule() {
-        return schedule;
-    }
-
-    Network network() {
-        return network;
-    }
-
-    Trail trail() {
-        return trail;
     }
 
     AuthorityChecker checker() {
@@ -186,7 +170,7 @@ final class AuthorityWorld {
         trail.mix(bytes.length);
         NodeId sender = from.volume().node;
         if (to.low() >= FIRST_CLIENT) {
-            fromOutside(() -> clients.receive(AuthorityCodec.decode(bytes)));
+            sendDatagram(() -> clients.receive(AuthorityCodec.decode(bytes)));
             return;
         }
         if (to.low() < nodes.size()) {
@@ -194,7 +178,7 @@ final class AuthorityWorld {
         }
         for (Impostor impostor : impostors) {
             if (impostor.claims(to)) {
-                fromOutside(() -> impostor.receive(sender, AuthorityCodec.decode(bytes)));
+                sendDatagram(() -> impostor.receive(sender, AuthorityCodec.decode(bytes)));
             }
         }
     }
@@ -216,36 +200,15 @@ final class AuthorityWorld {
     void sendFromOutside(NodeId sender, NodeId to, AuthorityMessage message) {
         byte[] bytes = AuthorityCodec.encode(message);
         if (to.low() < nodes.size()) {
-            fromOutside(() -> nodes.get(to.low()).receive(sender, AuthorityCodec.decode(bytes)));
-        }
-    }
-
-    private void fromOutside(Action delivery) {
-        for (int times = times(); times > 0; times--) {
-            schedule.after(network.delayUs(), delivery);
+            sendDatagram(() -> nodes.get(to.low()).receive(sender, AuthorityCodec.decode(bytes)));
         }
     }
 
     private void deliver(int from, int to, Action delivery) {
-        for (int times = times(); times > 0; times--) {
-            schedule.after(network.delayUs(), () -> {
-                if (network.isOpen(from, to)) {
-                    delivery.run();
-                }
-            });
-        }
-    }
-
-    private int times() {
-        if (network.losesDatagram()) {
-            return 0;
-        }
-        return network.doubles() ? 2 : 1;
-    }
-
-    void tell(String line) {
-        if (trail.tells()) {
-            trail.tell(schedule.nowUs(), line);
-        }
+        sendDatagram(() -> {
+            if (network.isOpen(from, to)) {
+                delivery.run();
+            }
+        });
     }
 }

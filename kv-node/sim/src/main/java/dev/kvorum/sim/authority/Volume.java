@@ -14,7 +14,6 @@ import dev.kvorum.core.consensus.log.Entry;
 import dev.kvorum.core.consensus.log.HardState;
 import dev.kvorum.core.consensus.log.Mark;
 import dev.kvorum.core.consensus.log.ReplicaId;
-import dev.kvorum.core.consensus.log.Saved;
 import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.node.AuthorityGroupWrite;
 import dev.kvorum.core.node.AuthorityGroupWrite.LogWrite;
@@ -26,15 +25,15 @@ import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.sim.course.RaftImage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What one simulated node keeps beside its objects: its identity, and its records of the authority. */
-public final class Volume implements Greetings.Commits {
+public final class Volume extends RaftImage implements Greetings.Commits {
 
     final NodeId node;
     final VolumeId id;
@@ -48,11 +47,8 @@ public final class Volume implements Greetings.Commits {
 
     long boot;
     long syncedCommit;
-    HardState hardState = HardState.NEW;
-    Mark mark;
     StoredState state = StoredState.EMPTY;
     Damage damage = new Damage.None();
-    final TreeMap<Long, Entry> log = new TreeMap<>();
 
     /**
      * For each other node's volume, by its id, the highest commit number that this node has seen. A node that starts
@@ -69,10 +65,10 @@ public final class Volume implements Greetings.Commits {
     private boolean oldCopy;
 
     private Volume(NodeId node, VolumeId id, VolumeId seat, Configuration founding) {
+        super(founding);
         this.node = node;
         this.id = id;
         this.seat = seat;
-        this.mark = Mark.start(founding);
     }
 
     /** The first volume of one of the nodes that the cluster starts with. */
@@ -124,10 +120,8 @@ public final class Volume implements Greetings.Commits {
         Volume later = copy();
         later.formerStates.add(state.read().state());
         later.generation = next;
-        later.hardState = HardState.NEW;
-        later.mark = Mark.start(Configuration.NONE);
+        later.install(HardState.NEW, Mark.start(Configuration.NONE));
         later.state = StoredState.EMPTY;
-        later.log.clear();
         return later;
     }
 
@@ -212,10 +206,8 @@ public final class Volume implements Greetings.Commits {
         copy.generation = generation;
         copy.invitation = invitation;
         copy.syncedCommit = syncedCommit;
-        copy.hardState = hardState;
-        copy.mark = mark;
+        copy.copyFrom(this);
         copy.state = state;
-        copy.log.putAll(log);
         copy.seen.putAll(seen);
         return copy;
     }
@@ -235,36 +227,16 @@ public final class Volume implements Greetings.Commits {
     void apply(AuthorityGroupWrite write) {
         onSynced();
         switch (write) {
-            case LogWrite(HardState hard, List<Entry> entries) -> {
-                hardState = hard;
-                if (!entries.isEmpty()) {
-                    log.tailMap(entries.getFirst().index(), true).clear();
-                    entries.forEach(entry -> log.put(entry.index(), entry));
-                }
-            }
+            case LogWrite(HardState hard, List<Entry> entries) -> append(hard, entries);
             case StateWrite(Mark at, var batch) -> {
                 mark = at;
                 state = state.with(batch);
             }
             case SnapshotWrite(HardState hard, Mark at, var batch) -> {
-                hardState = hard;
-                mark = at;
+                install(hard, at);
                 state = state.with(batch);
-                log.clear();
             }
         }
-    }
-
-    void compact(long through) {
-        log.headMap(through, true).clear();
-    }
-
-    long lastIndex() {
-        return log.isEmpty() ? mark.index() : Math.max(mark.index(), log.lastKey());
-    }
-
-    Saved saved() {
-        return new Saved(hardState, mark, new ArrayList<>(log.values()));
     }
 
     /** The configurations of the Raft group that this volume may still go by. */

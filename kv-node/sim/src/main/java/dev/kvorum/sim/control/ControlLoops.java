@@ -10,7 +10,6 @@ import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.sim.check.ScanChecker;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
-import dev.kvorum.sim.engine.Network;
 import dev.kvorum.sim.swarm.LostVolumes;
 import dev.kvorum.sim.swarm.Scenario;
 import dev.kvorum.sim.world.Node;
@@ -124,10 +123,7 @@ public final class ControlLoops {
         WireWriter out = new WireWriter();
         message.write(out);
         byte[] bytes = out.toBytes();
-        Network network = world.network();
-        for (int copies = network.losesDatagram() ? 0 : network.doubles() ? 2 : 1; copies > 0; copies--) {
-            world.schedule().after(network.delayUs(), () -> deliver(from, receiver, bytes));
-        }
+        world.sendDatagram(() -> deliver(from, receiver, bytes));
     }
 
     private void deliver(Node from, Node to, byte[] bytes) {

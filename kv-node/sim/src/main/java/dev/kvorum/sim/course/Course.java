@@ -2,20 +2,28 @@ package dev.kvorum.sim.course;
 
 import dev.kvorum.core.step.InvariantViolation;
 import dev.kvorum.sim.engine.Action;
-import dev.kvorum.sim.engine.Schedule;
-import dev.kvorum.sim.engine.Trail;
+import dev.kvorum.sim.engine.Stage;
 import dev.kvorum.sim.engine.Violation;
 import org.jspecify.annotations.Nullable;
 
 /** One simulated run of one seed. It simulates a cluster with client data, a bare Raft group, or the authority. */
 public interface Course {
 
-    /** Runs until the end or the first violation. Returns a description of the violation, or null if there was none. */
-    @Nullable
-    String run();
+    Stage world();
 
-    /** The virtual time that has passed in the run, in milliseconds. */
-    long virtualMs();
+    /** Injects faults, and then checks the recovery. Throws at the first violation. */
+    void simulate();
+
+    /**
+     * Runs until the end or the first violation. Returns a description of the violation, or null if there was none. The
+     * final virtual time and the number of events are added to the hash by which runs are compared.
+     */
+    default @Nullable String run() {
+        String failure = failureOf(this::simulate);
+        world().trail().mix(world().schedule().nowUs());
+        world().trail().mix(world().schedule().steps());
+        return failure;
+    }
 
     /** How many requests of clients were answered. */
     int answered();
@@ -23,17 +31,6 @@ public interface Course {
     /** How many backups were completed. */
     default int backups() {
         return 0;
-    }
-
-    /**
-     * Runs a whole simulation. Returns a description of its failure if it throws, or else null. The final virtual time
-     * and the number of events are added to the hash by which runs are compared.
-     */
-    static @Nullable String failureOf(Action whole, Schedule schedule, Trail trail) {
-        String failure = failureOf(whole);
-        trail.mix(schedule.nowUs());
-        trail.mix(schedule.steps());
-        return failure;
     }
 
     private static @Nullable String failureOf(Action whole) {

@@ -68,6 +68,11 @@ public final class Network {
         return !calm && dice.chance(settings.doublePerMille());
     }
 
+    /** Draws how many copies of a datagram arrive. */
+    public int copies() {
+        return losesDatagram() ? 0 : doubles() ? 2 : 1;
+    }
+
     public long delayUs() {
         long usual = dice.between((long) settings.leastUs(), settings.mostUs());
         return !calm && dice.chance(settings.latePerMille())

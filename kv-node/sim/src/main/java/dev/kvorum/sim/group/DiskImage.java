@@ -4,16 +4,11 @@ import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.consensus.log.Entry;
 import dev.kvorum.core.consensus.log.HardState;
 import dev.kvorum.core.consensus.log.Mark;
-import dev.kvorum.core.consensus.log.Saved;
-import java.util.ArrayList;
+import dev.kvorum.sim.course.RaftImage;
 import java.util.List;
-import java.util.TreeMap;
 
-/**
- * The content of one Raft replica's simulated disk: the term and vote (hard state), the log, and the applied state. The
- * field {@code mark} is the position in the log up to which entries were applied to that state.
- */
-final class DiskImage {
+/** The content of one Raft replica's simulated disk: the term and vote, the log, and the applied state. */
+final class DiskImage extends RaftImage {
 
     /** A change of what is on the disk. It reaches the disk as a whole or not at all. */
     sealed interface Change {}
@@ -26,53 +21,31 @@ final class DiskImage {
 
     record Compaction(long throughIndex) implements Change {}
 
-    HardState hardState = HardState.NEW;
-    Mark mark;
     Registers state = Registers.EMPTY;
-    final TreeMap<Long, Entry> log = new TreeMap<>();
 
     DiskImage(Configuration founding) {
-        mark = Mark.start(founding);
+        super(founding);
     }
 
     DiskImage copy() {
         DiskImage copy = new DiskImage(Configuration.NONE);
-        copy.hardState = hardState;
-        copy.mark = mark;
+        copy.copyFrom(this);
         copy.state = state;
-        copy.log.putAll(log);
         return copy;
     }
 
     void apply(Change change) {
         switch (change) {
-            case Log(long _, HardState hard, List<Entry> entries) -> {
-                hardState = hard;
-                if (!entries.isEmpty()) {
-                    log.tailMap(entries.getFirst().index(), true).clear();
-                    entries.forEach(entry -> log.put(entry.index(), entry));
-                }
-            }
+            case Log(long _, HardState hard, List<Entry> entries) -> append(hard, entries);
             case Snapshot(long _, HardState hard, Mark at, Registers installed) -> {
-                hardState = hard;
-                mark = at;
+                install(hard, at);
                 state = installed;
-                log.clear();
             }
             case State(Mark at, Registers applied) -> {
                 mark = at;
                 state = applied;
             }
-            case Compaction(long through) -> log.headMap(through, true).clear();
+            case Compaction(long through) -> compact(through);
         }
-    }
-
-    /** Index of the last entry of the log. */
-    long lastIndex() {
-        return log.isEmpty() ? mark.index() : Math.max(mark.index(), log.lastKey());
-    }
-
-    Saved saved() {
-        return new Saved(hardState, mark, new ArrayList<>(log.values()));
     }
 }

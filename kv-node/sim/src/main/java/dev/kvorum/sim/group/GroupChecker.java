@@ -1,5 +1,7 @@
 package dev.kvorum.sim.group;
 
+import static dev.kvorum.sim.course.RaftLaws.require;
+
 import dev.kvorum.core.consensus.Consensus;
 import dev.kvorum.core.consensus.ConsensusEffect.LeaderChanged;
 import dev.kvorum.core.consensus.Role;
@@ -18,10 +20,9 @@ import dev.kvorum.core.consensus.packet.ConsensusMessage.PreVoteReply;
 import dev.kvorum.core.consensus.packet.ConsensusMessage.VoteReply;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.wire.WireReader;
-import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.course.RaftLaws;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -33,17 +34,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupChecker {
 
-    /** The checksum of an entry as its leader wrote it, and the term of the entry before it. */
-    private record Made(int checksum, long termBefore) {}
-
     /** A configuration of the group (its voters and learners) that some leader has written to its log. */
     private record Proposed(Position position, Configuration configuration) {}
 
     private final GroupWorld world;
     private final RuleChecker rules;
-    private final TreeMap<Long, ReplicaId> leaders = new TreeMap<>();
-    private final TreeMap<Position, Made> made = new TreeMap<>();
-    private final TreeMap<Long, Entry> committed = new TreeMap<>();
+    private final RaftLaws laws = new RaftLaws();
     private final TreeMap<Long, Long> committedIn = new TreeMap<>();
     private final TreeMap<Long, Long> hashes = new TreeMap<>();
     private final TreeMap<Integer, Long> judged = new TreeMap<>();
@@ -60,7 +56,7 @@ final class GroupChecker {
 
     /** How many entries the group has committed. */
     long committed() {
-        return committed.isEmpty() ? 0 : committed.lastKey();
+        return laws.committed.isEmpty() ? 0 : laws.committed.lastKey();
     }
 
     /**
@@ -70,14 +66,14 @@ final class GroupChecker {
     List<Configuration> possible() {
         long latest = 0;
         for (Proposed one : proposed) {
-            Entry there = committed.get(one.position.index());
+            Entry there = laws.committed.get(one.position.index());
             if (there != null && there.term() == one.position.term()) {
                 latest = Math.max(latest, one.position.index());
             }
         }
         List<Configuration> possible = new ArrayList<>();
         for (Proposed one : proposed) {
-            Entry there = committed.get(one.position.index());
+            Entry there = laws.committed.get(one.position.index());
             if (one.position.index() >= latest && (there == null || there.term() == one.position.term())) {
                 possible.add(one.configuration);
             }
@@ -111,28 +107,15 @@ final class GroupChecker {
         rules.onStore(node, entries);
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
-            Long before = i > 0 ? Long.valueOf(entries.get(i - 1).term()) : termBefore(node, entry.index());
-            if (before == null) {
-                continue;
-            }
-            Made now = new Made(entry.checksum(), before);
-            Made then = made.putIfAbsent(entry.position(), now);
-            require(then == null || then.equals(now), "%s holds another entry %s than others", node, entry);
-            if (then == null && entry.kind() == Entry.Kind.CONFIGURATION) {
+            Position before = i > 0
+                    ? entries.get(i - 1).position()
+                    : node.disk().visible().positionAt(entry.index() - 1);
+            boolean isNew = before != null && laws.onStored(node, entry, before);
+            if (isNew && entry.kind() == Entry.Kind.CONFIGURATION) {
                 Configuration configuration = Configuration.read(new WireReader(entry.payload()));
                 proposed.add(new Proposed(entry.position(), configuration));
             }
         }
-    }
-
-    private static @Nullable Long termBefore(GroupNode node, long index) {
-        DiskImage visible = node.disk().visible();
-        Entry before = visible.log.get(index - 1);
-        if (before != null) {
-            return before.term();
-        }
-        Position mark = visible.mark.position();
-        return mark.index() == index - 1 ? mark.term() : null;
     }
 
     // ---- leaders
@@ -142,13 +125,7 @@ final class GroupChecker {
             return;
         }
         world.mail().onLeader(node.index());
-        ReplicaId other = leaders.putIfAbsent(changed.term(), node.id());
-        require(
-                other == null || other.equals(node.id()),
-                "%s leads in term %d, and %s did",
-                node,
-                changed.term(),
-                other);
+        laws.onLeader(node, node.id(), changed.term());
         Entry last = lastCommittedBefore(changed.term());
         DiskImage log = node.disk().visible();
         if (last != null && log.mark.index() < last.index()) {
@@ -168,7 +145,7 @@ final class GroupChecker {
      * election.
      */
     private @Nullable Entry lastCommittedBefore(long term) {
-        for (Entry entry : committed.descendingMap().values()) {
+        for (Entry entry : laws.committed.descendingMap().values()) {
             if (committedIn.getOrDefault(entry.index(), 0L) < term) {
                 return entry;
             }
@@ -185,15 +162,10 @@ final class GroupChecker {
             Entry entry = node.disk().visible().log.get(index);
             if (entry != null) {
                 committedIn.putIfAbsent(index, machine.term());
-                requireCommitted(node, entry);
+                laws.onCommitted(node, entry);
             }
         }
         judged.put(node.index(), Math.max(from, machine.commitIndex()));
-    }
-
-    private void requireCommitted(GroupNode node, Entry entry) {
-        Entry other = committed.putIfAbsent(entry.index(), entry);
-        require(other == null || other.equals(entry), "%s commits %s, and another committed %s", node, entry, other);
     }
 
     /**
@@ -206,7 +178,7 @@ final class GroupChecker {
 
     void onApplied(GroupNode node, Entry entry, Registers state) {
         rules.onApplied(entry);
-        requireCommitted(node, entry);
+        laws.onCommitted(node, entry);
         requireState(node, entry.index(), state);
     }
 
@@ -247,11 +219,5 @@ final class GroupChecker {
                 && heardMs != null
                 && nowMs - heardMs < world.settings().config().timing().electionMs();
         require(!hearsLeader && !node.leads(), "%s helps another while it hears its leader", node);
-    }
-
-    private static void require(boolean holds, String message, @Nullable Object... arguments) {
-        if (!holds) {
-            throw new Violation("I11: " + String.format(Locale.ROOT, message, arguments));
-        }
     }
 }

@@ -13,7 +13,6 @@ import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.consensus.log.Damage;
 import dev.kvorum.core.consensus.log.Entry;
-import dev.kvorum.core.consensus.log.HardState;
 import dev.kvorum.core.consensus.log.Mark;
 import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.consensus.packet.ConsensusCodec;
@@ -226,14 +225,7 @@ final class GroupNode implements Victim {
     /** Ends the process and damages data that were synced: the log from some entry on, or the term and vote. */
     void damage() {
         losePower();
-        DiskImage image = disk.durable();
-        if (!image.log.isEmpty() && dice.chance(800)) {
-            long first = image.log.firstKey();
-            image.log.tailMap(dice.between(first, image.log.lastKey()), true).clear();
-        } else {
-            image.hardState = new HardState(Math.max(0, image.hardState.term() - 1), null);
-        }
-        damage = new Damage.SyncedLost("what was synced is damaged");
+        damage = disk.durable().spoil(dice, 800);
         world.checker().onDamaged(id);
     }
 

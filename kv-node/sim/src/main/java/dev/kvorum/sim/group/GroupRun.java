@@ -6,6 +6,7 @@ import dev.kvorum.sim.check.WitnessChecker;
 import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Luck;
+import dev.kvorum.sim.engine.Stage;
 import dev.kvorum.sim.engine.Trail;
 import org.jspecify.annotations.Nullable;
 
@@ -43,13 +44,8 @@ public final class GroupRun implements Course {
     }
 
     @Override
-    public @Nullable String run() {
-        return Course.failureOf(this::whole, world.schedule(), world.trail());
-    }
-
-    @Override
-    public long virtualMs() {
-        return world.schedule().nowMs();
+    public Stage world() {
+        return world;
     }
 
     @Override
@@ -57,7 +53,8 @@ public final class GroupRun implements Course {
         return witness.answered();
     }
 
-    private void whole() {
+    @Override
+    public void simulate() {
         world.nodes().forEach(GroupNode::start);
         clients.begin();
         steward.begin();

@@ -7,30 +7,26 @@ import dev.kvorum.core.consensus.packet.ConsensusCodec;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Network;
-import dev.kvorum.sim.engine.Schedule;
+import dev.kvorum.sim.engine.Stage;
 import dev.kvorum.sim.engine.Trail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
 /** The simulated nodes of one Raft group, their network, and all pending events. */
-final class GroupWorld {
+final class GroupWorld extends Stage {
 
     /** The number of the Raft group. Packets carry it, and a run simulates only one group. */
     static final int GROUP = 1;
 
     private final GroupSettings settings;
-    private final Schedule schedule = new Schedule();
-    private final Network network;
-    private final Trail trail;
     private final Mail mail;
     private final GroupChecker checker;
     private final List<GroupNode> nodes = new ArrayList<>();
 
     GroupWorld(GroupSettings settings, Luck luck, Trail trail) {
+        super(new Network(settings.network(), settings.nodes(), luck.network()), trail);
         this.settings = settings;
-        this.trail = trail;
-        network = new Network(settings.network(), settings.nodes(), luck.network());
         mail = new Mail(this, settings.faults().contains(GroupFault.REPLAY));
         TreeSet<ReplicaId> voters = new TreeSet<>();
         for (int index = 0; index < settings.voters(); index++) {
@@ -46,18 +42,6 @@ final class GroupWorld {
 
     GroupSettings settings() {
         return settings;
-    }
-
-    Schedule schedule() {
-        return schedule;
-    }
-
-    Network network() {
-        return network;
-    }
-
-    Trail trail() {
-        return trail;
     }
 
     Mail mail() {
@@ -115,12 +99,6 @@ final class GroupWorld {
     void tell(GroupNode node, ConsensusEffect effect) {
         if (trail.tells()) {
             trail.tell(schedule.nowUs(), node + "  " + effect);
-        }
-    }
-
-    void tell(String line) {
-        if (trail.tells()) {
-            trail.tell(schedule.nowUs(), line);
         }
     }
 }

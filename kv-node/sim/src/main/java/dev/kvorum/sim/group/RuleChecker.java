@@ -1,5 +1,7 @@
 package dev.kvorum.sim.group;
 
+import static dev.kvorum.sim.course.RaftLaws.require;
+
 import dev.kvorum.core.consensus.Consensus;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.consensus.log.Configuration;
@@ -8,14 +10,11 @@ import dev.kvorum.core.consensus.log.Mark;
 import dev.kvorum.core.consensus.log.Position;
 import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.wire.WireReader;
-import dev.kvorum.sim.engine.Violation;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that replicas follow individual rules of the Raft protocol. A broken rule may do harm only after several
@@ -91,7 +90,7 @@ final class RuleChecker {
     private static void requireMayChange(GroupNode node, Consensus leader, Entry change) {
         DiskImage visible = node.disk().visible();
         long commit = leader.commitIndex();
-        Position committed = positionAt(visible, commit);
+        Position committed = visible.positionAt(commit);
         require(
                 committed == null || committed.term() == change.term(),
                 "%s begins the change %s before anything of its term is committed",
@@ -150,7 +149,7 @@ final class RuleChecker {
      * leader's own term (Ongaro's dissertation, 3.6.2).
      */
     private void requireMayCommit(GroupNode node, Consensus leader) {
-        Position place = positionAt(node.disk().visible(), leader.commitIndex());
+        Position place = node.disk().visible().positionAt(leader.commitIndex());
         if (place == null) {
             return;
         }
@@ -171,20 +170,6 @@ final class RuleChecker {
             return true;
         }
         DiskImage durable = world.nodes().get(voter.node().low()).disk().durable();
-        return durable.mark.index() >= place.index() || place.equals(positionAt(durable, place.index()));
-    }
-
-    private static @Nullable Position positionAt(DiskImage image, long index) {
-        Entry entry = image.log.get(index);
-        if (entry != null) {
-            return entry.position();
-        }
-        return image.mark.index() == index ? image.mark.position() : null;
-    }
-
-    private static void require(boolean holds, String message, @Nullable Object... arguments) {
-        if (!holds) {
-            throw new Violation("I11: " + String.format(Locale.ROOT, message, arguments));
-        }
+        return durable.mark.index() >= place.index() || place.equals(durable.positionAt(place.index()));
     }
 }

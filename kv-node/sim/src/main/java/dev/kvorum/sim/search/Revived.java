@@ -1,5 +1,7 @@
 package dev.kvorum.sim.search;
 
+import static dev.kvorum.sim.course.RaftLaws.require;
+
 import dev.kvorum.core.consensus.Consensus;
 import dev.kvorum.core.consensus.ConsensusConfig;
 import dev.kvorum.core.consensus.ConsensusEffect;
@@ -22,7 +24,6 @@ import dev.kvorum.core.consensus.packet.ConsensusMessage.VoteReply;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.WireWriter;
-import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,23 +143,18 @@ final class Revived {
         if (message instanceof VoteReply(Ballot ballot) && ballot == Ballot.GRANTED) {
             boolean isKept = hardState.term() > packet.term()
                     || (hardState.term() == packet.term() && packet.to().equals(hardState.vote()));
-            require(isKept, "a vote that is not durable: " + packet);
+            require(isKept, "a vote that is not durable: %s", packet);
         }
         if (message instanceof Appended(long matchIndex)) {
             require(
                     hardState.term() >= packet.term() && durable.size() >= matchIndex,
-                    "an acknowledgement of what is not durable: " + packet);
+                    "an acknowledgement of what is not durable: %s",
+                    packet);
         }
         boolean isLeftOut =
                 message instanceof PreVote || message instanceof PreVoteReply || message instanceof Heartbeat;
         if (!isLeftOut) {
             sent.add(packet);
-        }
-    }
-
-    private static void require(boolean holds, String message) {
-        if (!holds) {
-            throw new Violation("I11: " + message);
         }
     }
 

@@ -32,7 +32,6 @@ public final class Chaos {
     private final LostVolumes volumes;
     private final List<Fault> faults;
     private boolean somebodyIsCold;
-    private int strikes;
 
     public Chaos(World world, RunSettings settings, Dice dice) {
         this.world = world;
@@ -43,11 +42,6 @@ public final class Chaos {
         this.administrator = new Administrator(world, dice.split());
         this.volumes = new LostVolumes(world, administrator, blows, dice.split());
         this.faults = new ArrayList<>(settings.faults());
-    }
-
-    /** How many faults were injected. */
-    public int strikes() {
-        return strikes;
     }
 
     /** The newest ring and buckets. Some nodes may not have heard of them yet. */
@@ -153,7 +147,6 @@ public final class Chaos {
     }
 
     private void strikeSomebody() {
-        strikes++;
         Fault fault = dice.pick(faults);
         Node node = dice.pick(world.nodes());
         world.tellClient(() -> "---- " + fault + " " + node);

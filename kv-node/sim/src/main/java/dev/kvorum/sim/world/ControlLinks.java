@@ -12,7 +12,6 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.sim.authority.AuthorityShell;
 import dev.kvorum.sim.engine.Action;
-import dev.kvorum.sim.engine.Network;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -169,8 +168,7 @@ final class ControlLinks {
         message.write(out);
         byte[] bytes = out.toBytes();
         world.trail().mix(bytes.length);
-        Network network = world.network();
-        for (int copies = network.losesDatagram() ? 0 : network.doubles() ? 2 : 1; copies > 0; copies--) {
+        for (int copies = world.network().copies(); copies > 0; copies--) {
             carry(from, to.owner(), () -> to.owner().hear(to, ControlMessage.read(new WireReader(bytes))));
         }
     }

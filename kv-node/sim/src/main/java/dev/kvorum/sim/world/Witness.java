@@ -22,22 +22,22 @@ public interface Witness {
      *     catch up on older writes then, so a checker requires its plain overwrites to replace all values acknowledged
      *     before that time
      */
-    void onStore(Node node, Key key, KvObject object, long homeSinceUs);
+    default void onStore(Node node, Key key, KvObject object, long homeSinceUs) {}
 
     /** Called when a note has become durable, before its lane hears of that. */
-    void onSynced(Node node, Note note);
+    default void onSynced(Node node, Note note) {}
 
     /** Called when a lane removes a key, which had this object. */
     void onRemove(Node node, Key key, KvObject object);
 
     /** Called around each step of a lane that is not sure of the cluster's time, with the time that it goes by. */
-    void onUnsure(long clusterMs, long runsForMs);
+    default void onUnsure(long clusterMs, long runsForMs) {}
 
     /** Called when a lane answers a request. */
-    void onReply(Node node, ClientReply reply);
+    default void onReply(Node node, ClientReply reply) {}
 
     /** Called when a node reports that it has settled in this epoch. */
-    void onSettled(Node node, long epoch);
+    default void onSettled(Node node, long epoch) {}
 
     /**
      * Called when a node has copied a shard whose data it lacked, or deleted a shard that has moved away. {@code epoch}
@@ -46,13 +46,13 @@ public interface Witness {
     void onRebuilt(Node node, int shard, long epoch);
 
     /** Called when a message has reached a lane, before the lane handles the message. */
-    void onReceived(Node node, int from, ReplicationMessage message);
+    default void onReceived(Node node, int from, ReplicationMessage message) {}
 
     /** Called when a lane sends a message. */
-    void onSent(Node node, int to, ReplicationMessage message);
+    default void onSent(Node node, int to, ReplicationMessage message) {}
 
     /** Called when a leader replaces an object before it has proposed it, so that no journal will show it. */
-    void onReplacedInRound(Key key, KvObject object);
+    default void onReplacedInRound(Key key, KvObject object) {}
 
     /** Called when a node asks another for a stream of these slots. */
     default void onPull(Node node, NodeId source, SlotRange slots) {}

@@ -25,7 +25,7 @@ import dev.kvorum.sim.authority.AuthorityShells;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Network;
-import dev.kvorum.sim.engine.Schedule;
+import dev.kvorum.sim.engine.Stage;
 import dev.kvorum.sim.engine.Trail;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -34,7 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** A simulated cluster on virtual time: its nodes, their network, and all pending events. */
-public final class World {
+public final class World extends Stage {
 
     /** The answer that a client gets from a node that accepts no connections. */
     static final ClientReply REFUSED =
@@ -47,11 +47,8 @@ public final class World {
 
     private final WorldSettings settings;
     private final Healing healing;
-    private final Schedule schedule = new Schedule();
     private final Losses losses = new Losses(schedule);
-    private final Trail trail;
     private final Witness witness;
-    private final Network network;
     private final Bootstrap document;
     private final Ring founding;
     private final Decided founded;
@@ -64,11 +61,10 @@ public final class World {
     private boolean mayLackHints;
 
     public World(WorldSettings settings, Healing healing, Luck luck, Trail trail, Witness witness) {
+        super(new Network(settings.network(), settings.nodes(), luck.network()), trail);
         this.healing = healing;
         this.settings = settings;
-        this.trail = trail;
         this.witness = witness;
-        this.network = new Network(settings.network(), settings.nodes(), luck.network());
         this.document = document(settings, healing);
         AuthorityState first = Rules.found(document);
         this.founding = first.ring();
@@ -173,14 +169,6 @@ public final class World {
         return settings;
     }
 
-    public Schedule schedule() {
-        return schedule;
-    }
-
-    public Network network() {
-        return network;
-    }
-
     public Losses losses() {
         return losses;
     }
@@ -192,10 +180,6 @@ public final class World {
     /** The cluster's first ring, at epoch 1. */
     public Ring founding() {
         return founding;
-    }
-
-    public Trail trail() {
-        return trail;
     }
 
     /** How often the lanes of all nodes have reported this event. */
