@@ -50,12 +50,7 @@ class AuthorityTest {
     private final List<AuthorityEffect> effects = new ArrayList<>();
     private long nowMs = 1_000;
 
-    private final Authority fresh = new Authority(
-            new Arrival.Kept(start(0, 100, 1)),
-            Cluster.document(3),
-            StoredState.EMPTY,
-            AuthorityConfig.standard(),
-            new SplittableRandom(1));
+    private final Authority fresh = machine(1, 3, StoredState.EMPTY);
 
     @Test
     void theDataPathGoesByTheDocumentUntilTheLogIsThere() {
@@ -101,12 +96,7 @@ class AuthorityTest {
 
     @Test
     void aDoorHearsThatNothingWasSentWhenNobodyIsKnown() {
-        Authority alone = new Authority(
-                new Arrival.Kept(start(0, 100, 1)),
-                Cluster.document(1),
-                StoredState.EMPTY,
-                AuthorityConfig.standard(),
-                new SplittableRandom(1));
+        Authority alone = machine(1, 1, StoredState.EMPTY);
         take(alone, new Submit(7, 0, new OpenSession("a")));
         nowMs += 5_000;
         take(alone, new Tick());
@@ -215,15 +205,16 @@ class AuthorityTest {
         return leading(Cluster.running(3).state);
     }
 
+    private static Authority machine(long boot, int nodes, StoredState stored) {
+        var arrival = new Arrival.Kept(start(0, 100, boot));
+        return new Authority(
+                arrival, Cluster.document(nodes), stored, AuthorityConfig.standard(), new SplittableRandom(1));
+    }
+
     private Authority leading(AuthorityState state) {
         StoredState stored = StoredState.EMPTY.with(
                 StateForm.batch(StoredState.EMPTY, AuthorityState.EMPTY, new StateForm.Snapshot(4, 1, state)));
-        Authority leader = new Authority(
-                new Arrival.Kept(start(0, 100, 2)),
-                Cluster.document(3),
-                stored,
-                AuthorityConfig.standard(),
-                new SplittableRandom(1));
+        Authority leader = machine(2, 3, stored);
         take(leader, new LeaderChanged(id(0), 2));
         return leader;
     }

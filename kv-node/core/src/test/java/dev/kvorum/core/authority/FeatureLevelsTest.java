@@ -121,7 +121,7 @@ class FeatureLevelsTest {
 
     /** A cluster whose nodes all register for the first time at their second start. */
     private Cluster foundedBy(int knows) {
-        Cluster young = new Cluster(3);
+        Cluster young = new Cluster();
         log(young, new Command.Found(Cluster.document(3)));
         for (int node = 0; node < 3; node++) {
             log(young, registration(node, 2, knows));

@@ -1,18 +1,14 @@
 package dev.kvorum.core.authority;
 
 import static dev.kvorum.core.authority.rules.Cluster.id;
-import static dev.kvorum.core.authority.rules.Cluster.place;
 import static dev.kvorum.core.authority.rules.Cluster.start;
-import static dev.kvorum.core.authority.rules.Cluster.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.Command;
-import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.node.Leftovers;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.RingTarget;
-import dev.kvorum.core.ring.change.Weights;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,9 +24,8 @@ class LeftoversTest {
 
     LeftoversTest() {
         recovered.apply(new Command.Recover(2, List.of(id(0))));
-        Weights nodes = Weights.of(List.of(place(0), place(1), place(3)));
         var table = Collections.nCopies(8, List.of(id(0), id(1), id(3)));
-        former.apply(new Command.ChangeRing("change", "", 0, new RingTarget(nodes, table)));
+        former.apply(new Command.ChangeRing("change", "", 0, new RingTarget(Cluster.weights(0, 1, 3), table)));
         while (former.state.history().running() != null) {
             IntStream.range(0, 4).forEach(node -> report(former, node));
         }
@@ -72,10 +67,7 @@ class LeftoversTest {
     }
 
     private static void report(Cluster cluster, int node) {
-        List<ShardEpoch> all = cluster.state.shards().stream()
-                .map(shard -> new ShardEpoch(shard.shard(), shard.epoch()))
-                .toList();
-        cluster.apply(new Command.BarrierPassed(id(node), volume(100 + node), all));
-        cluster.apply(new Command.Rebuilt(id(node), volume(100 + node), all));
+        cluster.passBarriers(node);
+        cluster.rebuilt(node, _ -> true);
     }
 }

@@ -9,9 +9,7 @@ import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.MovePace;
 import dev.kvorum.core.authority.command.ShardEpoch;
 import dev.kvorum.core.authority.rules.Cluster;
-import dev.kvorum.core.authority.rules.RingPlan;
 import dev.kvorum.core.authority.state.StateForm.Snapshot;
-import dev.kvorum.core.ring.change.Weights;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,9 +29,7 @@ class ReportPaceTest {
     void replaceNodeZero() {
         cluster.apply(new Command.Register(Cluster.start(TARGET, 100 + TARGET, 1)));
         cluster.apply(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, 4));
-        Weights nodes =
-                Weights.of(IntStream.range(1, 4).mapToObj(Cluster::place).toList());
-        cluster.apply(RingPlan.of(cluster.state, nodes).command("", 0));
+        cluster.apply(cluster.plan(1, 4).command("", 0));
         passBarriers();
         pace.onSent(0);
     }

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.Command.NoteSilent;
 import dev.kvorum.core.authority.rules.Cluster;
-import dev.kvorum.core.authority.rules.RingPlan;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.change.Weights;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SilentNodesTest {
@@ -65,7 +62,6 @@ class SilentNodesTest {
     }
 
     private void grow() {
-        Weights all = Weights.of(IntStream.range(0, 4).mapToObj(Cluster::place).toList());
-        cluster.apply(RingPlan.of(cluster.state, all).command("", 0));
+        cluster.apply(cluster.plan(0, 4).command("", 0));
     }
 }

@@ -6,7 +6,6 @@ import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage;
-import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutOrder.Extent;
@@ -20,7 +19,6 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class CutsTest {
@@ -157,20 +155,11 @@ class CutsTest {
             switch (effect) {
                 case ReplicationEffect.Pin pin -> pins.add(pin);
                 case ReplicationEffect.CutEnded ended -> results.add(ended.result());
-                case ReplicationEffect.Scan scan -> nodes.tell(node, page(nodes.disks.get(node), scan));
+                case ReplicationEffect.Scan scan -> nodes.answer(node, scan);
                 default -> {}
             }
         };
         return nodes;
-    }
-
-    private static ReplicationInput page(ThreeLanes.Disk disk, ReplicationEffect.Scan scan) {
-        List<StoredObject> objects = disk.objects.entrySet().stream()
-                .filter(one -> scan.slots().contains(one.getKey().slot()))
-                .sorted(Map.Entry.comparingByKey(Key.STORE_ORDER))
-                .map(one -> new StoredObject(one.getKey(), one.getValue()))
-                .toList();
-        return new ReplicationInput.Scanned(scan.scanId(), objects, ReplicationMessage.End.LAST);
     }
 
     private static boolean isWrite(ReplicationMessage message) {

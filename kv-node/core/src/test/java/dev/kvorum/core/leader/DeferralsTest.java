@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader;
 
+import static dev.kvorum.core.leader.ThreeLanes.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationInput;
@@ -7,11 +8,9 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.resp.Answer;
-import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.turn.Scheduler;
 import java.util.ArrayDeque;
@@ -25,12 +24,8 @@ class DeferralsTest implements Scheduler {
 
     private final ArrayDeque<Long> waiting = new ArrayDeque<>();
 
-    static List<BucketSettings> buckets() {
-        return List.of(ThreeLanes.QUORUM, BucketSettings.led("default"));
-    }
-
     @ParameterizedTest
-    @MethodSource("buckets")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void eachTurnRunsOneOfTheOwnAndForwardedPrograms(BucketSettings bucket) {
         ThreeLanes lanes = spent(bucket);
         List<Long> pushes = IntStream.range(0, 6)
@@ -44,7 +39,7 @@ class DeferralsTest implements Scheduler {
     }
 
     @ParameterizedTest
-    @MethodSource("buckets")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void programThatGetsNoTurnIsRefusedAndNeverRuns(BucketSettings bucket) {
         ThreeLanes lanes = spent(bucket);
         for (String command : List.of("RPUSH key a", "LLEN key")) {
@@ -60,10 +55,10 @@ class DeferralsTest implements Scheduler {
     }
 
     @ParameterizedTest
-    @MethodSource("buckets")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void programThatWaitsWhileTheHomeChangesRunsOnce(BucketSettings bucket) {
         ThreeLanes lanes = spent(bucket);
-        long push = lanes.submit(0, request("RPUSH key a").withTimeoutMs(10_000));
+        long push = lanes.submit(0, call("RPUSH key a").withTimeoutMs(10_000));
         lanes.run(0);
         lanes.tell(0, new ReplicationInput.WasAway());
         resume(lanes);
@@ -101,14 +96,8 @@ class DeferralsTest implements Scheduler {
     }
 
     private static long submit(ThreeLanes lanes, int node, String line) {
-        long id = lanes.submit(node, request(line));
+        long id = lanes.submit(node, call(line));
         lanes.run(0);
         return id;
-    }
-
-    private static ClientRequest request(String line) {
-        var call = new Operation.Call(
-                Words.of(line.split(" ", -1)), List.of(ThreeLanes.KEY), line.startsWith("LLEN"), Grant.ALL);
-        return ThreeLanes.request(ThreeLanes.KEY, call);
     }
 }

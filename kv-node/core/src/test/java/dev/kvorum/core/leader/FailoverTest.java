@@ -37,13 +37,8 @@ class FailoverTest {
 
     private ThreeLanes nodes = new ThreeLanes(BucketSettings.led("default"));
 
-    private long number(long request) {
-        assertThat(nodes.reply(request).failure()).isNull();
-        return ((ClientReply.Written) nodes.reply(request)).result().number();
-    }
-
     private long increment() {
-        return number(nodes.submit(2, KEY, INCREMENT));
+        return nodes.number(nodes.submit(2, KEY, INCREMENT));
     }
 
     /** Submits a request whose messages of this kind are lost, and gives it the time to be published. */
@@ -79,7 +74,7 @@ class FailoverTest {
         long write = submitLosing(Forwarded.class, INCREMENT);
         assertThat(sent(Propose.class).getLast().journal().objects()).isEmpty();
         nodes.kill(0);
-        assertThat(number(write)).isEqualTo(1);
+        assertThat(nodes.number(write)).isEqualTo(1);
         assertThat(increment()).isEqualTo(2);
     }
 
@@ -87,7 +82,7 @@ class FailoverTest {
     void writeThatNoReplicaHasAcceptedIsSentAgain() {
         long write = submitLosing(Propose.class, INCREMENT);
         nodes.kill(0);
-        assertThat(number(write)).isEqualTo(1);
+        assertThat(nodes.number(write)).isEqualTo(1);
         assertThat(increment()).isEqualTo(2);
     }
 
@@ -102,7 +97,7 @@ class FailoverTest {
         nodes.kill(1);
         assertThat(nodes.isAnswered(write)).isFalse();
         nodes.lost = sent -> false;
-        assertThat(number(write)).isEqualTo(1);
+        assertThat(nodes.number(write)).isEqualTo(1);
         assertThat(increment()).isEqualTo(2);
     }
 
@@ -117,7 +112,7 @@ class FailoverTest {
             }
             nodes.tell(2, new ReplicationInput.LinkClosed(id(0)));
             nodes.tell(2, new ReplicationInput.LinkOpened(id(0)));
-            assertThat(number(write)).isEqualTo(expected);
+            assertThat(nodes.number(write)).isEqualTo(expected);
             nodes.tell(0, new ReplicationInput.Received(id(2), first));
             nodes.run(100);
         }
@@ -127,18 +122,15 @@ class FailoverTest {
     @Test
     void writeWhoseReplyIsTooLargeToKeepIsUnknownAndNotRepeated() {
         assertThat(nodes.reply(nodes.submit(2, KEY, put(10_000))).failure()).isNull();
-        var steps = new ArrayList<>(Collections.nCopies(7, new Step(KEY, new Operation.Read())));
-        steps.add(new Step(KEY, put(1)));
-        long write =
-                submitLosing(Forwarded.class, new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON));
+        long write = submitLosing(Forwarded.class, readsAndWrite(7, 1));
         nodes.kill(0);
         assertUnknown(write);
     }
 
     /** A program whose reply has so many copies of the value of {@code KEY}. */
-    private static Operation.Program readsAndWrite(int reads) {
+    private static Operation.Program readsAndWrite(int reads, int writtenBytes) {
         var steps = new ArrayList<>(Collections.nCopies(reads, new Step(KEY, new Operation.Read())));
-        steps.add(new Step(KEY, put(10_000)));
+        steps.add(new Step(KEY, put(writtenBytes)));
         return new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
     }
 
@@ -148,7 +140,7 @@ class FailoverTest {
         nodes.lost = sent -> sent.message() instanceof Forwarded;
         var steps = List.of(new Step(KEY, new Operation.Read()));
         long read = nodes.submit(2, KEY, new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON));
-        long write = submitLosing(Forwarded.class, readsAndWrite(7));
+        long write = submitLosing(Forwarded.class, readsAndWrite(7, 10_000));
         nodes.kill(0);
         assertThat(nodes.reply(read)).isInstanceOf(ClientReply.Ran.class);
         assertUnknown(write);
@@ -159,10 +151,10 @@ class FailoverTest {
         assertThat(nodes.reply(nodes.submit(2, KEY, put(10_000))).failure()).isNull();
         nodes.sent.clear();
         nodes.lost = sent -> sent.message() instanceof Forwarded;
-        nodes.submit(2, KEY, readsAndWrite(4));
+        nodes.submit(2, KEY, readsAndWrite(4, 10_000));
         nodes.run(20);
         nodes.lost = sent -> sent.message() instanceof Forwarded || sent.message() instanceof Propose;
-        nodes.submit(2, KEY, readsAndWrite(4));
+        nodes.submit(2, KEY, readsAndWrite(4, 10_000));
         nodes.run(20);
         int proposals = sent(Propose.class).size();
         nodes.run(140);
@@ -257,7 +249,7 @@ class FailoverTest {
         nodes.lost = sent -> false;
         nodes.kill(0);
 
-        assertThat(number(once)).isEqualTo(1);
+        assertThat(nodes.number(once)).isEqualTo(1);
         assertThat(nodes.reply(read)).isInstanceOf(ClientReply.Ran.class);
         assertUnknown(plain);
         assertThat(nodes.count(Inquiry.class)).isZero();

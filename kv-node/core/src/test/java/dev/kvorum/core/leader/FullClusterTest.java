@@ -1,21 +1,20 @@
 package dev.kvorum.core.leader;
 
 import static dev.kvorum.core.leader.ThreeLanes.KEY;
+import static dev.kvorum.core.leader.ThreeLanes.LED;
+import static dev.kvorum.core.leader.ThreeLanes.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
-import dev.kvorum.core.lane.ReplicationMessage.End;
-import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
-import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
-import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
@@ -23,7 +22,6 @@ import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -34,15 +32,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a cluster with full disks gets rid of data, in both modes. */
 class FullClusterTest {
-    private static final BucketSettings LED = BucketSettings.led("default");
     private static final String VALUE = "x".repeat(1_000);
 
-    static List<BucketSettings> buckets() {
-        return List.of(LED, ThreeLanes.QUORUM);
-    }
-
     @ParameterizedTest
-    @MethodSource("buckets")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void onlyWritesThatAddNothingAreTaken(BucketSettings bucket) {
         var nodes = new ThreeLanes(bucket);
         run(nodes, call("RPUSH key" + (" " + VALUE).repeat(bucket.isLed() ? 40 : 8)));
@@ -62,7 +55,7 @@ class FullClusterTest {
     }
 
     @ParameterizedTest
-    @MethodSource("buckets")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void oneFullReplicaTakesDeletionsButDoesNotGrow(BucketSettings bucket) {
         var nodes = new ThreeLanes(bucket);
         run(nodes, call("SET key a"));
@@ -94,7 +87,7 @@ class FullClusterTest {
 
     /** The first replica has missed the key, and has left its homes to the only node with room. */
     @ParameterizedTest
-    @MethodSource("buckets")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void expiredKeysAreRemoved(BucketSettings bucket) {
         ThreeLanes nodes = sweeping(bucket);
         fill(nodes, 0);
@@ -111,8 +104,7 @@ class FullClusterTest {
     void expiredValuesFreeAReplicaThatCannotCatchUp(int behind, boolean isLed) {
         ThreeLanes nodes = sweeping(isLed ? LED : ThreeLanes.QUORUM);
         run(nodes, call("SET key " + VALUE + " EX 10"));
-        nodes.tell(behind, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
-        nodes.run(3_000);
+        leave(nodes, behind, Room.LOW);
         Key missed = new Key(0, "{key}missed".getBytes(StandardCharsets.UTF_8));
         var put = new Operation.Put(Kind.BYTES, "", new byte[1], Expiry.NEVER, Condition.NONE);
         assertThat(run(nodes, ThreeLanes.request(missed, put))).isNull();
@@ -130,8 +122,7 @@ class FullClusterTest {
     @CsvSource({"0, true", "1, true", "0, false", "1, false"})
     void fullReplicasFreeAnExpiredValueThatAnotherHasNoRoomToFetch(int behind, boolean isLed) {
         ThreeLanes nodes = sweeping(isLed ? LED : ThreeLanes.QUORUM);
-        nodes.tell(behind, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
-        nodes.run(3_000);
+        leave(nodes, behind, Room.LOW);
         assertThat(run(nodes, call("SET key " + VALUE + " EX 10"))).isNull();
         fill(nodes, 1 - behind, 2);
         nodes.run(290_000);
@@ -141,18 +132,17 @@ class FullClusterTest {
     }
 
     @ParameterizedTest
-    @MethodSource("buckets")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void replicasWithRoomDoNotFillUpBesideAFullOne(BucketSettings bucket) {
         ThreeLanes nodes = sweeping(bucket);
-        nodes.tell(0, new ReplicationInput.DiskFull(ReplicationInput.Room.NONE));
-        nodes.run(3_000);
+        leave(nodes, 0, Room.NONE);
         assertThat(run(nodes, call("SET key " + VALUE + " EX 10"))).isNull();
         nodes.run(640_000);
         assertThat(nodes.disks).allMatch(disk -> valueBytes(disk) == 0);
     }
 
     @ParameterizedTest
-    @MethodSource("buckets")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void fullReplicasFreeExpiredValuesWhileAnotherIsDown(BucketSettings bucket) {
         ThreeLanes nodes = sweeping(bucket);
         run(nodes, call("SET key " + VALUE + " EX 10"));
@@ -165,8 +155,7 @@ class FullClusterTest {
     @Test
     void pagesAndReceiptsThatTheLeaderHasMissedAreFreed() {
         ThreeLanes nodes = sweeping(LED);
-        nodes.tell(0, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
-        nodes.run(3_000);
+        leave(nodes, 0, Room.LOW);
         assertThat(run(nodes, call("RPUSH key" + (" " + VALUE).repeat(40)))).isNull();
         assertThat(run(nodes, call("LPOP key").withId(new RequestId(1, 0, 0, 0))))
                 .isNull();
@@ -178,12 +167,11 @@ class FullClusterTest {
 
     /** While it is exhausted, it must not be the home. Later it must skip the missed write that adds data. */
     @ParameterizedTest
-    @MethodSource("buckets")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void fullReplicaFetchesTheDeletionsThatItHasMissed(BucketSettings bucket) {
         ThreeLanes nodes = sweeping(bucket);
         run(nodes, call("RPUSH key" + (" " + VALUE).repeat(bucket.isLed() ? 40 : 8)));
-        nodes.tell(0, new ReplicationInput.DiskFull(ReplicationInput.Room.NONE));
-        nodes.run(3_000);
+        leave(nodes, 0, Room.NONE);
         var put = new Operation.Put(Kind.BYTES, "", new byte[1], Expiry.NEVER, Condition.NONE);
         Key missed = new Key(0, "a{key}".getBytes(StandardCharsets.UTF_8));
         assertThat(run(nodes, ThreeLanes.request(missed, put))).isNull();
@@ -192,7 +180,7 @@ class FullClusterTest {
         nodes.run(10_000);
         assertThat(valueBytes(nodes.disks.get(0))).isPositive();
 
-        nodes.tell(0, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
+        nodes.tell(0, new ReplicationInput.DiskFull(Room.LOW));
         nodes.run(20_000);
         assertThat(valueBytes(nodes.disks.get(0))).isZero();
 
@@ -204,8 +192,7 @@ class FullClusterTest {
     @Test
     void fullReplicaSpendsNoReserveOnTombstonesThatAMajorityCanHoldWithoutIt() {
         ThreeLanes nodes = sweeping(LED);
-        nodes.tell(1, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
-        nodes.run(3_000);
+        leave(nodes, 1, Room.LOW);
         assertThat(run(nodes, call("SET key a"))).isNull();
         assertThat(run(nodes, call("DEL key"))).isNull();
         nodes.run(20_000);
@@ -216,8 +203,7 @@ class FullClusterTest {
     void aReplicaThatFreesItsExpiredValueHidesNoLaterWrite() {
         ThreeLanes nodes = sweeping(ThreeLanes.QUORUM);
         run(nodes, call("SET key a EX 10"));
-        nodes.tell(0, new ReplicationInput.DiskFull(ReplicationInput.Room.LOW));
-        nodes.run(3_000);
+        leave(nodes, 0, Room.LOW);
         assertThat(run(nodes, call("SET key " + VALUE))).isNull();
         nodes.run(340_000);
         assertThat(valueBytes(nodes.disks.get(0))).isZero();
@@ -239,13 +225,7 @@ class FullClusterTest {
             if (effect instanceof ReplicationEffect.WriteNotes write) {
                 nodes.tell(node, new ReplicationInput.NotesWritten(write.id()));
             } else if (effect instanceof ReplicationEffect.Scan scan) {
-                List<StoredObject> page = nodes.disks.get(node).objects.entrySet().stream()
-                        .filter(it -> scan.slots().contains(it.getKey().slot())
-                                && !it.getValue().isAbsent())
-                        .sorted(Map.Entry.comparingByKey(Key.STORE_ORDER))
-                        .map(it -> new StoredObject(it.getKey(), it.getValue()))
-                        .toList();
-                nodes.tell(node, new ReplicationInput.Scanned(scan.scanId(), page, End.LAST));
+                nodes.answer(node, scan);
             }
         };
         return nodes;
@@ -253,6 +233,11 @@ class FullClusterTest {
 
     private static void fill(ThreeLanes nodes, int... full) {
         IntStream.of(full).forEach(node -> nodes.tell(node, new ReplicationInput.DiskFull()));
+        nodes.run(3_000);
+    }
+
+    private static void leave(ThreeLanes nodes, int node, Room room) {
+        nodes.tell(node, new ReplicationInput.DiskFull(room));
         nodes.run(3_000);
     }
 
@@ -266,9 +251,5 @@ class FullClusterTest {
 
     private static @Nullable ErrorCode run(ThreeLanes nodes, ClientRequest request) {
         return nodes.reply(nodes.submit(2, request)) instanceof ClientReply.Failed failed ? failed.code() : null;
-    }
-
-    private static ClientRequest call(String line) {
-        return ThreeLanes.request(KEY, new Operation.Call(Words.of(line.split(" ")), List.of(KEY), false, Grant.ALL));
     }
 }

@@ -41,12 +41,7 @@ class LeadersTest {
     private final ThreeLanes nodes = new ThreeLanes(BucketSettings.led("default"));
 
     private long increment(int node, Key key) {
-        return number(nodes.submit(node, key, INCREMENT));
-    }
-
-    private long number(long request) {
-        assertThat(nodes.reply(request).failure()).isNull();
-        return ((ClientReply.Written) nodes.reply(request)).result().number();
+        return nodes.number(nodes.submit(node, key, INCREMENT));
     }
 
     private Failed failure(long request) {
@@ -158,7 +153,7 @@ class LeadersTest {
         assertThat(writes).noneMatch(nodes::isAnswered);
         nodes.lost = sent -> false;
         nodes.renewEpochs(0);
-        assertThat(writes).extracting(this::number).containsExactly(1L, 2L, 3L);
+        assertThat(writes).extracting(nodes::number).containsExactly(1L, 2L, 3L);
     }
 
     @Test
@@ -172,7 +167,7 @@ class LeadersTest {
         nodes.lost = sent -> false;
         nodes.renewEpochs(0);
 
-        assertThat(number(write)).isEqualTo(1);
+        assertThat(nodes.number(write)).isEqualTo(1);
         assertThat(increment(1, KEY)).isEqualTo(2);
     }
 

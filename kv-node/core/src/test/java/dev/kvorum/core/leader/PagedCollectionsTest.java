@@ -1,25 +1,21 @@
 package dev.kvorum.core.leader;
 
+import static dev.kvorum.core.leader.ThreeLanes.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.MemoryRedis;
-import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
-import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
-import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,13 +25,6 @@ class PagedCollectionsTest {
 
     private final ThreeLanes nodes = new ThreeLanes(
             BucketSettings.led("default").with(new BucketTraits(false, false, BucketTraits.MAX_PAIR_BYTES, false)));
-
-    private static Operation.Call command(String line) {
-        Words words = Words.of(line.split(" ", -1));
-        Spec spec = Objects.requireNonNull(Specs.named(words.name()));
-        return new Operation.Call(
-                words, spec.keys(words).stream().map(ThreeLanes.KEY::beside).toList(), spec.onlyReads(), Grant.ALL);
-    }
 
     private long submit(int node, String line) {
         Operation.Call call = command(line);

@@ -1,7 +1,7 @@
 package dev.kvorum.core.leader;
 
 import static dev.kvorum.core.leader.ReplicatedCallsTest.answer;
-import static dev.kvorum.core.leader.ReplicatedCallsTest.call;
+import static dev.kvorum.core.leader.ThreeLanes.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.MemoryRedis;
@@ -37,10 +37,6 @@ class RequestMemoryTest {
 
     private final FakeMemory memory = new FakeMemory();
 
-    static List<BucketSettings> modes() {
-        return List.of(ThreeLanes.QUORUM, ReplicatedCallsTest.LED);
-    }
-
     @AfterEach
     void everythingIsGivenBack() {
         assertThat(memory.usedBytes).isZero();
@@ -51,16 +47,16 @@ class RequestMemoryTest {
 
     @Test
     void largeReadsTakeTurnsAndLetSmallOnesPass() {
-        var nodes = open(ReplicatedCallsTest.LED);
-        IntStream.range(0, 450).forEach(_ -> answer(nodes, call("RPUSH", "key", VALUE + VALUE)));
+        var nodes = open(ThreeLanes.LED);
+        IntStream.range(0, 450).forEach(_ -> answer(nodes, call("RPUSH key " + VALUE + VALUE)));
         nodes.run(1_000);
         memory.maxBytes = 1 << 20;
         memory.isOverdrawn = true;
-        List<Long> reads = Stream.generate(() -> nodes.submit(0, call("LRANGE", "key", "0", "-1")))
+        List<Long> reads = Stream.generate(() -> nodes.submit(0, call("LRANGE key 0 -1")))
                 .limit(4)
                 .toList();
-        long hurried = nodes.submit(0, call("LRANGE", "key", "0", "-1").withTimeoutMs(15));
-        long small = nodes.submit(0, call("LINDEX", "key", "200"));
+        long hurried = nodes.submit(0, call("LRANGE key 0 -1").withTimeoutMs(15));
+        long small = nodes.submit(0, call("LINDEX key 200"));
         nodes.run(0);
         assertThat(nodes.isAnswered(small)).isTrue();
         assertOverloaded(nodes.reply(hurried));
@@ -71,12 +67,12 @@ class RequestMemoryTest {
     }
 
     @ParameterizedTest
-    @MethodSource("modes")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void writesThatHaveWaitedAreAppliedOnce(BucketSettings mode) {
         var nodes = open(mode);
-        answer(nodes, call("RPUSH", "key", VALUE));
+        answer(nodes, call("RPUSH key " + VALUE));
         List<Long> pushes = IntStream.range(0, 60)
-                .mapToObj(i -> nodes.submit(i % 3, call("RPUSH", "key", "y")))
+                .mapToObj(i -> nodes.submit(i % 3, call("RPUSH key y")))
                 .toList();
         assertThat(pushes.stream().map(push -> MemoryRedis.answer(nodes.reply(push))))
                 .containsExactlyInAnyOrderElementsOf(
@@ -84,37 +80,37 @@ class RequestMemoryTest {
     }
 
     @ParameterizedTest
-    @MethodSource("modes")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void whatLoadsOrAnswersMuchIsRefusedWithoutEffectIfNoMemoryComes(BucketSettings mode) {
         var nodes = open(mode);
-        answer(nodes, call("SADD", "key", "a"));
-        assertRefusedWithoutMemory(nodes, call("SRANDMEMBER", "key", "-1000"));
-        answer(nodes, call("SADD", "key", VALUE.substring(2_000)));
+        answer(nodes, call("SADD key a"));
+        assertRefusedWithoutMemory(nodes, call("SRANDMEMBER key -1000"));
+        answer(nodes, call("SADD key " + VALUE.substring(2_000)));
         assertRefusedWithoutMemory(nodes, ThreeLanes.request(ThreeLanes.KEY, new Operation.Read()));
-        assertRefusedWithoutMemory(nodes, call("SPOP", "key"));
-        assertThat(answer(nodes, call("SCARD", "key"))).isEqualTo(Answer.integer(2));
+        assertRefusedWithoutMemory(nodes, call("SPOP key"));
+        assertThat(answer(nodes, call("SCARD key"))).isEqualTo(Answer.integer(2));
     }
 
     @ParameterizedTest
-    @MethodSource("modes")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void aBackedUpLinkHoldsOnlyTheRequestsOfItsNode(BucketSettings mode) {
         var nodes = open(mode);
-        answer(nodes, call("RPUSH", "key", VALUE));
+        answer(nodes, call("RPUSH key " + VALUE));
         memory.backedUp = ThreeLanes.id(1);
-        long held = nodes.submit(1, call("LPOP", "key"));
-        assertThat(answer(nodes, call("RPUSH", "key", "y"))).isEqualTo(Answer.integer(2));
+        long held = nodes.submit(1, call("LPOP key"));
+        assertThat(answer(nodes, call("RPUSH key y"))).isEqualTo(Answer.integer(2));
         assertThat(nodes.isAnswered(held)).isFalse();
         memory.backedUp = null;
         assertThat(MemoryRedis.answer(nodes.reply(held))).isEqualTo(Answer.bulk(VALUE));
     }
 
     @ParameterizedTest
-    @MethodSource("modes")
+    @MethodSource("dev.kvorum.core.leader.ThreeLanes#modes")
     void aForwardedValueNeedsMemoryAtTheHome(BucketSettings mode) {
         var nodes = open(mode);
         memory.maxBytes = 0;
-        assertOverloaded(nodes.reply(nodes.submit(1, call("RPUSH", "key", VALUE))));
-        assertThat(answer(nodes, call("LLEN", "key"))).isEqualTo(Answer.ZERO);
+        assertOverloaded(nodes.reply(nodes.submit(1, call("RPUSH key " + VALUE))));
+        assertThat(answer(nodes, call("LLEN key"))).isEqualTo(Answer.ZERO);
     }
 
     @Test
@@ -122,7 +118,7 @@ class RequestMemoryTest {
         var nodes = new ThreeLanes(ThreeLanes.QUORUM);
         nodes.machine(1).chargeTo(memory);
         memory.backedUp = ThreeLanes.id(0);
-        long push = nodes.submit(1, call("RPUSH", "key", VALUE));
+        long push = nodes.submit(1, call("RPUSH key " + VALUE));
         nodes.run(100);
         assertThat(nodes.isAnswered(push)).isFalse();
         memory.backedUp = null;
@@ -131,12 +127,12 @@ class RequestMemoryTest {
 
     @Test
     void aLargeAnswerWaitsUntilItsNodeHasWorkedOffEarlierMessages() {
-        var nodes = open(ReplicatedCallsTest.LED);
-        answer(nodes, call("SADD", "key", VALUE));
+        var nodes = open(ThreeLanes.LED);
+        answer(nodes, call("SADD key " + VALUE));
         nodes.lost = sent -> sent.from() == 2 && sent.message() instanceof ReplicationMessage.ProbeAnswer;
         nodes.run(250);
-        long large = nodes.submit(2, call("SRANDMEMBER", "key", "-100"));
-        assertThat(answer(nodes, call("SCARD", "key"))).isEqualTo(Answer.ONE);
+        long large = nodes.submit(2, call("SRANDMEMBER key -100"));
+        assertThat(answer(nodes, call("SCARD key"))).isEqualTo(Answer.ONE);
         assertThat(nodes.isAnswered(large)).isFalse();
         nodes.lost = _ -> false;
         assertThat(nodes.reply(large).failure()).isNull();
@@ -168,7 +164,7 @@ class RequestMemoryTest {
 
     @Test
     void writesBehindASlowJournalAreRefusedBeforeTheyCanTimeOut() {
-        var nodes = new ThreeLanes(ReplicatedCallsTest.LED);
+        var nodes = new ThreeLanes(ThreeLanes.LED);
         nodes.lost = sent -> sent.message() instanceof LeaderMessage.Accepted;
         List<Long> puts = puts(nodes, 20);
         nodes.sent.clear();

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.Standing;
-import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,9 +27,6 @@ class ResignationTest {
         long second = nodes.submit(1, KEY, new Operation.Add(1));
         nodes.run(100);
         nodes.renewEpochs(0);
-        assertThat(List.of(first, second))
-                .extracting(request ->
-                        ((ClientReply.Written) nodes.reply(request)).result().number())
-                .containsExactlyInAnyOrder(2L, 3L);
+        assertThat(List.of(first, second)).extracting(nodes::number).containsExactlyInAnyOrder(2L, 3L);
     }
 }

@@ -1,5 +1,7 @@
 package dev.kvorum.core.leader;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
@@ -9,12 +11,17 @@ import dev.kvorum.core.lane.ReplicationEffect.Store;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.node.lane.LaneMachine;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
@@ -49,6 +56,8 @@ final class ThreeLanes {
     static final Key KEY = key("key");
     static final BucketSettings QUORUM = new BucketSettings(
             "default", BucketSettings.Mode.QUORUM, BucketSettings.Conflict.SIBLINGS, Level.QUORUM, Level.QUORUM, false);
+
+    static final BucketSettings LED = BucketSettings.led("default");
 
     record Sent(int from, int to, ReplicationMessage message) {}
 
@@ -90,6 +99,22 @@ final class ThreeLanes {
 
     static Key key(String name) {
         return new Key(0, name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static List<BucketSettings> modes() {
+        return List.of(LED, QUORUM);
+    }
+
+    /** The Redis command in this line. */
+    static Operation.Call command(String line) {
+        Words words = Words.of(line.split(" ", -1));
+        Spec spec = Objects.requireNonNull(Specs.named(words.name()));
+        return new Operation.Call(
+                words, spec.keys(words).stream().map(KEY::beside).toList(), spec.onlyReads(), Grant.ALL);
+    }
+
+    static ClientRequest call(String line) {
+        return request(KEY, command(line));
     }
 
     static NodeId id(int node) {
@@ -178,6 +203,25 @@ final class ThreeLanes {
             run(10);
         }
         return Objects.requireNonNull(replies.get(request), "no answer");
+    }
+
+    /** The result of an increment, which must succeed. */
+    long number(long request) {
+        assertThat(reply(request).failure()).isNull();
+        return ((ClientReply.Written) reply(request)).result().number();
+    }
+
+    /** Answers a scan of this node's disk with a single page. */
+    void answer(int node, ReplicationEffect.Scan scan) {
+        Key after = scan.after();
+        List<StoredObject> page = disks.get(node).objects.entrySet().stream()
+                .filter(one -> scan.slots().contains(one.getKey().slot())
+                        && !one.getValue().isAbsent())
+                .filter(one -> after == null || Key.STORE_ORDER.compare(one.getKey(), after) > 0)
+                .sorted(Map.Entry.comparingByKey(Key.STORE_ORDER))
+                .map(one -> new StoredObject(one.getKey(), one.getValue()))
+                .toList();
+        tell(node, new ReplicationInput.Scanned(scan.scanId(), page, ReplicationMessage.End.LAST));
     }
 
     long count(Class<?> kind) {

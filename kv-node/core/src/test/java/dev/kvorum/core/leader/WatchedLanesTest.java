@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
-import dev.kvorum.core.lane.ReplicationMessage;
-import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.lane.watch.Selection;
 import dev.kvorum.core.node.watch.Watch;
@@ -20,12 +18,10 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,15 +95,9 @@ class WatchedLanesTest {
     private void perform(int node, ReplicationEffect effect) {
         if (effect instanceof ReplicationEffect.LeaderAnswered(long id, var answer)) {
             askers.get((int) id).accept(answer);
-        } else if (effect instanceof ReplicationEffect.Scan(long id, SlotRange slots, Key after, var _)) {
+        } else if (effect instanceof ReplicationEffect.Scan scan) {
             scans++;
-            List<StoredObject> page = nodes.disks.get(node).objects.entrySet().stream()
-                    .map(each -> new StoredObject(each.getKey(), each.getValue()))
-                    .filter(each -> slots.contains(each.key().slot()))
-                    .filter(each -> after == null || Key.STORE_ORDER.compare(each.key(), after) > 0)
-                    .sorted(Comparator.comparing(StoredObject::key, Key.STORE_ORDER))
-                    .toList();
-            nodes.tell(node, new ReplicationInput.Scanned(id, page, ReplicationMessage.End.LAST));
+            nodes.answer(node, scan);
         }
     }
 

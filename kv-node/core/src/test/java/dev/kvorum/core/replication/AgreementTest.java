@@ -101,8 +101,8 @@ class AgreementTest {
         node.storesWait = true;
         receive(new HashedWrite(write(THEIRS), 0, hash(THEIRS), 17));
 
-        assertThat(effects(Load.class)).isEmpty();
-        assertThat(effects(Store.class).getFirst())
+        assertThat(node.of(Load.class)).isEmpty();
+        assertThat(node.of(Store.class).getFirst())
                 .extracting(Store::object, Store::hashChange, Store::deletedBytes)
                 .containsExactly(THEIRS, hash(THEIRS), 17);
         assertThat(node.sent(WriteAck.class)).isEmpty();
@@ -132,7 +132,7 @@ class AgreementTest {
     void equalHashesDoNotLiftTheSizeLimit() {
         receive(firstWrite(value(1, Limits.MAX_OBJECT_BYTES)));
 
-        assertThat(refusals()).containsExactly(Refused.Reason.TOO_LARGE);
+        assertThat(node.refusals()).containsExactly(Refused.Reason.TOO_LARGE);
     }
 
     @Test
@@ -144,7 +144,7 @@ class AgreementTest {
         assertThat(agreesOn(0)).isTrue();
         receive(firstWrite(THEIRS));
 
-        assertThat(refusals()).containsExactly(Refused.Reason.BEFORE_HORIZON);
+        assertThat(node.refusals()).containsExactly(Refused.Reason.BEFORE_HORIZON);
     }
 
     @Test
@@ -153,7 +153,7 @@ class AgreementTest {
         receive(firstWrite(THEIRS));
         receive(read(0));
 
-        assertThat(refusals()).containsExactly(Refused.Reason.EPOCH_BEHIND, Refused.Reason.EPOCH_BEHIND);
+        assertThat(node.refusals()).containsExactly(Refused.Reason.EPOCH_BEHIND, Refused.Reason.EPOCH_BEHIND);
     }
 
     @Test
@@ -166,7 +166,7 @@ class AgreementTest {
         node.finishOne();
         receive(read(hash(THEIRS)));
         assertThat(node.sent(Same.class)).hasSize(1);
-        assertThat(effects(Load.class)).isEmpty();
+        assertThat(node.of(Load.class)).isEmpty();
     }
 
     @Test
@@ -203,7 +203,7 @@ class AgreementTest {
         node.step(new ReplicationInput.StandingChanged(Standing.MERGING));
         receive(read(0));
 
-        assertThat(refusals()).containsExactly(Refused.Reason.NOT_COMPLETE);
+        assertThat(node.refusals()).containsExactly(Refused.Reason.NOT_COMPLETE);
     }
 
     // ---- when a hash is unknown
@@ -224,7 +224,7 @@ class AgreementTest {
         node.become(1, Loss.NONE, 0);
         node.become(1, Loss.NONE);
         node.run(10);
-        ReadHashes asked = effects(ReadHashes.class).getFirst();
+        ReadHashes asked = node.of(ReadHashes.class).getFirst();
         receive(write(THEIRS));
         node.step(new HashesRead(asked.id(), new HashTree().hashes(asked.ranges())));
 
@@ -239,7 +239,7 @@ class AgreementTest {
         receive(write(THEIRS));
         node.run(10);
 
-        assertThat(effects(ReadHashes.class).getFirst().ranges()).noneMatch(slots -> slots.contains(KEY.slot()));
+        assertThat(node.of(ReadHashes.class).getFirst().ranges()).noneMatch(slots -> slots.contains(KEY.slot()));
     }
 
     @Test
@@ -293,7 +293,7 @@ class AgreementTest {
                 .isInstanceOfSatisfying(
                         ClientReply.Value.class,
                         value -> assertThat(value.object()).isEqualTo(THEIRS));
-        assertThat(effects(Load.class)).hasSize(1);
+        assertThat(node.of(Load.class)).hasSize(1);
         assertThat(node.sent(ReadReplica.class)).isEmpty();
     }
 
@@ -392,7 +392,7 @@ class AgreementTest {
         node.effects.removeIf(Load.class::isInstance);
         answerSame(Scope.SLOT);
 
-        assertThat(effects(Load.class)).hasSize(1);
+        assertThat(node.of(Load.class)).hasSize(1);
     }
 
     /** The append must win over an unacknowledged value of a former home, as it does after a read of its key. */
@@ -401,7 +401,7 @@ class AgreementTest {
         receive(write(THEIRS));
         readsBeforeWriting(ELSEWHERE);
         answerSame(Scope.SHARD);
-        long agreedHlc = effects(Store.class).getFirst().object().highestHlc();
+        long agreedHlc = node.of(Store.class).getFirst().object().highestHlc();
         node.run(500);
         node.ask(OneOfThree.request(new Operation.Append(new byte[1]), null));
 
@@ -453,28 +453,18 @@ class AgreementTest {
         tree.apply(KEY.slot(), hash(node.stored()));
         for (int tick = 0; tick < 2; tick++) {
             node.run(10);
-            effects(ReadHashes.class)
+            node.of(ReadHashes.class)
                     .forEach(asked -> node.step(new HashesRead(asked.id(), tree.hashes(asked.ranges()))));
             node.effects.clear();
         }
     }
 
     private Rehash nextRehash() {
-        int before = effects(Rehash.class).size();
-        while (effects(Rehash.class).size() == before) {
+        int before = node.of(Rehash.class).size();
+        while (node.of(Rehash.class).size() == before) {
             node.run(10);
         }
-        return effects(Rehash.class).getLast();
-    }
-
-    private <E> List<E> effects(Class<E> kind) {
-        return node.effects.stream().filter(kind::isInstance).map(kind::cast).toList();
-    }
-
-    private List<Refused.Reason> refusals() {
-        return node.sent(Refused.class).stream()
-                .map(sent -> sent.message().reason())
-                .toList();
+        return node.of(Rehash.class).getLast();
     }
 
     private void receive(ReplicationMessage message) {

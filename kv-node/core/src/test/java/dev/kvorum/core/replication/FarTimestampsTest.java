@@ -129,9 +129,7 @@ class FarTimestampsTest {
         var late = new WriteReplica(7, home.epoch, KEY, value(1, 1_800_000), Durability.FSYNC, 1_000);
         home.step(new Received(id(1), late));
 
-        assertThat(home.sent(Refused.class))
-                .extracting(sent -> sent.message().reason())
-                .containsExactly(Refused.Reason.BEFORE_HORIZON);
+        assertThat(home.refusals()).containsExactly(Refused.Reason.BEFORE_HORIZON);
     }
 
     @Test

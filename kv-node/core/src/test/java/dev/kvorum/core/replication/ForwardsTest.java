@@ -50,9 +50,7 @@ class ForwardsTest {
         home.step(new Received(id(1), forward));
         home.step(new ReplicationInput.StandingChanged(Standing.DRAINING));
         home.step(new Received(id(1), forward));
-        assertThat(home.sent(Refused.class))
-                .extracting(sent -> sent.message().reason())
-                .containsExactly(Refused.Reason.REPEATED);
+        assertThat(home.refusals()).containsExactly(Refused.Reason.REPEATED);
     }
 
     @Test

@@ -46,9 +46,7 @@ class FullDiskTest {
         assertThat(home.sent(Refused.class)).isEmpty();
         home.step(new DiskFull());
         home.saysPace(1, Pace.STEADY);
-        assertThat(home.sent(Refused.class))
-                .extracting(sent -> sent.message().reason())
-                .containsExactly(Refused.Reason.STORAGE_FULL);
+        assertThat(home.refusals()).containsExactly(Refused.Reason.STORAGE_FULL);
     }
 
     @Test

@@ -25,7 +25,6 @@ import dev.kvorum.core.version.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -67,21 +66,13 @@ class GroupsTest {
                 new ClientRequest(KEY, operation, new Levels(2, write, Durability.FSYNC, 1), null, 0, timeoutMs));
     }
 
-    /** The reply to this request, which must be of the given kind. */
-    private <R extends ClientReply> R reply(long request, Class<R> kind) {
-        assertThat(home.replyTo(request)).isInstanceOf(kind);
-        return kind.cast(Objects.requireNonNull(home.replyTo(request)));
-    }
-
     private static String text(KvObject object) {
         Sibling newest = object.newest(0);
         return newest == null ? "none" : new String(newest.value(), StandardCharsets.UTF_8);
     }
 
     private int stores() {
-        return (int) home.effects.stream()
-                .filter(ReplicationEffect.Store.class::isInstance)
-                .count();
+        return home.of(ReplicationEffect.Store.class).size();
     }
 
     // ---- together
@@ -99,7 +90,8 @@ class GroupsTest {
         home.acknowledgeWrites();
         assertThat(text(home.stored())).isEqualTo("15");
         for (int i = 0; i < 5; i++) {
-            assertThat(reply(asked.get(i), Written.class).result().number()).isEqualTo(11L + i);
+            assertThat(home.reply(asked.get(i), Written.class).result().number())
+                    .isEqualTo(11L + i);
         }
     }
 
@@ -109,11 +101,11 @@ class GroupsTest {
         long second = home.put("second", null);
         home.finishOne();
         home.acknowledgeWrites();
-        Version seen = reply(first, Written.class).context();
-        assertThat(reply(second, Written.class).context().covers(seen)).isTrue();
-        assertThat(seen.covers(reply(second, Written.class).context())).isFalse();
-        assertThat(reply(first, Written.class).digest())
-                .isNotEqualTo(reply(second, Written.class).digest());
+        Version seen = home.reply(first, Written.class).context();
+        assertThat(home.reply(second, Written.class).context().covers(seen)).isTrue();
+        assertThat(seen.covers(home.reply(second, Written.class).context())).isFalse();
+        assertThat(home.reply(first, Written.class).digest())
+                .isNotEqualTo(home.reply(second, Written.class).digest());
 
         home.finishOne();
         home.put("third, by who saw the first", seen);
@@ -138,11 +130,11 @@ class GroupsTest {
         var sent = home.sent(WriteReplica.class);
         home.step(new Received(
                 sent.get(0).to(), new WriteAck(sent.get(0).message().id(), 1)));
-        assertThat(reply(byTwo, Written.class).achieved().replicas()).isEqualTo(2);
+        assertThat(home.reply(byTwo, Written.class).achieved().replicas()).isEqualTo(2);
         assertThat(home.replyTo(byThree)).isNull();
         home.step(new Received(
                 sent.get(1).to(), new WriteAck(sent.get(1).message().id(), 1)));
-        assertThat(reply(byThree, Written.class).achieved().replicas()).isEqualTo(3);
+        assertThat(home.reply(byThree, Written.class).achieved().replicas()).isEqualTo(3);
     }
 
     @Test
@@ -162,9 +154,9 @@ class GroupsTest {
         long patient = ask(INCREMENT, 2, 2_000);
         home.finishOne();
         home.run(200);
-        assertThat(reply(hasty, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(home.reply(hasty, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.UNKNOWN);
         home.acknowledgeWrites();
-        assertThat(reply(patient, Written.class).result().number()).isEqualTo(12);
+        assertThat(home.reply(patient, Written.class).result().number()).isEqualTo(12);
         home.finishOne();
         home.put("next", null);
         assertThat(text(home.stored())).isEqualTo("next");
@@ -175,7 +167,7 @@ class GroupsTest {
         long hasty = ask(INCREMENT, 2, 100);
         ask(INCREMENT, 2, 2_000);
         home.run(200);
-        assertThat(reply(hasty, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.NOT_APPLIED);
+        assertThat(home.reply(hasty, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.NOT_APPLIED);
         home.finishOne();
         assertThat(text(home.stored())).isEqualTo("11");
     }
@@ -192,7 +184,7 @@ class GroupsTest {
         home.finishOne();
         home.answerReads(home.stored());
         home.acknowledgeWrites();
-        assertThat(reply(third, Written.class).result().number()).isEqualTo(13);
+        assertThat(home.reply(third, Written.class).result().number()).isEqualTo(13);
     }
 
     @Test
@@ -216,7 +208,7 @@ class GroupsTest {
         assertThat(text(home.stored())).isEqualTo("12");
         assertThat(home.replyTo(absent)).isNull();
         finishStores(2);
-        assertThat(text(reply(absent, ConditionFailed.class).object())).isEqualTo("11");
+        assertThat(text(home.reply(absent, ConditionFailed.class).object())).isEqualTo("11");
     }
 
     @Test
@@ -225,8 +217,8 @@ class GroupsTest {
         long count = ask(INCREMENT);
         long longer = ask(new Operation.Append(new byte[20_000]));
         finishStores(3);
-        assertThat(text(reply(count, ConditionFailed.class).object())).isEqualTo("text");
-        assertThat(text(reply(longer, ConditionFailed.class).object())).isEqualTo("text");
+        assertThat(text(home.reply(count, ConditionFailed.class).object())).isEqualTo("text");
+        assertThat(text(home.reply(longer, ConditionFailed.class).object())).isEqualTo("text");
         assertThat(text(home.stored())).isEqualTo("text");
     }
 
@@ -251,9 +243,9 @@ class GroupsTest {
         long third = ask(new Operation.Expire(new Expiry.At(1L << 49), Condition.NONE, later));
         finishStores(3);
         home.acknowledgeWrites();
-        reply(first, ConditionFailed.class);
-        reply(second, Written.class);
-        reply(third, ConditionFailed.class);
+        home.reply(first, ConditionFailed.class);
+        home.reply(second, Written.class);
+        home.reply(third, ConditionFailed.class);
         assertThat(home.stored().siblings().getFirst().expiresAtMs()).isEqualTo(1L << 51);
     }
 
@@ -273,7 +265,7 @@ class GroupsTest {
         home.pass(150);
         finishStores(2);
 
-        assertThat(reply(late, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.NOT_APPLIED);
+        assertThat(home.reply(late, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.NOT_APPLIED);
         assertThat(text(home.stored())).isEqualTo("10");
     }
 
@@ -285,6 +277,6 @@ class GroupsTest {
         finishStores(3);
         home.acknowledgeWrites();
 
-        assertThat(reply(increment, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(home.reply(increment, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.UNKNOWN);
     }
 }

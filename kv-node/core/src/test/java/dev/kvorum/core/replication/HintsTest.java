@@ -17,6 +17,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.version.Version;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests hinted handoff: how a replica that was unreachable gets the writes that it missed. */
@@ -24,9 +25,13 @@ class HintsTest {
 
     private final OneOfThree home = new OneOfThree();
 
+    @BeforeEach
+    void writeOnce() {
+        home.runUntilIdle();
+    }
+
     @Test
     void replicaThatWasAwayIsSentWhatItMissedOnceItIsBack() {
-        home.runUntilIdle();
         home.step(new ReplicationInput.LinkClosed(id(2)));
         home.put("value", Version.EMPTY);
         acknowledge(1);
@@ -48,7 +53,6 @@ class HintsTest {
 
     @Test
     void replicaThatDoesNotAnswerIsSentTheObjectAgain() {
-        home.runUntilIdle();
         home.put("value", Version.EMPTY);
         acknowledge(1);
         home.effects.clear();
@@ -61,7 +65,6 @@ class HintsTest {
 
     @Test
     void nothingIsSentAgainToWhoHasIt() {
-        home.runUntilIdle();
         home.put("value", Version.EMPTY);
         acknowledge(1);
         acknowledge(2);
@@ -72,7 +75,6 @@ class HintsTest {
 
     @Test
     void whatWasKeptForANodeThatIsNoReplicaAnyMoreIsForgotten() {
-        home.runUntilIdle();
         home.step(new ReplicationInput.LinkClosed(id(2)));
         home.put("value", Version.EMPTY);
         acknowledge(1);
@@ -85,7 +87,6 @@ class HintsTest {
 
     @Test
     void nextProcessHandsOverWhatAFallbackWasAskedToKeep() {
-        home.runUntilIdle();
         home.step(new ReplicationInput.LinkClosed(id(2)));
         keep(1);
         assertThat(home.sent(HintKept.class)).hasSize(1);
@@ -103,7 +104,6 @@ class HintsTest {
 
     @Test
     void hintsAreBoundedInBytesAndAgeAndTheReplicaHearsWhereSomeWereDropped() {
-        home.runUntilIdle();
         home.features.add(Feature.FALLBACKS);
         home.restart(new RepairLimits(1 << 20, 500, 1_000, 60_000, 0));
         keep(20);
@@ -122,7 +122,6 @@ class HintsTest {
 
     @Test
     void hintsThatTheDiskRefusedTakeNoRoom() {
-        home.runUntilIdle();
         home.restart(new RepairLimits(1 << 20, 500, 60_000, 60_000, 0));
         home.notesFail = true;
         keep(20);

@@ -1,5 +1,7 @@
 package dev.kvorum.core.replication;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.Pace;
@@ -15,6 +17,7 @@ import dev.kvorum.core.lane.ReplicationMessage.Probe;
 import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
@@ -177,8 +180,11 @@ final class OneOfThree {
 
     /** The input by which {@link #become} tells node 0. */
     ReplicationInput.RingChanged change(long at, Loss loss, Integer... incomplete) {
-        epoch = at;
-        Ring ring = ring(at);
+        return change(ring(at), loss, incomplete);
+    }
+
+    private ReplicationInput.RingChanged change(Ring ring, Loss loss, Integer... incomplete) {
+        epoch = ring.epoch();
         ShardEntry entry = ring.entry(0);
         List<NodeId> complete = new ArrayList<>(entry.replicas());
         List.of(incomplete).forEach(number -> complete.remove(id(number)));
@@ -192,11 +198,7 @@ final class OneOfThree {
 
     /** Replaces node 2 with node 3 in the shard's replica set, under the epoch {@code at}. */
     void replaceLast(long at) {
-        epoch = at;
-        Ring ring = ring(at, 0, 1, 3);
-        ShardEntry entry = ring.entry(0);
-        Row row = new Row(entry, entry.replicas(), Loss.NONE);
-        step(new ReplicationInput.RingChanged(ring, buckets, List.of(row), unsettled, features));
+        step(change(ring(at, 0, 1, 3), Loss.NONE));
     }
 
     /** Adds nodes 3 and 4 to the shard's replica set and raises W to 3, under the epoch {@code at}. */
@@ -382,6 +384,17 @@ final class OneOfThree {
         return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
+    /** The reasons of the refusals that node 0 has sent. */
+    List<Refused.Reason> refusals() {
+        return sent(Refused.class).stream().map(sent -> sent.message().reason()).toList();
+    }
+
+    /** The reply to this request, which must be of the given kind. */
+    <R extends ClientReply> R reply(long request, Class<R> kind) {
+        assertThat(replyTo(request)).isInstanceOf(kind);
+        return kind.cast(Objects.requireNonNull(replyTo(request)));
+    }
+
     record Sent<M extends ReplicationMessage>(NodeId to, M message) {}
 
     @Nullable
@@ -400,9 +413,8 @@ final class OneOfThree {
      * {@code effects}.
      */
     List<Long> settled() {
-        return effects.stream()
-                .filter(ReplicationEffect.Settled.class::isInstance)
-                .map(effect -> ((ReplicationEffect.Settled) effect).epoch())
+        return of(ReplicationEffect.Settled.class).stream()
+                .map(ReplicationEffect.Settled::epoch)
                 .toList();
     }
 

@@ -24,9 +24,9 @@ class RebuildTest {
     void copiesFromBothOthersAndReportsTheEntryUnderWhichItDid() {
         node.become(2, Loss.NONE, 0);
         answerPages();
-        assertThat(rebuilt()).isEmpty();
+        assertThat(node.of(ReplicationEffect.Rebuilt.class)).isEmpty();
         answerPages();
-        assertThat(rebuilt()).containsExactly(new ReplicationEffect.Rebuilt(0, 2));
+        assertThat(node.of(ReplicationEffect.Rebuilt.class)).containsExactly(new ReplicationEffect.Rebuilt(0, 2));
         node.run(2_000);
         assertThat(node.sent(PageRequest.class)).isEmpty();
     }
@@ -42,7 +42,7 @@ class RebuildTest {
         node.effects.clear();
         node.step(new Received(asked.to(), new PageAnswer(asked.message().id(), 0, List.of(), End.LAST)));
         answerPages();
-        assertThat(rebuilt()).containsExactly(new ReplicationEffect.Rebuilt(0, 2));
+        assertThat(node.of(ReplicationEffect.Rebuilt.class)).containsExactly(new ReplicationEffect.Rebuilt(0, 2));
     }
 
     @Test
@@ -63,9 +63,9 @@ class RebuildTest {
         answerPages();
         node.become(3, Loss.NONE, 0);
         answerPages();
-        assertThat(rebuilt()).isEmpty();
+        assertThat(node.of(ReplicationEffect.Rebuilt.class)).isEmpty();
         answerPages();
-        assertThat(rebuilt()).containsExactly(new ReplicationEffect.Rebuilt(0, 3));
+        assertThat(node.of(ReplicationEffect.Rebuilt.class)).containsExactly(new ReplicationEffect.Rebuilt(0, 3));
     }
 
     @Test
@@ -77,28 +77,23 @@ class RebuildTest {
         node.become(2, Loss.ACCEPTED, 0, 1);
         assertThat(node.sent(PageRequest.class)).extracting(OneOfThree.Sent::to).containsExactly(id(2));
         answerPages();
-        assertThat(rebuilt()).containsExactly(new ReplicationEffect.Rebuilt(0, 2));
+        assertThat(node.of(ReplicationEffect.Rebuilt.class)).containsExactly(new ReplicationEffect.Rebuilt(0, 2));
     }
 
     @Test
     void beginsEmptyWhenNobodyHasAnythingAndThatIsAccepted() {
         node.become(2, Loss.ACCEPTED, 0, 1, 2);
         assertThat(node.sent(PageRequest.class)).isEmpty();
-        assertThat(rebuilt()).containsExactly(new ReplicationEffect.Rebuilt(0, 2));
+        assertThat(node.of(ReplicationEffect.Rebuilt.class)).containsExactly(new ReplicationEffect.Rebuilt(0, 2));
     }
 
     @Test
     void pageThatCannotBeReadIsRefusedAndNotShownEmpty() {
         node.step(new Received(id(1), new PageRequest(79, 1, 0, null)));
-        for (ReplicationEffect effect : List.copyOf(node.effects)) {
-            if (effect instanceof ReplicationEffect.Scan scan) {
-                node.step(new ReplicationInput.ScanFailed(scan.scanId()));
-            }
-        }
+        node.of(ReplicationEffect.Scan.class)
+                .forEach(scan -> node.step(new ReplicationInput.ScanFailed(scan.scanId())));
         assertThat(node.sent(PageAnswer.class)).isEmpty();
-        assertThat(node.sent(Refused.class))
-                .extracting(sent -> sent.message().reason())
-                .containsExactly(Refused.Reason.STORE_FAILED);
+        assertThat(node.refusals()).containsExactly(Refused.Reason.STORE_FAILED);
     }
 
     /** Answers each of the node's requests for a page of the shard's objects with an empty, final page. */
@@ -107,11 +102,5 @@ class RebuildTest {
         node.effects.clear();
         asked.forEach(page ->
                 node.step(new Received(page.to(), new PageAnswer(page.message().id(), 0, List.of(), End.LAST))));
-    }
-
-    private List<ReplicationEffect> rebuilt() {
-        return node.effects.stream()
-                .filter(ReplicationEffect.Rebuilt.class::isInstance)
-                .toList();
     }
 }

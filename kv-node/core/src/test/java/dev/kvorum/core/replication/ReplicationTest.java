@@ -398,7 +398,6 @@ class ReplicationTest {
     }
 
     private Outcome outcome(long request) {
-        assertThat(home.replyTo(request)).isInstanceOf(ClientReply.Failed.class);
-        return ((ClientReply.Failed) java.util.Objects.requireNonNull(home.replyTo(request))).outcome();
+        return home.reply(request, ClientReply.Failed.class).outcome();
     }
 }

@@ -15,7 +15,6 @@ import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
-import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
@@ -37,7 +36,6 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -52,14 +50,7 @@ class RowsTest {
     private final OneOfThree home = new OneOfThree();
 
     private Failed failure(long request) {
-        assertThat(home.replyTo(request)).isInstanceOf(Failed.class);
-        return (Failed) Objects.requireNonNull(home.replyTo(request));
-    }
-
-    private List<Reason> refusals() {
-        return home.sent(Refused.class).stream()
-                .map(refused -> refused.message().reason())
-                .toList();
+        return home.reply(request, Failed.class);
     }
 
     private <M extends ReplicationMessage> List<NodeId> askedTo(Class<M> kind) {
@@ -122,7 +113,7 @@ class RowsTest {
         home.step(new Received(id(1), new PageRequest(78, 2, 0, null)));
         home.step(new Received(
                 id(1), new Forward(79, 5, 1, Detour.NONE, OneOfThree.request(new Operation.Read(), null))));
-        assertThat(refusals()).containsExactly(Reason.NOT_COMPLETE, Reason.NOT_COMPLETE, Reason.NOT_COMPLETE);
+        assertThat(home.refusals()).containsExactly(Reason.NOT_COMPLETE, Reason.NOT_COMPLETE, Reason.NOT_COMPLETE);
     }
 
     @Test
@@ -150,7 +141,7 @@ class RowsTest {
         home.step(new Received(id(1), new ReadReplica(77, 1, KEY, Detail.OBJECT, 1_000)));
         home.become(2, Loss.NONE, 0);
         home.finishOne();
-        assertThat(refusals()).containsExactly(Reason.NOT_COMPLETE);
+        assertThat(home.refusals()).containsExactly(Reason.NOT_COMPLETE);
     }
 
     // ---- loss
@@ -301,7 +292,7 @@ class RowsTest {
         assertThat(home.settled()).isEmpty();
         home.finishOne();
         home.run(10);
-        assertThat(refusals()).containsExactly(Reason.EPOCH_BEHIND, Reason.EPOCH_BEHIND);
+        assertThat(home.refusals()).containsExactly(Reason.EPOCH_BEHIND, Reason.EPOCH_BEHIND);
         assertThat(home.settled()).containsExactly(2L);
     }
 

@@ -19,17 +19,7 @@ class BootstrapTest {
     void orderOfListsDoesNotMatter() {
         Bootstrap one = Fleet.document(16, 3, THREE);
         Bootstrap other = Fleet.document(16, 3, THREE.reversed());
-        Bootstrap renamed = new Bootstrap(
-                one.clusterId(),
-                1,
-                16,
-                3,
-                one.read(),
-                one.write(),
-                one.durability(),
-                THREE.reversed(),
-                one.voters(),
-                one.buckets());
+        Bootstrap renamed = document(THREE.reversed(), one.voters(), one.buckets());
         assertThat(renamed).isEqualTo(one);
         assertThat(renamed.contentHash()).isEqualTo(one.contentHash());
         assertThat(other.contentHash()).as("another voter").isNotEqualTo(one.contentHash());
@@ -134,33 +124,16 @@ class BootstrapTest {
     }
 
     private static Bootstrap withBuckets(BucketSettings... buckets) {
-        Bootstrap plain = Fleet.document(16, 3, THREE);
-        return new Bootstrap(
-                plain.clusterId(),
-                1,
-                16,
-                3,
-                plain.read(),
-                plain.write(),
-                plain.durability(),
-                THREE,
-                plain.voters(),
-                List.of(buckets));
+        return document(THREE, List.of(THREE.getFirst().id()), List.of(buckets));
     }
 
     private static void withVoters(NodeId... voters) {
-        Bootstrap plain = Fleet.document(16, 3, THREE);
-        new Bootstrap(
-                plain.clusterId(),
-                1,
-                16,
-                3,
-                plain.read(),
-                plain.write(),
-                plain.durability(),
-                THREE,
-                List.of(voters),
-                plain.buckets());
+        document(THREE, List.of(voters), List.of(BucketSettings.named("default")));
+    }
+
+    private static Bootstrap document(List<RingNode> nodes, List<NodeId> voters, List<BucketSettings> buckets) {
+        return new Bootstrap(
+                "cluster-1", 1, 16, 3, Level.QUORUM, Level.QUORUM, Durability.FSYNC, nodes, voters, buckets);
     }
 
     private static void refused(Runnable made, String message) {

@@ -66,14 +66,6 @@ final class Samples {
         return mask;
     }
 
-    static int aliveIn(KvObject object) {
-        int mask = 0;
-        for (int bit = 0; bit < DOTS; bit++) {
-            mask |= object.siblings().contains(SIBLINGS[bit]) ? 1 << bit : 0;
-        }
-        return mask;
-    }
-
     /**
      * A random set of writes, one bit for each. The set is sparse, dense, or holds each actor's first writes without a
      * gap. All three shapes are needed, because a version encodes writes after a gap differently.

@@ -7,10 +7,8 @@ import dev.kvorum.core.authority.command.Command.DeclareBucket;
 import dev.kvorum.core.authority.command.Command.DeleteBucket;
 import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
-import dev.kvorum.core.authority.command.Start;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.StateDraft;
-import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.ring.BucketSettings;
@@ -21,15 +19,10 @@ import org.junit.jupiter.api.Test;
 class BucketDeletionTest {
     private static final BucketSettings SHOP = BucketSettings.named("shop").withDatabase(1);
 
-    private final Cluster cluster = Cluster.running(3);
+    private final Cluster cluster = Cluster.upgraded(Feature.KNOWN_LEVEL, 3);
 
     @BeforeEach
-    void updateAndDeclare() {
-        for (int node = 0; node < 3; node++) {
-            Start old = Cluster.start(node, 100 + node, 2);
-            cluster.apply(new Command.Register(
-                    new Start(old.clusterId(), old.generation(), old.node(), old.volume(), Feature.KNOWN_LEVEL)));
-        }
+    void declare() {
         cluster.apply(new Command.RaiseFeatureLevel(Feature.BUCKET_DELETION.level()));
         cluster.apply(new DeclareBucket(SHOP));
     }
@@ -42,9 +35,7 @@ class BucketDeletionTest {
         cluster.apply(new DeclareBucket(later));
 
         assertThat(cluster.apply(deletion)).isInstanceOf(CommandResult.Done.class);
-        assertThat(cluster.state.buckets()).endsWith(SHOP.deleted(), later);
-        var snapshot = new StateForm.Snapshot(1, 1, cluster.state);
-        assertThat(StateForm.decode(StateForm.encode(snapshot))).isEqualTo(snapshot);
+        assertThat(cluster.stored().buckets()).endsWith(SHOP.deleted(), later);
     }
 
     @Test

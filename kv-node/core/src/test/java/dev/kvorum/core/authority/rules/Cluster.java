@@ -1,5 +1,7 @@
 package dev.kvorum.core.authority.rules;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.Found;
 import dev.kvorum.core.authority.command.Command.Register;
@@ -12,16 +14,25 @@ import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.ShardState;
+import dev.kvorum.core.authority.state.StateDraft;
+import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.change.Move;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.ring.change.Weights;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The authority's state, for tests. Commands are applied to it directly, by the real rules but without Raft. Nodes are
@@ -30,21 +41,16 @@ import java.util.Objects;
 public final class Cluster {
 
     public static final String ID = "c-1";
+    public static final List<NodeId> NODES = List.of(id(0), id(1), id(2));
 
-    final Rules rules;
-    final int nodes;
+    private final Rules rules = Rules.standard();
     public AuthorityState state = AuthorityState.EMPTY;
     private long index;
     private long lastId;
 
-    public Cluster(int nodes) {
-        this.rules = Rules.standard();
-        this.nodes = nodes;
-    }
-
     /** A bootstrapped cluster in which every node has started once and registered. Node n has the volume id 100 + n. */
     public static Cluster running(int nodes) {
-        Cluster cluster = new Cluster(nodes);
+        Cluster cluster = new Cluster();
         cluster.apply(new Found(document(nodes)));
         for (int node = 0; node < nodes; node++) {
             cluster.apply(new Register(start(node, 100 + node, 1)));
@@ -52,15 +58,40 @@ public final class Cluster {
         return cluster;
     }
 
+    /** Three registered nodes, whose builds know this feature level, with a single shard. */
+    public static Cluster ofOneShard(int featureLevel) {
+        Cluster cluster = new Cluster();
+        cluster.apply(new Found(document(3, 1)));
+        cluster.restart(featureLevel, 3);
+        return cluster;
+    }
+
     /** A cluster at this feature level whose first three nodes hold all shards. */
     public static Cluster atLevel(int featureLevel, int nodes) {
-        Cluster cluster = running(3);
-        for (int node = 0; node < nodes; node++) {
-            Start old = start(node, 100 + node, 2);
-            cluster.apply(new Register(new Start(ID, old.generation(), old.node(), old.volume(), featureLevel)));
-        }
+        Cluster cluster = upgraded(featureLevel, nodes);
         cluster.apply(new Command.RaiseFeatureLevel(featureLevel));
         return cluster;
+    }
+
+    /** As {@link #atLevel}, but the nodes only know the feature level. The cluster has not raised its own yet. */
+    static Cluster upgraded(int featureLevel, int nodes) {
+        Cluster cluster = running(3);
+        cluster.restart(featureLevel, nodes);
+        return cluster;
+    }
+
+    private void restart(int featureLevel, int count) {
+        for (int node = 0; node < count; node++) {
+            apply(new Register(
+                    new Start(ID, 1, place(node), start(node, 100 + node, 2).volume(), featureLevel)));
+        }
+    }
+
+    /** Sets the feature level, whichever the nodes know. */
+    public void enable(Feature feature) {
+        StateDraft draft = new StateDraft(state);
+        draft.featureLevel = feature.level();
+        state = draft.toState();
     }
 
     public CommandResult apply(Command command) {
@@ -79,10 +110,47 @@ public final class Cluster {
 
     /** Lets the node report that it has settled on every shard. */
     public void passBarriers(int node) {
-        List<ShardEpoch> all = state.shards().stream()
+        apply(new Command.BarrierPassed(id(node), volume(100 + node), epochs(_ -> true)));
+    }
+
+    /** Lets the node report that it has copied or deleted these shards. */
+    public CommandResult rebuilt(int node, Predicate<ShardState> shards) {
+        return apply(new Command.Rebuilt(id(node), volume(100 + node), epochs(shards)));
+    }
+
+    public List<ShardEpoch> epochs(Predicate<ShardState> shards) {
+        return state.shards().stream()
+                .filter(shards)
                 .map(shard -> new ShardEpoch(shard.shard(), shard.epoch()))
                 .toList();
-        apply(new Command.BarrierPassed(id(node), volume(100 + node), all));
+    }
+
+    /** Applies a command that must succeed. The command and the resulting state pass through their binary forms. */
+    void must(Command command) {
+        var sent = new Submission(new CommandId(8, index), index, 0, command);
+        assertThat(apply(Submission.decode(sent.encode()))).isInstanceOf(CommandResult.Done.class);
+        state = stored();
+    }
+
+    /** The state as it is read back from its binary form, which must not change it. */
+    public AuthorityState stored() {
+        var snapshot = new StateForm.Snapshot(1, 1, state);
+        StateForm.Snapshot read = StateForm.decode(StateForm.encode(snapshot));
+        assertThat(read).isEqualTo(snapshot);
+        return read.state();
+    }
+
+    /** Plans to spread the shards over the nodes from {@code first} to {@code end}−1. */
+    public RingPlan plan(int first, int end) {
+        return RingPlan.of(state, weights(IntStream.range(first, end).toArray()));
+    }
+
+    public static Weights weights(int... nodes) {
+        return Weights.of(IntStream.of(nodes).mapToObj(Cluster::place).toList());
+    }
+
+    List<Move> moves() {
+        return state.rows().stream().map(Row::move).filter(Objects::nonNull).toList();
     }
 
     RefusalCode refusal(Command command) {
@@ -126,6 +194,10 @@ public final class Cluster {
     }
 
     public static Bootstrap document(int nodes) {
+        return document(nodes, 8);
+    }
+
+    public static Bootstrap document(int nodes, int shards) {
         List<RingNode> places = new ArrayList<>();
         List<NodeId> voters = new ArrayList<>();
         for (int node = 0; node < nodes; node++) {
@@ -137,7 +209,7 @@ public final class Cluster {
         return new Bootstrap(
                 ID,
                 1,
-                8,
+                shards,
                 Math.min(3, nodes),
                 Level.QUORUM,
                 Level.QUORUM,

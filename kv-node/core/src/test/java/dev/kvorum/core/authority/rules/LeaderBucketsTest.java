@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kvorum.core.authority.command.Command.AlterBucket;
 import dev.kvorum.core.authority.command.Command.DeclareBucket;
 import dev.kvorum.core.authority.command.RefusalCode;
-import dev.kvorum.core.authority.state.StateDraft;
-import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketSettings.Conflict;
 import dev.kvorum.core.ring.BucketSettings.Mode;
@@ -33,7 +31,7 @@ class LeaderBucketsTest {
 
     @Test
     void onlyTheFirstLeaderBucketRenewsAllEpochsAndNoModeChanges() {
-        raise(Feature.LEADERS);
+        cluster.enable(Feature.LEADERS);
         cluster.apply(new DeclareBucket(LOCKS));
         cluster.apply(new DeclareBucket(BucketSettings.led("more")));
         assertThat(cluster.state.shards()).allMatch(shard -> shard.epoch() == 2 && !shard.isSettled());
@@ -45,13 +43,12 @@ class LeaderBucketsTest {
 
     @Test
     void aDatabaseNumberHasOneBucketAtATimeAndIsStored() {
-        raise(Feature.LEADERS);
+        cluster.enable(Feature.LEADERS);
         cluster.apply(new DeclareBucket(LOCKS.withDatabase(0)));
         assertThat(cluster.refusal(new AlterBucket(DEFAULT.withDatabase(0)))).isEqualTo(RefusalCode.BAD_REQUEST);
         cluster.apply(new AlterBucket(LOCKS.withDatabase(15)));
         cluster.apply(new AlterBucket(DEFAULT.withDatabase(0)));
-        var stored = StateForm.decode(StateForm.encode(new StateForm.Snapshot(1, 1, cluster.state)));
-        assertThat(stored.state().buckets()).containsExactly(DEFAULT.withDatabase(0), LOCKS.withDatabase(15));
+        assertThat(cluster.stored().buckets()).containsExactly(DEFAULT.withDatabase(0), LOCKS.withDatabase(15));
     }
 
     @Test
@@ -73,7 +70,7 @@ class LeaderBucketsTest {
 
     @Test
     void eachTraitWaitsForLevelTen() {
-        raise(Feature.LEADERS);
+        cluster.enable(Feature.LEADERS);
         for (BucketTraits traits : List.of(
                 new BucketTraits(true, false, 10_240, false),
                 new BucketTraits(false, true, 10_240, false),
@@ -85,7 +82,7 @@ class LeaderBucketsTest {
 
     @Test
     void traitsAreStoredAndChangeExceptThatOneSlotStaysAndPairsDoNotShrink() {
-        raise(Feature.REDIS);
+        cluster.enable(Feature.REDIS);
         cluster.apply(new DeclareBucket(LOCKS.with(new BucketTraits(true, true, 10_240, false))));
         BucketSettings altered =
                 LOCKS.with(new BucketTraits(true, false, 20_000, true)).withDatabase(0);
@@ -94,19 +91,12 @@ class LeaderBucketsTest {
                 List.of(new BucketTraits(false, false, 20_000, true), new BucketTraits(true, false, 19_999, true))) {
             assertThat(cluster.refusal(new AlterBucket(altered.with(traits)))).isEqualTo(RefusalCode.BUCKET_FIXED);
         }
-        var stored = StateForm.decode(StateForm.encode(new StateForm.Snapshot(1, 1, cluster.state)));
-        assertThat(stored.state().buckets()).containsExactly(DEFAULT, altered);
+        assertThat(cluster.stored().buckets()).containsExactly(DEFAULT, altered);
         assertThatThrownBy(() -> DEFAULT.with(altered.traits())).hasMessageStartingWith("oneSlot of bucket default");
     }
 
     private static void assertExcluded(String field, Conflict conflict, Level read, Level write, boolean sloppy) {
         assertThatThrownBy(() -> new BucketSettings("a", Mode.LEADER, conflict, read, write, sloppy))
                 .hasMessageStartingWith(field + " of leader bucket a");
-    }
-
-    private void raise(Feature feature) {
-        StateDraft draft = new StateDraft(cluster.state);
-        draft.featureLevel = feature.level();
-        cluster.state = draft.toState();
     }
 }

@@ -1,21 +1,14 @@
 package dev.kvorum.core.authority.rules;
 
+import static dev.kvorum.core.authority.rules.Cluster.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command;
-import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.MovePace;
-import dev.kvorum.core.authority.command.Start;
-import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.Feature;
-import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.change.Move;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.ring.change.Weights;
-import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,17 +20,12 @@ class MoveLimitsTest {
 
     private static final long MI = 1 << 20;
 
-    private final Cluster cluster = Cluster.running(3);
+    private final Cluster cluster = Cluster.upgraded(Feature.KNOWN_LEVEL, 6);
 
     @BeforeEach
-    void updateAndSplit() {
-        for (int node = 0; node < 6; node++) {
-            Start old = Cluster.start(node, 100 + node, 2);
-            cluster.apply(new Command.Register(
-                    new Start(old.clusterId(), old.generation(), old.node(), old.volume(), Feature.KNOWN_LEVEL)));
-        }
+    void split() {
         for (int shards = 16; shards <= 256; shards *= 2) {
-            must(new Command.SplitShards(shards));
+            cluster.must(new Command.SplitShards(shards));
         }
         IntStream.range(0, 3).forEach(cluster::passBarriers);
     }
@@ -45,59 +33,55 @@ class MoveLimitsTest {
     @ParameterizedTest
     @CsvSource({"5, 2, 25", "6, 2, 25", "7, 48, 128"})
     void theDefaultsOfOlderBuildsHoldUntilShardsAreStreamed(int level, int moves, long mebibytes) {
-        must(new Command.RaiseFeatureLevel(level));
+        cluster.must(new Command.RaiseFeatureLevel(level));
         grow();
 
-        assertThat(moves()).hasSize(moves).allMatch(move -> move.bytesPerSecond() == mebibytes * MI);
+        assertThat(cluster.moves()).hasSize(moves).allMatch(move -> move.bytesPerSecond() == mebibytes * MI);
     }
 
     @ParameterizedTest
     @CsvSource({"6, 1, 1, 64", "6, 32, 32, 2", "7, 1, 24, 64", "7, 4, 64, 64", "7, 64, 64, 64"})
     void pagesDivideTheRateAndStreamsShareIt(int level, int atOnce, int moves, long mebibytes) {
-        must(new Command.RaiseFeatureLevel(level));
-        must(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, atOnce));
-        must(new Command.SetSetting(ClusterSetting.BYTES_PER_SECOND_PER_NODE, 64 * MI));
+        cluster.must(new Command.RaiseFeatureLevel(level));
+        cluster.must(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, atOnce));
+        cluster.must(new Command.SetSetting(ClusterSetting.BYTES_PER_SECOND_PER_NODE, 64 * MI));
         grow();
 
-        assertThat(moves()).hasSize(moves).allMatch(move -> move.bytesPerSecond() == mebibytes * MI);
+        assertThat(cluster.moves()).hasSize(moves).allMatch(move -> move.bytesPerSecond() == mebibytes * MI);
     }
 
     @Test
     void fewMovesBeginUntilSourceAndTargetHaveReportedSpareCapacity() {
-        must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
+        cluster.must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
         grow();
         report(3, MovePace.FULL);
-        assertThat(moves()).hasSize(1);
+        assertThat(cluster.moves()).hasSize(1);
 
         report(0, MovePace.FULL);
-        assertThat(moves()).hasSize(48);
+        assertThat(cluster.moves()).hasSize(48);
     }
 
     @Test
     void theBusiestNodeSetsThePaceEvenIfItMovesNothing() {
-        must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
+        cluster.must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
         grow();
         report(1, MovePace.THIRD);
         report(0, MovePace.FULL);
         report(3, MovePace.HALF);
 
-        assertThat(moves()).hasSize(1);
+        assertThat(cluster.moves()).hasSize(1);
         assertThat(cluster.state.history().yielding()).containsExactlyInAnyOrder(id(1), id(3));
-        assertThat(StateForm.decode(StateForm.encode(new StateForm.Snapshot(1, 1, cluster.state)))
-                        .state())
-                .isEqualTo(cluster.state);
+        assertThat(cluster.stored()).isEqualTo(cluster.state);
     }
 
     @Test
     void shardsThatLackAReplicaDoNotWaitForThePace() {
-        must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
-        must(new Command.DeclareLost(id(0), Cluster.volume(100), Cause.PERSON));
+        cluster.must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
+        cluster.must(new Command.DeclareLost(id(0), Cluster.volume(100), Cause.PERSON));
         IntStream.range(1, 3).forEach(cluster::passBarriers);
-        Weights others =
-                Weights.of(IntStream.range(1, 4).mapToObj(Cluster::place).toList());
-        must(RingPlan.of(cluster.state, others).command("", 0));
+        cluster.must(cluster.plan(1, 4).command("", 0));
 
-        assertThat(moves()).hasSize(48);
+        assertThat(cluster.moves()).hasSize(48);
     }
 
     @Test
@@ -110,9 +94,9 @@ class MoveLimitsTest {
 
     @Test
     void aReportAboutAnotherChangeIsIgnored() {
-        must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
+        cluster.must(new Command.RaiseFeatureLevel(Feature.MOVE_PACE.level()));
         grow();
-        must(new Command.PaceMoves("earlier", MovePace.HALF, id(0)));
+        cluster.must(new Command.PaceMoves("earlier", MovePace.HALF, id(0)));
 
         assertThat(cluster.state.history().paces()).isEmpty();
     }
@@ -142,15 +126,15 @@ class MoveLimitsTest {
     @Test
     void aRunningChangeSpeedsUpWhenTheLevelRises() {
         grow();
-        must(new Command.RaiseFeatureLevel(Feature.STREAMS.level()));
+        cluster.must(new Command.RaiseFeatureLevel(Feature.STREAMS.level()));
 
-        assertThat(moves()).hasSize(48).allMatch(move -> move.bytesPerSecond() == 128 * MI);
+        assertThat(cluster.moves()).hasSize(48).allMatch(move -> move.bytesPerSecond() == 128 * MI);
     }
 
     @Test
     void shardsWithTheMostMovesBeginFirstOnceShardsAreStreamed() {
-        must(new Command.RaiseFeatureLevel(Feature.STREAMS.level()));
-        must(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, 1));
+        cluster.must(new Command.RaiseFeatureLevel(Feature.STREAMS.level()));
+        cluster.must(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, 1));
         growTo(6);
 
         assertThat(cluster.state.rows().stream().filter(row -> row.move() != null))
@@ -174,12 +158,9 @@ class MoveLimitsTest {
         assertThat(cluster.state.rows()).extracting(this::movesOf).containsOnly(1, 2);
     }
 
-    private static NodeId id(int node) {
-        return Cluster.place(node).id();
-    }
-
     private void report(int node, MovePace pace) {
-        must(new Command.PaceMoves(cluster.state.history().changes().getLast().id(), pace, id(node)));
+        cluster.must(new Command.PaceMoves(
+                cluster.state.history().changes().getLast().id(), pace, id(node)));
     }
 
     private int movesOf(Row row) {
@@ -192,19 +173,6 @@ class MoveLimitsTest {
     }
 
     private void growTo(int nodes) {
-        Weights all =
-                Weights.of(IntStream.range(0, nodes).mapToObj(Cluster::place).toList());
-        must(RingPlan.of(cluster.state, all).command("", 0));
-    }
-
-    private void must(Command command) {
-        assertThat(cluster.apply(command)).isInstanceOf(CommandResult.Done.class);
-    }
-
-    private List<Move> moves() {
-        return cluster.state.rows().stream()
-                .map(Row::move)
-                .filter(Objects::nonNull)
-                .toList();
+        cluster.must(cluster.plan(0, nodes).command("", 0));
     }
 }

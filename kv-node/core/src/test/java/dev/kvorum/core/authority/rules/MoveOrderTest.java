@@ -7,12 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Command;
-import dev.kvorum.core.authority.command.CommandId;
-import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.MovePace;
-import dev.kvorum.core.authority.command.ShardEpoch;
-import dev.kvorum.core.authority.command.Submission;
-import dev.kvorum.core.authority.state.StateForm;
+import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.RingTarget;
@@ -22,6 +18,7 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,10 +37,10 @@ class MoveOrderTest {
     @BeforeEach
     void split() {
         for (int shards = 16; shards <= SHARDS; shards *= 2) {
-            must(new Command.SplitShards(shards));
+            cluster.must(new Command.SplitShards(shards));
         }
         IntStream.range(0, 3).forEach(cluster::passBarriers);
-        must(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, 1));
+        cluster.must(new Command.SetSetting(ClusterSetting.MAX_CONCURRENT_MOVES_PER_NODE, 1));
     }
 
     @Test
@@ -61,14 +58,9 @@ class MoveOrderTest {
         change(target(shard -> List.of(id(shard < 4 ? 3 : 0), id(1), id(2))));
         while (cluster.state.history().running() != null) {
             copyTo(3);
-            report(
-                    0,
-                    cluster.state.rows().stream()
-                            .filter(row -> row.isLeftBy(id(0)))
-                            .map(Row::shard)
-                            .toList());
+            report(0, shard -> shard.row().isLeftBy(id(0)));
         }
-        must(new Command.DeclareLost(id(3), volume(103), Cause.PERSON));
+        cluster.must(new Command.DeclareLost(id(3), volume(103), Cause.PERSON));
         IntStream.range(0, 3).forEach(cluster::passBarriers);
         change(target(shard -> List.of(id(4), id(1), id(2))).withLoad(RISING));
 
@@ -95,30 +87,18 @@ class MoveOrderTest {
     }
 
     private void change(RingTarget target) {
-        must(new Command.ChangeRing("change", "", 0, target));
-        IntStream.range(0, 5).forEach(node -> must(new Command.PaceMoves("change", MovePace.FULL, id(node))));
-    }
-
-    /** The order must survive the log and the disk. */
-    private void must(Command command) {
-        var sent = new Submission(new CommandId(8, cluster.index()), cluster.index(), 0, command);
-        assertThat(cluster.apply(Submission.decode(sent.encode()))).isInstanceOf(CommandResult.Done.class);
-        cluster.state = StateForm.decode(StateForm.encode(new StateForm.Snapshot(1, 1, cluster.state)))
-                .state();
+        cluster.must(new Command.ChangeRing("change", "", 0, target));
+        IntStream.range(0, 5).forEach(node -> cluster.must(new Command.PaceMoves("change", MovePace.FULL, id(node))));
     }
 
     private void copyTo(int node) {
         cluster.passBarriers(0);
         cluster.passBarriers(node);
-        report(node, arrivingAt(node));
+        report(node, shard -> shard.row().isArrivingAt(id(node)));
     }
 
-    private void report(int node, List<Integer> shards) {
-        List<ShardEpoch> done = shards.stream()
-                .map(shard ->
-                        new ShardEpoch(shard, cluster.state.shards().get(shard).epoch()))
-                .toList();
-        must(new Command.Rebuilt(id(node), volume(100 + node), done));
+    private void report(int node, Predicate<ShardState> done) {
+        cluster.must(new Command.Rebuilt(id(node), volume(100 + node), cluster.epochs(done)));
     }
 
     private List<Integer> arrivingAt(int node) {

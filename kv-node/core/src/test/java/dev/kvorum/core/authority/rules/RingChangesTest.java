@@ -23,7 +23,6 @@ import dev.kvorum.core.ring.Slots;
 import dev.kvorum.core.ring.change.Move;
 import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.ring.change.Weights;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
@@ -72,9 +71,9 @@ class RingChangesTest {
     void aSecondChangeMustNameTheRunningOneUnlessItIsTheSame() {
         RingPlan first = change(0, 6);
 
-        assertThat(cluster.refusal(plan(0, 9).command("", 0))).isEqualTo(RefusalCode.CHANGE_RUNNING);
+        assertThat(cluster.refusal(cluster.plan(0, 9).command("", 0))).isEqualTo(RefusalCode.CHANGE_RUNNING);
         assertThat(cluster.refusal(new Command.SplitShards(16))).isEqualTo(RefusalCode.CHANGE_RUNNING);
-        assertThat(cluster.apply(plan(0, 6).command("", 0))).isInstanceOf(CommandResult.Done.class);
+        assertThat(cluster.apply(cluster.plan(0, 6).command("", 0))).isInstanceOf(CommandResult.Done.class);
         assertThat(cluster.state.history().changes()).extracting(RingChange::id).containsExactly(first.id());
     }
 
@@ -118,7 +117,7 @@ class RingChangesTest {
     @Test
     void aLostNodeIsReplacedByAnother() {
         cluster.apply(new Command.DeclareLost(id(0), volume(100), Cause.PERSON));
-        assertThatThrownBy(() -> plan(0, 4)).hasMessage("node n-0 is lost; leave it out");
+        assertThatThrownBy(() -> cluster.plan(0, 4)).hasMessage("node n-0 is lost; leave it out");
         change(1, 4);
         finish();
 
@@ -156,7 +155,7 @@ class RingChangesTest {
     void theLeaderKeepsOutOfTheLogWhatOldBuildsCannotReadOrWouldCostTheMajority() {
         var log = new AuthorityInput.ConfigurationChanged(cluster.state.seats(List.of(id(0), id(3))), new TreeSet<>());
 
-        assertThat(veto(plan(0, 6).command("", 0), log)).isEqualTo(RefusalCode.BUILD_TOO_OLD);
+        assertThat(veto(cluster.plan(0, 6).command("", 0), log)).isEqualTo(RefusalCode.BUILD_TOO_OLD);
         assertThat(veto(new Command.MoveHome(0, 1, id(1)), log)).isEqualTo(RefusalCode.BUILD_TOO_OLD);
         assertThat(veto(new Command.DeclareBucket(BucketSettings.led("a")), log))
                 .isEqualTo(RefusalCode.BUILD_TOO_OLD);
@@ -196,21 +195,10 @@ class RingChangesTest {
         return answer instanceof CommandResult.Refused refused ? refused.code() : null;
     }
 
-    private RingPlan plan(int first, int end) {
-        return RingPlan.of(
-                cluster.state,
-                Weights.of(IntStream.range(first, end).mapToObj(Cluster::place).toList()));
-    }
-
     private RingPlan change(int first, int end) {
-        RingPlan plan = plan(first, end);
+        RingPlan plan = cluster.plan(first, end);
         RingChange running = cluster.state.history().running();
-        var sent = new Submission(
-                new CommandId(8, cluster.index()),
-                cluster.index(),
-                0,
-                plan.command(running == null ? "" : running.id(), 5));
-        assertThat(cluster.apply(Submission.decode(sent.encode()))).isInstanceOf(CommandResult.Done.class);
+        cluster.must(plan.command(running == null ? "" : running.id(), 5));
         return plan;
     }
 
@@ -245,8 +233,7 @@ class RingChangesTest {
      * checks that no node is the source or target of more than two copies at once.
      */
     private void requireLaws() {
-        var snapshot = new StateForm.Snapshot(1, 1, cluster.state);
-        assertThat(StateForm.decode(StateForm.encode(snapshot))).isEqualTo(snapshot);
+        cluster.stored();
         List<NodeId> busy = new ArrayList<>();
         for (Row row : cluster.state.rows()) {
             assertThat(row.readSet())

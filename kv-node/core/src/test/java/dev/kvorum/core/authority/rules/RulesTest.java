@@ -57,7 +57,7 @@ class RulesTest {
 
     @Test
     void nothingIsDecidedBeforeTheClusterIsFounded() {
-        Cluster empty = new Cluster(3);
+        Cluster empty = new Cluster();
         assertThat(empty.refusal(new OpenSession("a"))).isEqualTo(RefusalCode.NOT_FOUNDED);
         assertThat(empty.refusal(new Register(start(0, 1, 1)))).isEqualTo(RefusalCode.NOT_FOUNDED);
     }
@@ -257,9 +257,7 @@ class RulesTest {
     private List<ShardEpoch> comeBackOnANewVolume() {
         cluster.apply(new DeclareLost(id(0), volume(100), Cause.VOLUME_GONE));
         cluster.apply(new NewVolume(start(0, 200, 1), new Proof.None()));
-        return cluster.state.shards().stream()
-                .map(shard -> new ShardEpoch(shard.shard(), shard.epoch()))
-                .toList();
+        return cluster.epochs(_ -> true);
     }
 
     // ---- loss

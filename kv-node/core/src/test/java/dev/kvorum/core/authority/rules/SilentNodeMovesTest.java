@@ -2,27 +2,21 @@ package dev.kvorum.core.authority.rules;
 
 import static dev.kvorum.core.authority.rules.Cluster.id;
 import static dev.kvorum.core.authority.rules.Cluster.volume;
+import static dev.kvorum.core.authority.rules.Cluster.weights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
-import dev.kvorum.core.authority.command.CommandId;
 import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.MovePace;
-import dev.kvorum.core.authority.command.ShardEpoch;
-import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.state.ShardState;
-import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Move;
 import dev.kvorum.core.ring.change.RingTarget;
-import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.ring.change.Weights;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -78,10 +72,10 @@ class SilentNodeMovesTest {
 
     @Test
     void otherNewEpochsDuringTheSilenceHoldUpNoMove() {
-        must(new Command.MoveHome(
+        cluster.must(new Command.MoveHome(
                 0, 1, cluster.state.rows().getFirst().replicas().getLast()));
         change(0, 1, 2, 3, 4);
-        must(new Command.DeclareBucket(BucketSettings.led("led")));
+        cluster.must(new Command.DeclareBucket(BucketSettings.led("led")));
         reportWithout(SILENT);
 
         assertThat(cluster.state.history().running()).isNull();
@@ -89,7 +83,7 @@ class SilentNodeMovesTest {
 
     @Test
     void theBarrierOfALostVolumeAwaitsAllReplicas() {
-        must(new Command.DeclareLost(id(0), volume(100), Cause.PERSON));
+        cluster.must(new Command.DeclareLost(id(0), volume(100), Cause.PERSON));
         change(1, 2, 3);
         reportWithout(SILENT);
 
@@ -100,8 +94,8 @@ class SilentNodeMovesTest {
     @ParameterizedTest
     @ValueSource(strings = {"recovery", "split"})
     void theBarrierOfARecoveryOrASplitAwaitsAllReplicasAlsoUnderLaterEpochs(String cause) {
-        must(cause.equals("split") ? new Command.SplitShards(16) : new Command.Recover(2, List.of(id(0))));
-        must(new Command.DeclareBucket(BucketSettings.led("led")));
+        cluster.must(cause.equals("split") ? new Command.SplitShards(16) : new Command.Recover(2, List.of(id(0))));
+        cluster.must(new Command.DeclareBucket(BucketSettings.led("led")));
         change(0, 1, 2, 3, 4);
         reportWithout(SILENT);
 
@@ -112,7 +106,7 @@ class SilentNodeMovesTest {
     @Test
     void aSilentSourceIsNotExcusedFromTheBarrierOfARecovery() {
         moveAllTo(0, 1, 5);
-        must(new Command.Recover(2, List.of(id(0))));
+        cluster.must(new Command.Recover(2, List.of(id(0))));
         noteSilent(SILENT);
         reportWithout(SILENT);
 
@@ -123,12 +117,12 @@ class SilentNodeMovesTest {
     void aSourceThatFallsSilentGivesWayToTheOtherMovesOfItsShards() {
         splitTo(256);
         moveAllTo(0, 4, 5);
-        assertThat(moves()).anyMatch(move -> move.source().equals(id(SILENT)));
+        assertThat(cluster.moves()).anyMatch(move -> move.source().equals(id(SILENT)));
         noteSilent(SILENT);
         reportWithout(SILENT);
 
         assertThat(cluster.state.rows()).allMatch(row -> row.complete().containsAll(List.of(id(0), id(4), id(2))));
-        assertThat(moves()).isEmpty();
+        assertThat(cluster.moves()).isEmpty();
 
         noteSilent();
         reportWithout();
@@ -143,7 +137,7 @@ class SilentNodeMovesTest {
         noteSilent(3);
         reportWithout(3);
 
-        assertThat(moves())
+        assertThat(cluster.moves())
                 .hasSameSizeAs(begun)
                 .allMatch(move ->
                         move.stage() == Move.Stage.CANCELLING && move.target().equals(id(3)));
@@ -154,8 +148,8 @@ class SilentNodeMovesTest {
     void aSilentSourceThatIsDeclaredLostIsReplacedFromTheOthers() {
         noteSilent(SILENT);
         change(0, 1, 5);
-        assertThat(moves()).isEmpty();
-        must(new Command.DeclareLost(id(SILENT), volume(102), Cause.PERSON));
+        assertThat(cluster.moves()).isEmpty();
+        cluster.must(new Command.DeclareLost(id(SILENT), volume(102), Cause.PERSON));
         reportWithout(SILENT);
 
         assertThat(cluster.state.history().running()).isNull();
@@ -165,8 +159,8 @@ class SilentNodeMovesTest {
     void aNodeThatFallsSilentNoLongerSlowsTheOthersDown() {
         change(0, 1, 2, 3, 4);
         String change = cluster.state.history().changes().getLast().id();
-        must(new Command.PaceMoves(change, MovePace.SIXTH, id(SILENT)));
-        must(new Command.PaceMoves(change, MovePace.HALF, id(0)));
+        cluster.must(new Command.PaceMoves(change, MovePace.SIXTH, id(SILENT)));
+        cluster.must(new Command.PaceMoves(change, MovePace.HALF, id(0)));
         noteSilent(SILENT);
 
         assertThat(cluster.state.history().yielding()).containsExactly(id(0));
@@ -177,21 +171,21 @@ class SilentNodeMovesTest {
         change(0, 1, 2, 3, 4);
         var slow = new Command.PaceMoves(
                 cluster.state.history().changes().getLast().id(), MovePace.SIXTH, id(SILENT));
-        must(slow);
-        must(new Command.DeclareLost(id(SILENT), volume(102), Cause.PERSON));
+        cluster.must(slow);
+        cluster.must(new Command.DeclareLost(id(SILENT), volume(102), Cause.PERSON));
         assertThat(cluster.state.history().yielding()).isEmpty();
 
-        must(slow);
+        cluster.must(slow);
         assertThat(cluster.state.history().yielding()).isEmpty();
     }
 
     private void noteSilent(int... nodes) {
-        must(new Command.NoteSilent(ids(nodes)));
+        cluster.must(new Command.NoteSilent(ids(nodes)));
     }
 
     private void splitTo(int shards) {
         while (cluster.state.shards().size() < shards) {
-            must(new Command.SplitShards(2 * cluster.state.shards().size()));
+            cluster.must(new Command.SplitShards(2 * cluster.state.shards().size()));
         }
         reportWithout();
     }
@@ -201,28 +195,17 @@ class SilentNodeMovesTest {
     }
 
     private void change(int... nodes) {
-        must(plan(nodes).command("", 0));
+        cluster.must(plan(nodes).command("", 0));
     }
 
     private void moveAllTo(int... nodes) {
         var target = new RingTarget(
                 weights(nodes), Collections.nCopies(cluster.state.shards().size(), ids(nodes)));
-        must(new Command.ChangeRing("all", "", 0, target));
-    }
-
-    private static Weights weights(int... nodes) {
-        return Weights.of(IntStream.of(nodes).mapToObj(Cluster::place).toList());
+        cluster.must(new Command.ChangeRing("all", "", 0, target));
     }
 
     private static List<NodeId> ids(int... nodes) {
         return IntStream.of(nodes).mapToObj(Cluster::id).toList();
-    }
-
-    private void must(Command command) {
-        var sent = new Submission(new CommandId(8, cluster.index()), cluster.index(), 0, command);
-        assertThat(cluster.apply(Submission.decode(sent.encode()))).isInstanceOf(CommandResult.Done.class);
-        var snapshot = new StateForm.Snapshot(1, 1, cluster.state);
-        assertThat(StateForm.decode(StateForm.encode(snapshot))).isEqualTo(snapshot);
     }
 
     /** Lets all other nodes report, until that changes nothing any more. */
@@ -237,23 +220,11 @@ class SilentNodeMovesTest {
 
     private void report(int node) {
         cluster.passBarriers(node);
-        List<ShardEpoch> done =
-                shards(shard -> shard.row().isArrivingAt(id(node))
-                                || shard.row().isLeftBy(id(node)))
-                        .stream()
-                        .map(shard -> new ShardEpoch(shard.shard(), shard.epoch()))
-                        .toList();
-        cluster.apply(new Command.Rebuilt(id(node), volume(100 + node), done));
+        cluster.rebuilt(
+                node, shard -> shard.row().isArrivingAt(id(node)) || shard.row().isLeftBy(id(node)));
     }
 
     private List<ShardState> shards(Predicate<ShardState> chosen) {
         return cluster.state.shards().stream().filter(chosen).toList();
-    }
-
-    private List<Move> moves() {
-        return cluster.state.rows().stream()
-                .map(Row::move)
-                .filter(Objects::nonNull)
-                .toList();
     }
 }

@@ -104,11 +104,15 @@ public final class Story {
     private Command command(AuthorityState state) {
         int node = random.nextInt(nodes + 1);
         NodeEntry known = state.node(id(node));
-        return switch (random.nextInt(20)) {
+        int kind = random.nextInt(20);
+        return switch (kind) {
             case 0, 1, 2, 3 -> new Register(start(node, known));
             case 4, 5, 6 -> new NewVolume(anew(node), proof(known));
-            case 7, 8, 9 -> passed(state, node, known);
-            case 10 -> rebuilt(state, node, known);
+            case 7, 8, 9, 10 -> {
+                List<ShardEpoch> shards = someShards(state);
+                VolumeId volume = volumeOf(known);
+                yield kind == 10 ? new Rebuilt(id(node), volume, shards) : new BarrierPassed(id(node), volume, shards);
+            }
             case 11 -> new DeclareLost(id(node), volumeOf(known), Cause.PERSON);
             case 12 -> accept(state);
             case 13 -> new Retire(id(node), volumeOf(known));
@@ -221,7 +225,7 @@ public final class Story {
                 : volumes.get(present ? volumes.size() - 1 : random.nextInt(volumes.size()));
     }
 
-    private BarrierPassed passed(AuthorityState state, int node, @Nullable NodeEntry known) {
+    private List<ShardEpoch> someShards(AuthorityState state) {
         List<ShardEpoch> shards = new ArrayList<>();
         for (ShardState shard : state.shards()) {
             if (random.nextInt(3) > 0) {
@@ -229,18 +233,7 @@ public final class Story {
                 shards.add(new ShardEpoch(shard.shard(), epoch));
             }
         }
-        return new BarrierPassed(id(node), volumeOf(known), shards);
-    }
-
-    private Rebuilt rebuilt(AuthorityState state, int node, @Nullable NodeEntry known) {
-        List<ShardEpoch> shards = new ArrayList<>();
-        for (ShardState shard : state.shards()) {
-            if (random.nextInt(3) > 0) {
-                long epoch = Math.max(1, shard.epoch() - (random.nextInt(4) == 0 ? 1 : 0));
-                shards.add(new ShardEpoch(shard.shard(), epoch));
-            }
-        }
-        return new Rebuilt(id(node), volumeOf(known), shards);
+        return shards;
     }
 
     private AcceptLoss accept(AuthorityState state) {

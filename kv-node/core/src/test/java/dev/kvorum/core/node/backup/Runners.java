@@ -7,8 +7,6 @@ import dev.kvorum.core.authority.command.CommandId;
 import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.rules.Cluster;
-import dev.kvorum.core.authority.state.StateDraft;
-import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
@@ -60,9 +58,7 @@ final class Runners {
     }
 
     Runners() {
-        StateDraft draft = new StateDraft(cluster.state);
-        draft.featureLevel = Feature.BACKUPS.level();
-        cluster.state = draft.toState();
+        cluster.enable(Feature.BACKUPS);
         alive.addAll(cluster.state.nodes().keySet());
         restartAll();
     }
@@ -89,8 +85,7 @@ final class Runners {
         var entry = new Submission(new CommandId(0, 0), 0, 0, command);
         assertThat(Submission.decode(entry.encode())).isEqualTo(entry);
         CommandResult answer = cluster.apply(command);
-        var snapshot = new StateForm.Snapshot(1, 1, cluster.state);
-        assertThat(StateForm.decode(StateForm.encode(snapshot))).isEqualTo(snapshot);
+        cluster.stored();
         return answer;
     }
 

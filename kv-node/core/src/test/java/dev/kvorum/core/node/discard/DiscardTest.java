@@ -1,14 +1,14 @@
 package dev.kvorum.core.node.discard;
 
-import static dev.kvorum.core.node.ThreeNodes.NODES;
+import static dev.kvorum.core.authority.rules.Cluster.NODES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.node.NodeStanding;
-import dev.kvorum.core.node.ThreeNodes;
 import dev.kvorum.core.node.discard.DiscardEffect.DeleteFormer;
 import dev.kvorum.core.node.discard.DiscardEffect.GiveUp;
 import java.util.ArrayList;
@@ -20,9 +20,10 @@ class DiscardTest {
     private static final DiscardInput ALL_LIVE = new DiscardInput.Tick(List.of(3), false);
     private static final DiscardInput FULL = new DiscardInput.Tick(List.of(2), true);
 
-    private final ThreeNodes cluster = new ThreeNodes(5);
+    private final Cluster cluster = Cluster.ofOneShard(5);
     private final List<Discard> machines = NODES.stream()
-            .map(id -> new Discard(id, ThreeNodes.volume(id), DiscardConfig.STANDARD, 100L * NODES.indexOf(id)))
+            .map(id -> new Discard(
+                    id, Cluster.volume(100 + NODES.indexOf(id)), DiscardConfig.STANDARD, 100L * NODES.indexOf(id)))
             .toList();
     private final List<Act> sent = new ArrayList<>();
     private final List<Act> deeds = new ArrayList<>();
@@ -36,7 +37,7 @@ class DiscardTest {
         Consumer<DiscardEffect> out =
                 effect -> (effect instanceof DiscardEffect.Send ? sent : deeds).add(new Act(node, effect));
         machines.get(node)
-                .step(nowMs, new DiscardInput.Observed(cluster.state().ring(), cluster.state(), ready, members), out);
+                .step(nowMs, new DiscardInput.Observed(cluster.state.ring(), cluster.state, ready, members), out);
         for (DiscardInput input : inputs) {
             machines.get(node).step(nowMs, input, out);
         }
@@ -63,7 +64,7 @@ class DiscardTest {
     @Test
     void aDamagedNodeWaitsWhileAnotherReplicaIsAwayOrIncomplete() {
         take(0, new DiscardInput.DamageFound(), new DiscardInput.Tick(List.of(2), false));
-        cluster.apply(new Command.DeclareLost(NODES.get(2), ThreeNodes.volume(NODES.get(2)), Cause.VOLUME_GONE));
+        cluster.apply(new Command.DeclareLost(NODES.get(2), Cluster.volume(102), Cause.VOLUME_GONE));
         take(0, ALL_LIVE, FULL);
         assertThat(sent).isEmpty();
         assertThat(deeds).isEmpty();

@@ -1,12 +1,12 @@
 package dev.kvorum.core.node.scan;
 
-import static dev.kvorum.core.node.ThreeNodes.NODES;
+import static dev.kvorum.core.authority.rules.Cluster.NODES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.node.NodeStanding;
-import dev.kvorum.core.node.ThreeNodes;
 import dev.kvorum.core.node.link.ScanMessage.Ask;
 import dev.kvorum.core.node.link.ScanMessage.Declined;
 import dev.kvorum.core.node.link.ScanMessage.Listed;
@@ -40,7 +40,7 @@ class ClusterScanTest {
     }
 
     private long observe(int featureLevel, NodeStanding.State standing) {
-        AuthorityState state = new ThreeNodes(featureLevel).state();
+        AuthorityState state = Cluster.ofOneShard(featureLevel).state;
         take(0, new ScanInput.Observed(state.ring(), state, NodeStanding.of(standing), false));
         return state.rows().getFirst().epoch();
     }
