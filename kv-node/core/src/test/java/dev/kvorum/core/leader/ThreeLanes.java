@@ -26,7 +26,6 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
@@ -54,8 +53,7 @@ import java.util.stream.IntStream;
 /** The lanes of three nodes, each a replica of all shards, on instant disks and links. Node 0 is the preferred home. */
 final class ThreeLanes {
     static final Key KEY = key("key");
-    static final BucketSettings QUORUM = new BucketSettings(
-            "default", BucketSettings.Mode.QUORUM, BucketSettings.Conflict.SIBLINGS, Level.QUORUM, Level.QUORUM, false);
+    static final BucketSettings QUORUM = BucketSettings.named("default");
 
     static final BucketSettings LED = BucketSettings.led("default");
 

@@ -3,7 +3,7 @@ package dev.kvorum.sim.authority;
 import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Luck;
-import dev.kvorum.sim.engine.Stage;
+import dev.kvorum.sim.engine.SimulatedWorld;
 import dev.kvorum.sim.engine.Trail;
 import java.util.function.BooleanSupplier;
 
@@ -23,7 +23,7 @@ public final class AuthorityRun implements Course {
     }
 
     @Override
-    public Stage world() {
+    public SimulatedWorld world() {
         return world;
     }
 

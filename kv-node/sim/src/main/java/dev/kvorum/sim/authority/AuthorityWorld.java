@@ -15,7 +15,7 @@ import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Network;
-import dev.kvorum.sim.engine.Stage;
+import dev.kvorum.sim.engine.SimulatedWorld;
 import dev.kvorum.sim.engine.Trail;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** The simulated nodes of one cluster, the impostors that try to join it, their network, and all pending events. */
-final class AuthorityWorld extends Stage {
+final class AuthorityWorld extends SimulatedWorld {
 
     static final String CLUSTER = "c-1";
 

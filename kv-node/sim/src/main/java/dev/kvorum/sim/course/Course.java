@@ -2,14 +2,14 @@ package dev.kvorum.sim.course;
 
 import dev.kvorum.core.step.InvariantViolation;
 import dev.kvorum.sim.engine.Action;
-import dev.kvorum.sim.engine.Stage;
+import dev.kvorum.sim.engine.SimulatedWorld;
 import dev.kvorum.sim.engine.Violation;
 import org.jspecify.annotations.Nullable;
 
 /** One simulated run of one seed. It simulates a cluster with client data, a bare Raft group, or the authority. */
 public interface Course {
 
-    Stage world();
+    SimulatedWorld world();
 
     /** Injects faults, and then checks the recovery. Throws at the first violation. */
     void simulate();

@@ -6,7 +6,7 @@ import dev.kvorum.sim.check.WitnessChecker;
 import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Luck;
-import dev.kvorum.sim.engine.Stage;
+import dev.kvorum.sim.engine.SimulatedWorld;
 import dev.kvorum.sim.engine.Trail;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ public final class GroupRun implements Course {
     }
 
     @Override
-    public Stage world() {
+    public SimulatedWorld world() {
         return world;
     }
 

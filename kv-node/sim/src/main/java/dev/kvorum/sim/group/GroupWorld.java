@@ -7,14 +7,14 @@ import dev.kvorum.core.consensus.packet.ConsensusCodec;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Network;
-import dev.kvorum.sim.engine.Stage;
+import dev.kvorum.sim.engine.SimulatedWorld;
 import dev.kvorum.sim.engine.Trail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
 /** The simulated nodes of one Raft group, their network, and all pending events. */
-final class GroupWorld extends Stage {
+final class GroupWorld extends SimulatedWorld {
 
     /** The number of the Raft group. Packets carry it, and a run simulates only one group. */
     static final int GROUP = 1;

@@ -49,7 +49,6 @@ final class Revived {
     private final List<Entry> visible;
     private HardState hardState;
     private Mark mark;
-    private long nowMs;
 
     Revived(Local local, ConsensusConfig config) {
         // Raft needs random numbers only for timeouts, and the model checker itself tries those in every order.
@@ -74,10 +73,6 @@ final class Revived {
         return Configuration.ofVoters(ids);
     }
 
-    long nowMs() {
-        return nowMs;
-    }
-
     /**
      * Handles an input. Afterwards {@link #sent} holds the packets that the node sent, and {@link #becameLeader} says
      * whether it won an election.
@@ -85,7 +80,6 @@ final class Revived {
     void take(long atMs, ConsensusInput input) {
         sent.clear();
         becameLeader = false;
-        nowMs = atMs;
         if (input instanceof ConsensusInput.Stored(long opId)) {
             end(opId);
         }

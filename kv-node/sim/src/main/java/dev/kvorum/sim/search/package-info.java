@@ -4,7 +4,7 @@
  *
  * <p>{@link dev.kvorum.sim.search.Search} explores; {@link dev.kvorum.sim.search.Bounds} sets the limits. The page
  * {@code docs/internals/consensus.md} says what is left out, and why that is enough. Imports {@code core.consensus},
- * {@code core.ring}'s node id, {@code core.step}, {@code core.wire} and {@code sim.check}.
+ * {@code core.ring}'s node id, {@code core.step}, {@code core.wire}, {@code sim.engine} and {@code sim.course}.
  */
 @NullMarked
 package dev.kvorum.sim.search;

@@ -25,7 +25,7 @@ import dev.kvorum.sim.authority.AuthorityShells;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Network;
-import dev.kvorum.sim.engine.Stage;
+import dev.kvorum.sim.engine.SimulatedWorld;
 import dev.kvorum.sim.engine.Trail;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -34,7 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** A simulated cluster on virtual time: its nodes, their network, and all pending events. */
-public final class World extends Stage {
+public final class World extends SimulatedWorld {
 
     /** The answer that a client gets from a node that accepts no connections. */
     static final ClientReply REFUSED =

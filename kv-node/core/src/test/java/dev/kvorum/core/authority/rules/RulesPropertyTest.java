@@ -136,7 +136,7 @@ class RulesPropertyTest {
     private static int tell(long seed, Map<String, Integer> answers) {
         Story story = new Story(seed);
         boolean isLong = seed % 50 == 7;
-        Log log = new Log(Rules.standard(), answers);
+        Log log = new Log(new LawBook(), answers);
         log.add(story.early());
         log.add(story.founding());
         int entries = isLong ? 3_500 : story.random().nextInt(20, 200);
@@ -158,31 +158,25 @@ class RulesPropertyTest {
 
     /** A log that applies each added command at once, and has {@link LawBook} check the invariants after it. */
     private static final class Log {
-        private final Rules rules;
         private final LawBook laws;
         private final Map<String, Integer> answers;
         private AuthorityState state = AuthorityState.EMPTY;
         private long index;
 
-        Log(Rules rules, Map<String, Integer> answers) {
-            this(rules, new LawBook(), answers);
-        }
-
-        private Log(Rules rules, LawBook laws, Map<String, Integer> answers) {
-            this.rules = rules;
+        Log(LawBook laws, Map<String, Integer> answers) {
             this.laws = laws;
             this.answers = answers;
         }
 
         Log fork() {
-            Log other = new Log(rules, laws.fork(), answers);
+            Log other = new Log(laws.fork(), answers);
             other.state = state;
             other.index = index;
             return other;
         }
 
         CommandResult add(Submission entry) {
-            Rules.Applied applied = rules.apply(state, ++index, entry);
+            Rules.Applied applied = Rules.standard().apply(state, ++index, entry);
             String kind = applied.answer() instanceof CommandResult.Refused refused
                     ? refused.code().name()
                     : applied.answer().getClass().getSimpleName();

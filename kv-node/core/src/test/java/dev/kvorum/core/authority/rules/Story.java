@@ -61,10 +61,6 @@ public final class Story {
         nodes = random.nextInt(1, 8);
     }
 
-    int nodes() {
-        return nodes;
-    }
-
     SplittableRandom random() {
         return random;
     }

@@ -1,13 +1,13 @@
 package dev.kvorum.sim.engine;
 
 /** What every simulated world has: virtual time, the network between its nodes, and the record of the run. */
-public abstract class Stage {
+public abstract class SimulatedWorld {
 
     protected final Schedule schedule = new Schedule();
     protected final Network network;
     protected final Trail trail;
 
-    protected Stage(Network network, Trail trail) {
+    protected SimulatedWorld(Network network, Trail trail) {
         this.network = network;
         this.trail = trail;
     }
