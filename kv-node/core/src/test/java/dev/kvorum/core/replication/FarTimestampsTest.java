@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.lane.ReplicationInput.Received;
+import dev.kvorum.core.lane.ReplicationInput.RingChanged;
 import dev.kvorum.core.lane.ReplicationMessage.DeadKey;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.SweepDone;
@@ -20,9 +21,14 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.change.Loss;
+import dev.kvorum.core.ring.change.Move;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
@@ -126,10 +132,21 @@ class FarTimestampsTest {
     void lateValueThatExpiresBeforeAFarHorizonCannotComeBack() {
         restartWithFarHorizon();
 
-        var late = new WriteReplica(7, home.epoch, KEY, value(1, 1_800_000), Durability.FSYNC, 1_000);
-        home.step(new Received(id(1), late));
+        assertThat(refusalsOfAnOldValue()).containsExactly(Refused.Reason.BEFORE_HORIZON);
+        home.become(2, Loss.NONE, 0);
+        assertThat(refusalsOfAnOldValue()).as("while incomplete").containsExactly(Refused.Reason.BEFORE_HORIZON);
+    }
 
-        assertThat(home.refusals()).containsExactly(Refused.Reason.BEFORE_HORIZON);
+    @Test
+    void targetOfAMoveTakesOldValuesThatItHasYetToCopyButNotThoseOfALeader() {
+        restartWithFarHorizon();
+
+        becomeTarget(2, BucketSettings.led("default"));
+        assertThat(refusalsOfAnOldValue()).containsExactly(Refused.Reason.BEFORE_HORIZON);
+
+        becomeTarget(3, OneOfThree.bucket("default", 2));
+        assertThat(refusalsOfAnOldValue()).isEmpty();
+        assertThat(home.stored().siblings()).hasSize(1);
     }
 
     @Test
@@ -144,6 +161,22 @@ class FarTimestampsTest {
         assertThat(home.sent(SweepDone.class))
                 .extracting(sent -> sent.message().held())
                 .containsExactly(List.of());
+    }
+
+    private List<Refused.Reason> refusalsOfAnOldValue() {
+        home.effects.clear();
+        var late = new WriteReplica(7, home.epoch, KEY, value(1, 1_800_000), Durability.FSYNC, 1_000);
+        home.step(new Received(id(1), late));
+        return home.refusals();
+    }
+
+    private void becomeTarget(long epoch, BucketSettings bucket) {
+        home.epoch = epoch;
+        Row arriving = Row.whole(new ShardEntry(0, epoch, List.of(id(1), id(2))))
+                .announcing(new Move(id(1), id(0), Move.Stage.COPYING, 1 << 20))
+                .at(epoch);
+        home.step(new RingChanged(
+                OneOfThree.ring(epoch), List.of(bucket), List.of(arriving), home.unsettled, home.features));
     }
 
     private void restartWithFarHorizon() {

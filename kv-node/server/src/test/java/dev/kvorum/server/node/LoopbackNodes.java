@@ -259,11 +259,8 @@ final class LoopbackNodes implements AutoCloseable {
 
     /** Waits until every node is ready and answers reads, so that the test's first request finds a quorum. */
     void awaitLinked() {
-        var waiting = new ArrayList<>(IntStream.range(0, servers.size()).boxed().toList());
-        awaitTrue("every node has a quorum", () -> {
-            waiting.removeIf(this::answers);
-            return waiting.isEmpty();
-        });
+        IntStream.range(0, servers.size())
+                .forEach(node -> awaitTrue("node " + node + " has a quorum", () -> answers(node)));
     }
 
     void awaitRegistered() {
