@@ -73,6 +73,7 @@ class SeedsSimTest {
             SCALE, 183, the end of a move overtook the append of a former home
             SCALE, 329, the target of a move refused old siblings that it had yet to copy
             SCALE, 668, a write was repeated at a former leader that had left the shard
+            SCALE, 773, a node that returned from a partition made all replicas of a shard suspect
             SCALE, 935, a resignation that crossed a split freed only one half for the next home
             RING, 35100356, a home that had resigned sent an increment again under a newer epoch
             PARTITION, 270, two homes that both reached a third node gave one number to two increments

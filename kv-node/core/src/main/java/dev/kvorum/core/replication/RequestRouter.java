@@ -70,11 +70,22 @@ final class RequestRouter {
             goToHome(led.origin, led.request, led.shard, led.deadlineMs, home);
         } else if (home != null && reachesMajority(here.table().row(led.shard))) {
             waitForHome(led);
+        } else if (home == null && isOnlySuspected(led.shard)) {
+            admission.hold(led.origin, led.request, led.deadlineMs);
         } else {
             led.answer(Failed.notApplied(
                     ErrorCode.QUORUM_UNAVAILABLE,
                     "no majority of the replicas of shard " + led.shard + " is reachable"));
         }
+    }
+
+    /**
+     * Whether a shard without a live replica has one that answers. A node that returns from a partition spreads its
+     * suspicion of healthy nodes, which they refute a moment later.
+     */
+    private boolean isOnlySuspected(int shard) {
+        return here.table().row(shard).voters().stream()
+                .anyMatch(node -> !node.equals(here.self) && here.links.answers(node));
     }
 
     private boolean reachesMajority(Row row) {
@@ -93,7 +104,9 @@ final class RequestRouter {
 
     private void onWrite(Origin origin, ClientRequest request, Operation.Write operation, int shard, long deadlineMs) {
         NodeId home = here.home(shard);
-        if (home == null) {
+        if (home == null && isOnlySuspected(shard)) {
+            admission.hold(origin, request, deadlineMs);
+        } else if (home == null) {
             origin.answer(
                     here,
                     Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "no replica of shard " + shard + " is reachable"));

@@ -22,6 +22,8 @@ import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.version.Dot;
+import java.util.List;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class ForwardsTest {
@@ -51,6 +53,24 @@ class ForwardsTest {
         home.step(new ReplicationInput.StandingChanged(Standing.DRAINING));
         home.step(new Received(id(1), forward));
         assertThat(home.refusals()).containsExactly(Refused.Reason.REPEATED);
+    }
+
+    @Test
+    void writeWaitsWhileSuspectedReplicasAnswerProbes() {
+        home.run(Admission.PATIENCE_MS);
+        home.become(2, Loss.NONE, 0);
+        home.step(new ReplicationInput.MembersChanged(new TreeSet<>()));
+        long write = home.put("value", null);
+        home.run(200);
+        assertThat(home.replyTo(write)).isNull();
+        home.step(new ReplicationInput.MembersChanged(new TreeSet<>(List.of(id(1)))));
+        assertThat(home.sent(Forward.class)).extracting(OneOfThree.Sent::to).containsExactly(id(1));
+
+        home.step(new ReplicationInput.MembersChanged(new TreeSet<>()));
+        home.deaf.addAll(List.of(id(1), id(2)));
+        long refused = home.put("value", null);
+        home.run(Links.SILENT_MS + 200);
+        assertThat(home.reply(refused, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.NOT_APPLIED);
     }
 
     @Test

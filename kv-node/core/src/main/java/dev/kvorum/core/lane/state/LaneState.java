@@ -51,6 +51,7 @@ public final class LaneState implements ShardOutlook, Host {
     public final Charges charges = new Charges();
     public Audience audience = Audience.NOBODY;
     public final Homes homes;
+    public final Links links = new Links(this);
     public final Horizons horizons = new Horizons();
     public final SlotHashes hashes;
     public final Throttle throttle;

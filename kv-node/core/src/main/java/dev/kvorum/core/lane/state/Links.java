@@ -63,7 +63,7 @@ public final class Links {
     private Pace toldPace = Pace.WARMING_UP;
     private boolean changed;
 
-    public Links(LaneState here) {
+    Links(LaneState here) {
         this.here = here;
     }
 
@@ -213,8 +213,13 @@ public final class Links {
         return peer.open && !peer.silent && (isOpen(node) || peer.standing == Standing.DRAINING);
     }
 
+    /** Whether the given node can serve and answers probes, whatever membership says of it. */
+    public boolean answers(NodeId node) {
+        return isOpen(node) && !peer(node).silent;
+    }
+
     private boolean isLive(NodeId node) {
-        return isOpen(node) && !peer(node).silent && alive.contains(node);
+        return answers(node) && alive.contains(node);
     }
 
     private boolean isOpen(NodeId node) {

@@ -108,7 +108,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         here = new LaneState(self, config, lane, random);
         objects = new LocalObjects(here, new ObjectRouting(this));
 
-        links = new Links(here);
+        links = here.links;
         replica = new Replica(here, objects);
         claims = new Claims(here, links, replica);
         agreement = new Agreement(here, objects, claims);
