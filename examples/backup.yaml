@@ -5,6 +5,8 @@ kind: PersistentVolumeClaim
 metadata:
   name: backups
 spec:
+  # Hosts in every zone must be able to mount this volume. If those of the default StorageClass belong to one zone,
+  # set storageClassName to a class of shared file systems, such as NFS.
   accessModes: [ReadWriteMany]
   resources:
     requests: {storage: 20Gi}

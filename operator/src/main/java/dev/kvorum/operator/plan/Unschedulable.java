@@ -3,11 +3,13 @@ package dev.kvorum.operator.plan;
 import dev.kvorum.crds.spec.Zone;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Placement;
+import dev.kvorum.operator.desired.store.StoreVolume;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Reason;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -35,13 +37,15 @@ final class Unschedulable {
             return finding(reason, pod, pod.trouble() + ". " + new Remedies(seen, roster).of(pod.name()));
         }
         if (ELSEWHERE.matcher(words).find()) {
-            return finding(Reason.VOLUME_ELSEWHERE, pod, "finds no host" + hosts + elsewhere(seen, roster, pod));
+            String cause = "finds no host" + hosts + elsewhere(seen, roster, pod);
+            return finding(Reason.VOLUME_ELSEWHERE, pod, afterBackupVolumes(seen) + cause);
         }
         if (NO_VOLUME.matcher(words).find()) {
             return finding(
                     Reason.VOLUME_MISSING,
                     pod,
-                    "has no volume; check `kubectl describe pvc " + claim + "` and spec.storage.storageClassName");
+                    afterBackupVolumes(seen) + "has no volume; check `kubectl describe pvc " + claim
+                            + "` and spec.storage.storageClassName");
         }
         if (FULL.matcher(words).find()) {
             return finding(
@@ -51,6 +55,15 @@ final class Unschedulable {
         }
         return finding(
                 Reason.NO_NODE_IN_ZONE, pod, "finds no host" + hosts + "; check `kubectl get nodes --show-labels`");
+    }
+
+    /** The scheduler does not say which of a pod's volumes it means, and a healthy replica must not be discarded. */
+    private static String afterBackupVolumes(Observed seen) {
+        List<String> claims = StoreVolume.claims(seen.spec());
+        return claims.isEmpty()
+                ? ""
+                : "also mounts the PVC " + String.join(" and ", claims) + " for backups, so check first that this is"
+                        + " bound, and that hosts in every zone can mount it. If so, the pod ";
     }
 
     /** A volume on which a member has run was in the right place then, so it is its host that has changed. */

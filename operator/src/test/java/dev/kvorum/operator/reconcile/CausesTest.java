@@ -89,7 +89,13 @@ class CausesTest {
         assertThat(ground.condition(ConditionType.DEGRADED).message())
                 .contains("the volume's host is gone", "delete the PVC data-demo-zone-c-0 and the pod")
                 .contains("the other replicas hold all data")
-                .doesNotContain("another zone");
+                .doesNotContain("another zone", "backups");
+
+        ground.change("backup: {store: {claimName: shared}}");
+        ground.passOnce();
+
+        assertThat(ground.condition(ConditionType.DEGRADED).message())
+                .containsSubsequence("also mounts the PVC shared for backups", "the volume's host is gone");
     }
 
     @Test
