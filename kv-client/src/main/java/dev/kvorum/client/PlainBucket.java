@@ -123,9 +123,12 @@ public final class PlainBucket {
 
     /**
      * Lists the keys that match a pattern such as {@code user:*}, in pages and in no order. The timeout applies to each
-     * page. The scan lists every key that exists from its start to its end, and needs a read quorum of each shard. A
-     * key that was written and deleted concurrently is listed, although {@link #get} may not find it. Below feature
-     * level 9 the scan fails with {@code HOMES_CHANGED} if keys move to another node, because it could miss them.
+     * page. With a read quorum of each shard, the scan lists every key that exists from its start to its end. A key
+     * that was written and deleted concurrently is listed, although {@link #get} may not find it.
+     *
+     * <p>Without that quorum, after a page has timed out, or below feature level 9, the scan goes on with one replica
+     * of each shard, which may have missed writes. It then fails with {@code HOMES_CHANGED} if keys move to another
+     * node. Leader buckets always need the quorum.
      *
      * @param reader takes a page; the next one is fetched when the future that it returns has succeeded
      */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * One scan of the cluster's keys. Any node can list the whole cluster and continue from another node's cursor, so the
  * scan outlasts failovers and ring changes.
  *
- * <p>Nodes of release 0.1.0 do not know such cursors. While the feature level allows these nodes, the scan goes node by
- * node, and each lists only the slots whose home it is at that moment. After each page it then asks that node whether
- * any slot has got another home, and fails if so, because it could miss keys.
+ * <p>That needs a read quorum of each shard, and a feature level that excludes nodes of release 0.1.0. Otherwise the
+ * scan goes on node by node, and each lists only the slots whose home it is at that moment. After each page it then
+ * asks that node whether any slot has got another home, and fails if so, because it could miss keys.
  */
 final class Scan {
 
@@ -38,6 +39,10 @@ final class Scan {
 
     /** Shown from feature level 9 on, which a cluster reaches only without nodes of release 0.1.0. */
     private static final String HAS_NO_OLD_NODES = "kvorum_idempotency:1";
+
+    /** A node waits seconds for a quorum, so the page's deadline may pass before the node refuses. */
+    private static final Set<ErrorCode> OF_MISSING_QUORUM =
+            Set.of(ErrorCode.QUORUM_UNAVAILABLE, ErrorCode.POSSIBLE_LOSS, ErrorCode.TIMEOUT);
 
     private final ClientLoop loop;
     private final @Nullable String bucket;
@@ -78,27 +83,35 @@ final class Scan {
     Future<Void> run() {
         return loop.call(Target.ANY, STATE, timeoutMs, reply -> ((Reply.Bytes) reply).text())
                 .compose(state -> {
-                    if (!state.contains(HAS_NO_OLD_NODES)) {
-                        return scanHomes();
-                    }
                     hasOneSlot = state.contains("kvorum_slot_" + (bucket == null ? "" : bucket) + ":");
-                    scanCluster(START_OF_CLUSTER);
+                    boolean lacksQuorum = !hasOneSlot && state.contains("cluster_state:fail");
+                    if (lacksQuorum || !state.contains(HAS_NO_OLD_NODES)) {
+                        scanHomes();
+                    } else {
+                        scanCluster(START_OF_CLUSTER);
+                    }
                     return done.future();
                 });
     }
 
     private void scanCluster(String cursor) {
-        fetch(Target.ANY, cursor)
-                .compose(page -> deliver(withoutRepeats(page)))
-                .onComplete(
-                        next -> {
-                            if (next.equals(START)) {
-                                done.complete();
-                            } else {
-                                scanCluster(next);
-                            }
-                        },
-                        done::fail);
+        Future<Page> fetched = fetch(Target.ANY, cursor);
+        fetched.compose(page -> deliver(withoutRepeats(page))).onComplete(next -> {
+            if (fetched.failed() && homesMayAnswer(fetched.cause())) {
+                scanHomes();
+            } else if (next.failed()) {
+                done.fail(next.cause());
+            } else if (START.equals(next.result())) {
+                done.complete();
+            } else {
+                scanCluster(next.result());
+            }
+        });
+    }
+
+    /** In a bucket with one slot, the home needs the quorum too. */
+    private boolean homesMayAnswer(Throwable failure) {
+        return !hasOneSlot && failure instanceof KvorumException known && OF_MISSING_QUORUM.contains(known.code());
     }
 
     /** A node that no longer finds a cursor's key lists that slot again. Within a slot, the keys ascend. */
@@ -116,14 +129,14 @@ final class Scan {
         return new Page(page.cursor(), List.copyOf(fresh));
     }
 
-    private Future<Void> scanHomes() {
-        return homesAt(Target.ANY).compose(homes -> {
-            if (!homes.isComplete()) {
-                throw KvorumException.notApplied(ErrorCode.STARTING, "some slots have no home yet; scan again later");
+    private void scanHomes() {
+        homesAt(Target.ANY).onFailure(done::fail).onSuccess(homes -> {
+            if (homes.isComplete()) {
+                homes.ranges().stream().map(Homes.Range::home).distinct().forEach(remaining::add);
+                scanHome(homes, START);
+            } else {
+                done.fail(KvorumException.notApplied(ErrorCode.STARTING, "not all slots are served; scan again later"));
             }
-            homes.ranges().stream().map(Homes.Range::home).distinct().forEach(remaining::add);
-            scanHome(homes, START);
-            return done.future();
         });
     }
 
@@ -135,9 +148,19 @@ final class Scan {
                         throw KvorumException.notApplied(
                                 ErrorCode.HOMES_CHANGED, "slots have moved to another node; scan again");
                     }
-                    return deliver(page);
+                    List<Key> fresh = page.keys().stream().filter(this::isNew).toList();
+                    return deliver(new Page(page.cursor(), fresh));
                 }))
                 .onComplete(next -> goOn(homes, next), done::fail);
+    }
+
+    /** The cluster's cursor has delivered all keys up to {@code lastKey}, ordered by slot and then by bytes. */
+    private boolean isNew(Key key) {
+        if (lastKey == null) {
+            return true;
+        }
+        int bySlot = Integer.compare(Slots.of(key.shared()), Slots.of(lastKey));
+        return bySlot > 0 || (bySlot == 0 && Arrays.compareUnsigned(key.shared(), lastKey) > 0);
     }
 
     private void goOn(Homes homes, String cursor) {

@@ -130,6 +130,33 @@ class ScriptedNodeIT {
         assertThat(found).map(Key::toString).containsExactly("a", "b", "d");
     }
 
+    @Test
+    void aScanThatLosesItsQuorumGoesOnNodeByNodeAndGivesEachKeyOnce() throws InterruptedException {
+        state = "cluster_state:ok kvorum_idempotency:1";
+        BlockingQueue<Key> found = new LinkedBlockingQueue<>();
+        Future<Void> scan = connect(ThreeNodes.PATIENT.withTimeout(Duration.ofSeconds(5)))
+                .plain()
+                .scan("*", keys -> Future.succeededFuture(found.addAll(keys)).mapEmpty());
+        // The slots ascend from b over z to a.
+        scanFrom(1L << 52).write("*2\r\n+7\r\n*3\r\n+b\r\n+{z}a\r\n+{z}b\r\n");
+        Map.Entry<NetSocket, String> next = scans.take();
+        while (next.getValue().contains("\n7\r")) {
+            next.getKey().write("-CLUSTERDOWN quorum_unavailable too few replicas answer\r\n");
+            next = scans.take();
+        }
+        next.getKey().write("*2\r\n+0\r\n*6\r\n+b\r\n+{z}d\r\n+{z}b\r\n+{z}c\r\n+{z}a\r\n+a\r\n");
+        scan.await();
+        assertThat(found).map(Key::toString).containsExactly("b", "{z}a", "{z}b", "{z}d", "{z}c", "a");
+    }
+
+    @Test
+    void aScanDoesNotWaitForAQuorumThatIsKnownToBeMissing() throws InterruptedException {
+        state = "cluster_state:fail kvorum_idempotency:1";
+        Future<Void> scan = connect(ThreeNodes.PATIENT).plain().scan("*", keys -> Future.succeededFuture());
+        scanFrom(0).write("*2\r\n+0\r\n*0\r\n");
+        scan.await();
+    }
+
     private NetSocket scanFrom(long cursor) throws InterruptedException {
         Map.Entry<NetSocket, String> scan = scans.take();
         assertThat(scan.getValue().lines()).containsSubsequence("SCAN", Long.toString(cursor), "MATCH", "*");

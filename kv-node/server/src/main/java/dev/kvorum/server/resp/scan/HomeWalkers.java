@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
  * Compatibility code for released Java clients. It is frozen: {@code ReleasedClientScanIT} replays what they send.
- * Today's client scans the whole cluster, and walks like them only while nodes of release 0.1.0 may be present.
+ * Today's client scans the whole cluster, and walks like them only without a read quorum or below feature level 9.
  *
  * <p>Recognises the {@code SCAN} of such a client. It walks all nodes, expects each key once, and checks by itself that
  * no home has moved: after every page it sends {@code CLUSTER NODES} on another connection. It alone gets only the keys
