@@ -67,6 +67,16 @@ class YamlFilesTest {
         assertThat(backup("directory: /b;" + lines).store().prefix()).isEqualTo(prefix);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", " >-", " |-", " # ours"})
+    void anEndpointMayStandOnTheNextLine(String header) {
+        String s3 = "bucket: b;workloadIdentity: true;";
+        String endpoint = "endpoint:" + header + ";  https://s3.example.com";
+
+        assertThat(backup(s3 + endpoint)).isEqualTo(backup(s3 + "endpoint: https://s3.example.com"));
+        assertThat(backup("directory: /b;prefix: *a;" + endpoint)).isEqualTo(backup("directory: /b;prefix: *a"));
+    }
+
     @Test
     void anyOtherYamlIsReadAndItsValuesStayText() {
         assertThat(policy(BLOCK)).isEqualTo(CLOSED);

@@ -40,12 +40,26 @@ final class Fields {
                 int quoting = line.group(2) != null ? 2 : line.group(3) != null ? 3 : 4;
                 fields.values.put(line.group(1), YamlField.of(i + 1, line.group(quoting)));
             } else if (!lines.get(i).matches("|---|#.*")) {
-                fields.values.clear();
-                YamlField.readAll(text).forEach(fields::putNamed);
-                break;
+                return ofYaml(text);
             }
         }
+        return fields.hasEndpointOnNextLine() ? ofYaml(text) : fields;
+    }
+
+    private static Fields ofYaml(String text) {
+        var fields = new Fields();
+        YamlField.readAll(text).forEach(fields::putNamed);
         return fields;
+    }
+
+    /**
+     * A URL on a line of its own looks like a field named after its scheme. Older releases refuse what is left as the
+     * endpoint, but read it only if there is a bucket.
+     */
+    private boolean hasEndpointOnNextLine() {
+        return values.containsKey("bucket")
+                && (values.containsKey("http") || values.containsKey("https"))
+                && text("endpoint").filter(url -> !url.startsWith("http")).isPresent();
     }
 
     /** No writer has a name such as {@code keep-for}, so it is a mistake that must not be ignored. */
