@@ -14,12 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the script {@code ./kvorum} with a fake Maven and a fake JDK, which only record their arguments. */
 class LauncherTest {
 
     private static final String REPORT = "kv-node/core/target/surefire-reports/TEST-dev.RingTest.xml";
+    private static final String STANDALONE = "-Dkvorum.local.name=standalone";
 
     private final Path directory;
     private final Path checkout;
@@ -104,7 +107,8 @@ class LauncherTest {
     @Test
     void commandsGoToTheStandaloneNodeOnlyWhileItRunsAndNoOtherClusterIsNamed() throws Exception {
         Path ports = Files.createDirectories(checkout.resolve(".kvorum")).resolve("standalone.ports");
-        Files.writeString(ports, ProcessHandle.current().pid() + " 1 2 3 4 5 6\n");
+        Files.writeString(ports, Integer.MAX_VALUE + " 1 2 3 4 5 6\n");
+        machine.program("ps", "echo java " + STANDALONE);
         Files.writeString(
                 Files.createDirectories(checkout.resolve("cli/target")).resolve("kvorum.jar"), "");
 
@@ -113,8 +117,25 @@ class LauncherTest {
         assertThat(run("get", "a", "--context=other").said()).contains("kvorum.jar get a");
         assertThat(run("up").said()).contains("the standalone node is running");
 
-        Files.writeString(ports, Integer.MAX_VALUE + " 1 2 3 4 5 6\n");
+        machine.remove("ps");
+        assertThat(run("get", "a").said()).contains("kvorum.jar get a").doesNotContain("not found");
+
+        // After a reboot, another process may have the pid.
+        Files.writeString(ports, ProcessHandle.current().pid() + " 1 2 3 4 5 6\n");
         assertThat(run("get", "a").said()).contains("kvorum.jar get a");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theStandaloneNodeIsFoundWithoutPs() throws Exception {
+        Path ports = Files.createDirectories(checkout.resolve(".kvorum")).resolve("standalone.ports");
+        Process node = new ProcessBuilder("/bin/sh", "-c", "read line", "java", STANDALONE).start();
+        try {
+            Files.writeString(ports, node.pid() + " 1 2 3 4 5 6\n");
+            assertThat(run("up").said()).contains("the standalone node is running");
+        } finally {
+            node.destroy();
+        }
     }
 
     @Test
