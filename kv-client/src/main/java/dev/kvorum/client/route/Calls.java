@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Calls {
 
     /** For how long after it was first sent a write may be repeated: half the life of the shortest receipt. */
-    static final int REPEAT_MOST_MS = 30_000;
+    static final int MAX_REPEAT_MS = 30_000;
 
     /** After so long without an answer, the client looks whether another node has become the home. */
     static final int OVERDUE_MS = 500;
@@ -239,7 +239,7 @@ final class Calls {
             if (command.target() instanceof Target.HomeOf home) {
                 router.onOverdue(attempt.node);
                 boolean isHarmless = !attempt.sent || !command.writes();
-                boolean mayRepeat = isHarmless || (hasId() && nowMs < attempt.begunMs + REPEAT_MOST_MS);
+                boolean mayRepeat = isHarmless || (hasId() && nowMs < attempt.begunMs + MAX_REPEAT_MS);
                 if (mayRepeat && router.hasReplaced(attempt.node, router.slotOf(home))) {
                     if (!isHarmless) {
                         becomeDoubtful(attempt);
@@ -292,7 +292,7 @@ final class Calls {
 
         private void becomeDoubtful(Attempt attempt) {
             inDoubt = true;
-            deadlineMs = Math.min(deadlineMs, attempt.begunMs + REPEAT_MOST_MS);
+            deadlineMs = Math.min(deadlineMs, attempt.begunMs + MAX_REPEAT_MS);
         }
 
         private void expire() {

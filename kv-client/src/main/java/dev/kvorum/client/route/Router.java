@@ -119,7 +119,7 @@ final class Router {
                 then.accept(answer.text());
             } else {
                 node.probing = false;
-                becomeUnreachable(node, failure == null ? node.address + " is no node" : failure.detail());
+                becomeUnreachable(node, failure == null ? node.address + " is not a Kvorum node" : failure.detail());
             }
         }
     }

@@ -96,7 +96,9 @@ final class Greeting {
         } else if (reply instanceof Reply.Bytes answer) {
             onText(answer.text());
         } else {
-            throw reply instanceof Reply.Failed failed ? refusalFor(failed.failure()) : unreachable("this is no node");
+            throw reply instanceof Reply.Failed failed
+                    ? refusalFor(failed.failure())
+                    : unreachable("this is not a Kvorum node");
         }
     }
 
@@ -167,7 +169,7 @@ final class Greeting {
                     .map(node -> ((JsonObject) node).getString("id"))
                     .toList();
         } catch (RuntimeException foreign) {
-            throw unreachable("this is no node");
+            throw unreachable("this is not a Kvorum node");
         }
         judge(nodeIds);
     }

@@ -291,7 +291,7 @@ class CallsTest implements Network {
         allSay(WITH_IDS);
         calls.begin(increment(1), nowMs + 600_000, results::add);
         attempts.element().exchange().onSent();
-        pass(Calls.REPEAT_MOST_MS);
+        pass(Calls.MAX_REPEAT_MS);
         attempts.remove().fail(lost);
         pass(20);
         assertThat(attempts).isEmpty();

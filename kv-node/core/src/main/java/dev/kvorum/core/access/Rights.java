@@ -24,7 +24,7 @@ public record Rights(String defaultBucket, List<Right> onKeys, AdminRole admin, 
 
     public Rights {
         requireBucket("defaultBucket", defaultBucket);
-        Checks.requireRange("the number of rights", onKeys.size(), 0, MAX);
+        Checks.requireRange("the number of permissions in the field rights", onKeys.size(), 0, MAX);
         Checks.requireRange("requestsPerSecondPerNode", requestsPerSecondPerNode, 0, Integer.MAX_VALUE);
         onKeys = List.copyOf(onKeys);
     }

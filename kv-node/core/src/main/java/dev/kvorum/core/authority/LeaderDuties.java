@@ -142,7 +142,7 @@ public final class LeaderDuties {
         Feature needed = command.neededFeature();
         if (needed != null && level < needed.level()) {
             return needed == Feature.LEADERS
-                    ? "mode leader, database and moving a home need feature level 9"
+                    ? "mode leader, database and moving a shard's coordinator (home) need feature level 9"
                     : "onlyIfSafe, oneSlot, splitTransactions, maxPairBytes and scripts need feature level 10";
         }
         boolean changesRing = command instanceof Command.ChangeRing || command instanceof Command.SplitShards;

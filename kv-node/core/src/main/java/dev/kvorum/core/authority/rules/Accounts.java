@@ -92,7 +92,7 @@ final class Accounts {
             return new Refused(
                     RefusalCode.TOO_MANY_USERS,
                     "a cluster has at most " + Users.MAX + " users, which take at most " + Users.MAX_BYTES
-                            + " bytes with their rights; delete some");
+                            + " bytes with their permissions; delete some");
         }
         draft.users = new Users(draft.charter.salt(), account.revision(), accounts);
         return new CommandResult.UserKept(account.revision());

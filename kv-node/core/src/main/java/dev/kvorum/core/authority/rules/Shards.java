@@ -173,7 +173,8 @@ final class Shards {
         if (draft.voters.contains(id)) {
             return new Refused(
                     RefusalCode.NODE_VOTES,
-                    "node " + node.node().name() + " votes in the authority; ask again when another was chosen");
+                    "node " + node.node().name()
+                            + " votes in the metadata group (authority); try again when another node has its vote");
         }
         draft.put(node.with(NodeState.RETIRED));
         draft.history = draft.history.withoutPaces(List.of(id));
