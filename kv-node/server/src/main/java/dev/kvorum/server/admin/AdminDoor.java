@@ -15,6 +15,7 @@ import dev.kvorum.server.metrics.MemoryReadings;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.Recent;
 import dev.kvorum.server.metrics.RequestMeter;
+import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.web.WebServer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -34,8 +35,8 @@ public final class AdminDoor {
     private final Vertx vertx;
     private final StatsDocument stats;
     private final WebServer server;
+    private final StartUp startUp;
     private long lookTimer;
-    private volatile boolean awaitsDoors;
 
     /**
      * The interfaces through which the admin API reads the node's state and gives it commands.
@@ -64,12 +65,12 @@ public final class AdminDoor {
         NodeView view = node.view();
         NodeDocuments documents = new NodeDocuments(config, view, node.authority(), version());
         this.vertx = vertx;
-        this.awaitsDoors = config.alone().standalone();
+        this.startUp = new StartUp(view);
         Supplier<List<Reading>> figures =
                 () -> node.figures(metrics, config.doors().budget());
         this.stats = new StatsDocument(view, figures, metrics);
         var handlers = new Route.Handlers(
-                new Health(view, config.admin().stuckLoopMs(), () -> awaitsDoors),
+                new Health(view, config.admin().stuckLoopMs(), startUp),
                 new StatusRequests(view, documents, stats, () -> metrics.scrape(figures.get())),
                 new NodeRequests(node.control(), node.authority(), documents, node.resp()),
                 new RepairRequests(view, node.control(), node.authority()),
@@ -85,9 +86,9 @@ public final class AdminDoor {
                 new WebServer(vertx, config.doors(), Budget.of(OWN_BYTES, OWN_BYTES), RequestMeter.unseen(), door);
     }
 
-    /** Lets a standalone node report that it is ready. Unlike the other methods, for any thread. */
+    /** Lets the node report that it is ready. Unlike the other methods, for any thread. */
     public void onDoorsOpen() {
-        awaitsDoors = false;
+        startUp.onPortsOpen();
     }
 
     /**
@@ -97,7 +98,10 @@ public final class AdminDoor {
      * @return the port, or the failure to listen, such as an address in use
      */
     public Future<Integer> listen(String host, int port) {
-        lookTimer = vertx.setPeriodic(Recent.LOOK_MS, timer -> stats.look());
+        lookTimer = vertx.setPeriodic(Recent.LOOK_MS, timer -> {
+            stats.look();
+            startUp.look(Clock.nowMs());
+        });
         server.showCertificateOf(DoorKind.ADMIN);
         return server.listen(host, port);
     }

@@ -3,16 +3,16 @@ package dev.kvorum.server.admin;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.json.JsonText;
+import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.web.Answers;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The startup, liveness and readiness probes for Kubernetes. A node that is waiting for something, or is fenced, still
  * passes the liveness probe: a restart would not help it.
  */
-record Health(NodeView node, long stuckLoopMs, BooleanSupplier awaitsDoors) {
+record Health(NodeView node, long stuckLoopMs, StartUp startUp) {
 
     /**
      * The startup probe: succeeds when the store is open, or when the node can say what it waits for. A failing probe
@@ -35,13 +35,14 @@ record Health(NodeView node, long stuckLoopMs, BooleanSupplier awaitsDoors) {
     }
 
     /**
-     * The readiness probe: succeeds when the node has joined its cluster, is neither rebuilding nor merging, and is not
-     * {@linkplain Isolation isolated}.
+     * The readiness probe: succeeds when the node has joined its cluster, is neither rebuilding nor merging, is not
+     * {@linkplain Isolation isolated}, and has finished its {@link StartUp}.
      */
     void ready(HttpServerRequest request) {
         NodeStanding standing = node.standing();
         if (standing.state() == NodeStanding.State.READY) {
-            answer(request, awaitsDoors.getAsBoolean() ? "prepares its buckets" : Isolation.reason(node));
+            String isolation = Isolation.reason(node);
+            answer(request, isolation != null ? isolation : startUp.reason(Clock.nowMs()));
         } else {
             answer(request, reason(standing));
         }

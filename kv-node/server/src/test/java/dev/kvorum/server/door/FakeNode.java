@@ -37,6 +37,7 @@ public final class FakeNode implements NodeView {
     public static final Ring RING = ring(DOCUMENT);
 
     private volatile ShardLeaders leaders = (question, sink) -> sink.accept(WatchMessage.Unanswered.UNAVAILABLE);
+    public volatile boolean isSteady = true;
     private volatile Ring ring = RING;
     private volatile long stillForMs;
     private volatile long clockLeadMs;
@@ -138,7 +139,7 @@ public final class FakeNode implements NodeView {
 
     @Override
     public boolean isSteady() {
-        return true;
+        return isSteady;
     }
 
     public void become(NodeStanding now) {

@@ -1,0 +1,49 @@
+package dev.kvorum.server.admin;
+
+import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.server.door.NodeView;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps clients away from a new process until its client ports are open and it has been steady once. It first links to
+ * its peers and runs most of its code for the first time. On a busy host that stalls its event loops for a second, and
+ * requests would time out that any other node could serve. Used on the control loop.
+ */
+final class StartUp {
+
+    /** A node that never becomes steady must still get clients, because its peers may be no better off. */
+    static final long MAX_WARM_UP_MS = 10_000;
+
+    private final NodeView node;
+    private volatile boolean arePortsOpen;
+    private long warmUpEndsMs = Long.MAX_VALUE;
+    private boolean isOver;
+
+    StartUp(NodeView node) {
+        this.node = node;
+    }
+
+    /** For any thread. */
+    void onPortsOpen() {
+        arePortsOpen = true;
+    }
+
+    /** Called regularly, so that the warm-up also ends if nobody asks. */
+    void look(long nowMs) {
+        var current = node.founded();
+        if (!isOver && arePortsOpen && current != null && node.standing().state() == NodeStanding.State.READY) {
+            warmUpEndsMs = Math.min(warmUpEndsMs, nowMs + MAX_WARM_UP_MS);
+            isOver = node.isSteady() || current.state().nodes().size() == 1 || nowMs >= warmUpEndsMs;
+        }
+    }
+
+    /** What a node in the state {@code READY} still waits for; null if it may get clients. */
+    @Nullable
+    String reason(long nowMs) {
+        look(nowMs);
+        if (isOver) {
+            return null;
+        }
+        return arePortsOpen ? "warms up" : "opens its client ports";
+    }
+}

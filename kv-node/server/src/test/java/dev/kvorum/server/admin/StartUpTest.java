@@ -1,0 +1,37 @@
+package dev.kvorum.server.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.node.NodeStanding;
+import dev.kvorum.server.door.FakeNode;
+import org.junit.jupiter.api.Test;
+
+class StartUpTest {
+
+    private final FakeNode node = new FakeNode();
+    private final StartUp startUp = new StartUp(node);
+
+    @Test
+    void clientsComeOnceThePortsAreOpenAndTheNodeIsSteadyAndThenStay() {
+        assertThat(startUp.reason(0)).isEqualTo("opens its client ports");
+        node.isSteady = false;
+        startUp.onPortsOpen();
+        assertThat(startUp.reason(1)).isEqualTo("warms up");
+        node.isSteady = true;
+        startUp.look(2);
+        node.isSteady = false;
+        assertThat(startUp.reason(3)).isNull();
+    }
+
+    @Test
+    void aNodeThatKeepsStallingGetsClientsSomeTimeAfterItsRecovery() {
+        node.isSteady = false;
+        node.become(NodeStanding.of(NodeStanding.State.RECOVERING));
+        startUp.onPortsOpen();
+        startUp.look(-60_000);
+        node.become(NodeStanding.of(NodeStanding.State.READY));
+        startUp.look(0);
+        assertThat(startUp.reason(StartUp.MAX_WARM_UP_MS - 1)).isEqualTo("warms up");
+        assertThat(startUp.reason(StartUp.MAX_WARM_UP_MS)).isNull();
+    }
+}
