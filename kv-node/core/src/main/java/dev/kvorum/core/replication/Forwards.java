@@ -250,13 +250,22 @@ final class Forwards {
      */
     void onViewChanged(ForwardOperation forward) {
         if (forward.isRead() && !here.view().isLive(forward.target)) {
-            forward.refusers.add(forward.target);
-            again(forward, "node " + forward.target.shortName() + " is unreachable");
+            readElsewhere(forward);
         } else if (isHopeless(forward) && forward.givenUpAtMs == ForwardOperation.NEVER) {
             hold(forward);
         }
         if (forward.ticket != null && !forward.isInDoubt() && !here.view().isLive(forward.target)) {
             inquire(forward);
+        }
+    }
+
+    /** A target that is only suspected stays eligible, because all replicas may be suspected in turn. */
+    private void readElsewhere(ForwardOperation read) {
+        if (here.links.answers(read.target)) {
+            routeAnew(read);
+        } else {
+            read.refusers.add(read.target);
+            again(read, "node " + read.target.shortName() + " is unreachable");
         }
     }
 
@@ -286,7 +295,8 @@ final class Forwards {
         }
         boolean mayFindHome = here.table()
                 .row(forward.shard)
-                .isEnoughToTakeOver(node -> node.equals(here.self) || mayWaitFor(forward, node));
+                .isEnoughToTakeOver(
+                        node -> node.equals(here.self) || mayWaitFor(forward, node) || here.links.answers(node));
         if (mayFindHome && forward.ticket != null) {
             hold(forward);
         } else if (mayFindHome && forward.request.operation().onlyReads()) {

@@ -74,6 +74,34 @@ class ForwardsTest {
     }
 
     @Test
+    void forwardedReadOutlastsTheSuspicionOfOneReplicaAfterTheOther() {
+        home.run(Admission.PATIENCE_MS);
+        home.become(2, Loss.NONE, 0);
+        long read = home.get();
+        var other = home.sent(Forward.class).getLast().to().equals(id(1)) ? id(2) : id(1);
+        home.step(new ReplicationInput.MembersChanged(new TreeSet<>(List.of(other))));
+        home.step(new ReplicationInput.MembersChanged(new TreeSet<>()));
+        home.run(50);
+        OneOfThree.Sent<Forward> last = home.sent(Forward.class).getLast();
+        home.step(new Received(last.to(), new Forwarded(last.message().id(), ANSWER)));
+        assertThat(home.replyTo(read)).isEqualTo(ANSWER);
+    }
+
+    @Test
+    void forwardedWriteWithAnIdOutlastsTheSuspicionOfItsReplicas() {
+        home.run(Admission.PATIENCE_MS);
+        home.features.add(Feature.LEADERS);
+        home.become(2, Loss.NONE, 0);
+        long write =
+                home.ask(OneOfThree.request(new Operation.Add(1), null).withId(RequestId.parse("", new byte[] {1})));
+        home.step(new ReplicationInput.MembersChanged(new TreeSet<>()));
+        home.run(ReplicationConfig.standard().holdMs() * 2);
+        assertThat(home.replyTo(write)).isNull();
+        home.step(new ReplicationInput.MembersChanged(new TreeSet<>(List.of(id(1), id(2)))));
+        assertThat(home.sent(Forward.class)).hasSize(2);
+    }
+
+    @Test
     void writeWaitsOnForAHomeThatWasOnlySlow() {
         long write = forwardedWrite();
         home.deaf.add(id(1));
