@@ -47,6 +47,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- No other module is left to use the second core. -->
+          <forkCount>2</forkCount>
           <systemPropertyVariables>
             <kvorum.home>${project.basedir}/../..</kvorum.home>
             <maven.home>${maven.home}</maven.home>

@@ -1,6 +1,5 @@
 package dev.kvorum.tidy;
 
-import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import java.io.IOException;
@@ -84,25 +83,34 @@ record JavaSource(
     private static final Map<TreeFile, JavaSource> PARSED = new ConcurrentHashMap<>();
 
     static JavaSource of(TreeFile file) {
-        return PARSED.computeIfAbsent(file, JavaSource::parse);
+        return parseAll(Tree.of(file)).findFirst().orElseThrow();
     }
 
-    private static JavaSource parse(TreeFile file) {
+    static Stream<JavaSource> parseAll(Tree tree) {
+        List<TreeFile> unknown =
+                tree.java().filter(file -> !PARSED.containsKey(file)).toList();
+        if (!unknown.isEmpty()) {
+            parse(unknown);
+        }
+        return tree.java().map(PARSED::get);
+    }
+
+    /** Uses one task for all files, because setting up the compiler takes longer than parsing a file. */
+    private static void parse(List<TreeFile> files) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new IllegalStateException("the tidy test needs a JDK, not only a runtime");
         }
-        JavacTask task = (JavacTask) compiler.getTask(null, null, ignored -> {}, null, null, List.of(new Text(file)));
+        List<Text> texts = files.stream().map(Text::new).toList();
+        JavacTask task = (JavacTask) compiler.getTask(null, null, ignored -> {}, null, null, texts);
         try {
-            CompilationUnitTree unit = task.parse().iterator().next();
-            return new SourceScan(file, unit, DocTrees.instance(task)).read();
+            var units = task.parse().iterator();
+            for (TreeFile file : files) {
+                PARSED.put(file, new SourceScan(file, units.next(), DocTrees.instance(task)).read());
+            }
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
-    }
-
-    static Stream<JavaSource> parseAll(Tree tree) {
-        return tree.java().map(JavaSource::of);
     }
 
     Finding at(int line, String message) {
