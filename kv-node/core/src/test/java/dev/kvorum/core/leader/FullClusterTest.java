@@ -25,12 +25,14 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a cluster with full disks gets rid of data, in both modes. */
+@Tag("slow")
 class FullClusterTest {
     private static final String VALUE = "x".repeat(1_000);
 

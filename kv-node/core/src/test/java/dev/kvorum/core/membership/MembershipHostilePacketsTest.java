@@ -13,12 +13,14 @@ import dev.kvorum.core.ring.NodeId;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Feeds random, well-formed packets to the membership protocol. An exception there would end the node's process, so no
  * packet may cause one.
  */
+@Tag("slow")
 class MembershipHostilePacketsTest {
 
     private static final int LIVES = 300;

@@ -17,6 +17,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +67,7 @@ class AuthorityGroupTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatLagsBehindTheLogGetsTheStateInstead() {
         AuthorityWorld world = atRest(3, 4);
         AuthorityNode late = afterLeader(world, 1);

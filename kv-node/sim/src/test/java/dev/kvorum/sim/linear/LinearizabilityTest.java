@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinearizabilityTest {
@@ -124,6 +125,7 @@ class LinearizabilityTest {
     }
 
     @Test
+    @Tag("slow")
     void findsOneStaleReadAtTheEndOfALongHistoryWithManyUnknownOutcomes() {
         SplittableRandom random = new SplittableRandom(2);
         List<Call> history = new ArrayList<>(List.of(answered(-9, -8, put("a", "first"))));
