@@ -126,7 +126,7 @@ public final class PlainBucket {
      * page. With a read quorum of each shard, the scan lists every key that exists from its start to its end. A key
      * that was written and deleted concurrently is listed, although {@link #get} may not find it.
      *
-     * <p>Without that quorum, after a page has timed out, or below feature level 9, the scan goes on with one replica
+     * <p>Without that quorum, or below feature level 9, the scan goes on with one replica
      * of each shard, which may have missed writes. It then fails with {@code HOMES_CHANGED} if keys move to another
      * node. Leader buckets always need the quorum.
      *

@@ -41,8 +41,7 @@ final class Scan {
     private static final String HAS_NO_OLD_NODES = "kvorum_idempotency:1";
 
     /** A node waits seconds for a quorum, so the page's deadline may pass before the node refuses. */
-    private static final Set<ErrorCode> OF_MISSING_QUORUM =
-            Set.of(ErrorCode.QUORUM_UNAVAILABLE, ErrorCode.POSSIBLE_LOSS, ErrorCode.TIMEOUT);
+    private static final Set<ErrorCode> OF_MISSING_QUORUM = Set.of(ErrorCode.QUORUM_UNAVAILABLE, ErrorCode.TIMEOUT);
 
     private final ClientLoop loop;
     private final @Nullable String bucket;
@@ -81,30 +80,43 @@ final class Scan {
     }
 
     Future<Void> run() {
-        return loop.call(Target.ANY, STATE, timeoutMs, reply -> ((Reply.Bytes) reply).text())
-                .compose(state -> {
-                    hasOneSlot = state.contains("kvorum_slot_" + (bucket == null ? "" : bucket) + ":");
-                    boolean lacksQuorum = !hasOneSlot && state.contains("cluster_state:fail");
-                    if (lacksQuorum || !state.contains(HAS_NO_OLD_NODES)) {
-                        scanHomes();
-                    } else {
-                        scanCluster(START_OF_CLUSTER);
-                    }
-                    return done.future();
-                });
+        return state().compose(state -> {
+            hasOneSlot = state.contains("kvorum_slot_" + (bucket == null ? "" : bucket) + ":");
+            if (state.contains(HAS_NO_OLD_NODES)) {
+                scanCluster(START_OF_CLUSTER);
+            } else {
+                scanHomes();
+            }
+            return done.future();
+        });
+    }
+
+    private Future<String> state() {
+        return loop.call(Target.ANY, STATE, timeoutMs, reply -> ((Reply.Bytes) reply).text());
     }
 
     private void scanCluster(String cursor) {
         Future<Page> fetched = fetch(Target.ANY, cursor);
         fetched.compose(page -> deliver(withoutRepeats(page))).onComplete(next -> {
             if (fetched.failed() && homesMayAnswer(fetched.cause())) {
-                scanHomes();
+                fallBackOrFail(fetched.cause());
             } else if (next.failed()) {
                 done.fail(next.cause());
             } else if (START.equals(next.result())) {
                 done.complete();
             } else {
                 scanCluster(next.result());
+            }
+        });
+    }
+
+    /** A slow page or a draining node alone must not cost the scan its guarantee. */
+    private void fallBackOrFail(Throwable failure) {
+        state().onComplete(state -> {
+            if (state.succeeded() && state.result().contains("cluster_state:fail")) {
+                scanHomes();
+            } else {
+                done.fail(failure);
             }
         });
     }

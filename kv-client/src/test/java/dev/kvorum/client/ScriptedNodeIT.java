@@ -139,6 +139,7 @@ class ScriptedNodeIT {
                 .scan("*", keys -> Future.succeededFuture(found.addAll(keys)).mapEmpty());
         // The slots ascend from b over z to a.
         scanFrom(1L << 52).write("*2\r\n+7\r\n*3\r\n+b\r\n+{z}a\r\n+{z}b\r\n");
+        state = "cluster_state:fail kvorum_idempotency:1";
         Map.Entry<NetSocket, String> next = scans.take();
         while (next.getValue().contains("\n7\r")) {
             next.getKey().write("-CLUSTERDOWN quorum_unavailable too few replicas answer\r\n");
@@ -150,10 +151,10 @@ class ScriptedNodeIT {
     }
 
     @Test
-    void aScanDoesNotWaitForAQuorumThatIsKnownToBeMissing() throws InterruptedException {
+    void aScanTriesTheQuorumAlsoIfTheFirstNodeIsDraining() throws InterruptedException {
         state = "cluster_state:fail kvorum_idempotency:1";
         Future<Void> scan = connect(ThreeNodes.PATIENT).plain().scan("*", keys -> Future.succeededFuture());
-        scanFrom(0).write("*2\r\n+0\r\n*0\r\n");
+        scanFrom(1L << 52).write("*2\r\n+0\r\n*0\r\n");
         scan.await();
     }
 
