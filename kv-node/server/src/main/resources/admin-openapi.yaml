@@ -27,7 +27,7 @@ paths:
   /health/ready:
     get:
       operationId: isReady
-      summary: Whether the node serves requests
+      summary: Whether clients should be sent to the node
       security: []
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Status'}}}}

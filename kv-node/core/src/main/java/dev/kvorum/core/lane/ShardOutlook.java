@@ -19,6 +19,9 @@ public interface ShardOutlook {
     /** Whether this node is steady and past its slow start. Until then, other replicas keep some of its homes. */
     boolean isSteady();
 
+    /** Like {@link #isSteady}, but also true during the slow start. */
+    boolean hasWarmedUp();
+
     /** How many requests this process has coordinated as the shard's home. */
     long homeRequests(int shard);
 }

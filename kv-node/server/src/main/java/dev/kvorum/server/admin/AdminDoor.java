@@ -21,6 +21,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -86,9 +87,9 @@ public final class AdminDoor {
                 new WebServer(vertx, config.doors(), Budget.of(OWN_BYTES, OWN_BYTES), RequestMeter.unseen(), door);
     }
 
-    /** Lets the node report that it is ready. Unlike the other methods, for any thread. */
-    public void onDoorsOpen() {
-        startUp.onPortsOpen();
+    /** Lets the node report that it is ready once it has warmed up. Unlike the other methods, for any thread. */
+    public void onDoorsOpen(BooleanSupplier hasWarmedUp) {
+        startUp.onPortsOpen(hasWarmedUp);
     }
 
     /**

@@ -2,20 +2,25 @@ package dev.kvorum.server.admin;
 
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.server.door.NodeView;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps clients away from a new process until its client ports are open and it has been steady once. It first links to
+ * Keeps clients away from a new process until its client ports are open and it has warmed up once. It first links to
  * its peers and runs most of its code for the first time. On a busy host that stalls its event loops for a second, and
  * requests would time out that any other node could serve. Used on the control loop.
+ *
+ * <p>It does not wait for the slow start. The node is a home by then, and Kubernetes may evict an unready pod whatever
+ * its PodDisruptionBudget says.
  */
 final class StartUp {
 
-    /** A node that never becomes steady must still get clients, because its peers may be no better off. */
+    /** A node that keeps stalling must still get clients, because its peers may be no better off. */
     static final long MAX_WARM_UP_MS = 10_000;
 
     private final NodeView node;
     private volatile boolean arePortsOpen;
+    private volatile BooleanSupplier hasWarmedUp = () -> false;
     private long warmUpEndsMs = Long.MAX_VALUE;
     private boolean isOver;
 
@@ -24,7 +29,8 @@ final class StartUp {
     }
 
     /** For any thread. */
-    void onPortsOpen() {
+    void onPortsOpen(BooleanSupplier isWarm) {
+        hasWarmedUp = isWarm;
         arePortsOpen = true;
     }
 
@@ -33,7 +39,7 @@ final class StartUp {
         var current = node.founded();
         if (!isOver && arePortsOpen && current != null && node.standing().state() == NodeStanding.State.READY) {
             warmUpEndsMs = Math.min(warmUpEndsMs, nowMs + MAX_WARM_UP_MS);
-            isOver = node.isSteady() || current.state().nodes().size() == 1 || nowMs >= warmUpEndsMs;
+            isOver = hasWarmedUp.getAsBoolean() || current.state().nodes().size() == 1 || nowMs >= warmUpEndsMs;
         }
     }
 

@@ -282,6 +282,11 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
                 && machines().stream().allMatch(machine -> machine.outlook().isSteady());
     }
 
+    public boolean hasWarmedUp() {
+        return !machines().isEmpty()
+                && machines().stream().allMatch(machine -> machine.outlook().hasWarmedUp());
+    }
+
     boolean isCatchingUp() {
         LaneLoop begun = data;
         return begun != null && begun.isCatchingUp(Clock.nowMs());

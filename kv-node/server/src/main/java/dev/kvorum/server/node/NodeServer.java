@@ -136,8 +136,12 @@ public final class NodeServer {
                         : process.openStore())
                 .compose(opened -> openClientDoors())
                 .compose(open -> new EndpointOpening(vertx, process, this::openEndpoint).begin(config.endpoint()))
-                .onSuccess(open -> adminDoor.onDoorsOpen())
+                .onSuccess(open -> adminDoor.onDoorsOpen(this::hasWarmedUp))
                 .onSuccess(open -> process.ownCluster().retired().onSuccess(retired -> dismissClients()));
+    }
+
+    private boolean hasWarmedUp() {
+        return process.loops().stream().allMatch(Loop::hasWarmedUp);
     }
 
     private void keepRereadingKeys() {

@@ -116,7 +116,7 @@ class AdminDoorIT {
                                 : Future.succeededFuture(
                                         new Report(order.percent(), 0, order.withinMs(), order.idleMs()))),
                 fixture.metrics);
-        door.onDoorsOpen();
+        door.onDoorsOpen(() -> true);
         return fixture.on(() -> door.listen("127.0.0.1", 0));
     }
 

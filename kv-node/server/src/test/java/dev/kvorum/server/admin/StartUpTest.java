@@ -10,24 +10,23 @@ class StartUpTest {
 
     private final FakeNode node = new FakeNode();
     private final StartUp startUp = new StartUp(node);
+    private boolean isWarm;
 
     @Test
-    void clientsComeOnceThePortsAreOpenAndTheNodeIsSteadyAndThenStay() {
+    void clientsComeOnceThePortsAreOpenAndTheNodeIsWarmAndThenStay() {
         assertThat(startUp.reason(0)).isEqualTo("opens its client ports");
-        node.isSteady = false;
-        startUp.onPortsOpen();
+        startUp.onPortsOpen(() -> isWarm);
         assertThat(startUp.reason(1)).isEqualTo("warms up");
-        node.isSteady = true;
+        isWarm = true;
         startUp.look(2);
-        node.isSteady = false;
+        isWarm = false;
         assertThat(startUp.reason(3)).isNull();
     }
 
     @Test
     void aNodeThatKeepsStallingGetsClientsSomeTimeAfterItsRecovery() {
-        node.isSteady = false;
         node.become(NodeStanding.of(NodeStanding.State.RECOVERING));
-        startUp.onPortsOpen();
+        startUp.onPortsOpen(() -> false);
         startUp.look(-60_000);
         node.become(NodeStanding.of(NodeStanding.State.READY));
         startUp.look(0);

@@ -37,7 +37,6 @@ public final class FakeNode implements NodeView {
     public static final Ring RING = ring(DOCUMENT);
 
     private volatile ShardLeaders leaders = (question, sink) -> sink.accept(WatchMessage.Unanswered.UNAVAILABLE);
-    public volatile boolean isSteady = true;
     private volatile Ring ring = RING;
     private volatile long stillForMs;
     private volatile long clockLeadMs;
@@ -139,7 +138,7 @@ public final class FakeNode implements NodeView {
 
     @Override
     public boolean isSteady() {
-        return isSteady;
+        return true;
     }
 
     public void become(NodeStanding now) {

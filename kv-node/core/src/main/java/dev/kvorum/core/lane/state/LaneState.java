@@ -417,6 +417,11 @@ public final class LaneState implements ShardOutlook, Host {
         return warmUp.isSteady() && !slowStart.isRunning();
     }
 
+    @Override
+    public boolean hasWarmedUp() {
+        return warmUp.isSteady();
+    }
+
     /** Whether a shard that a move has copied to this node may be reported now: see {@link SlowStart}. */
     public boolean admitsArrival(int shard) {
         int replicas = ring().shards() * ring().factor();
