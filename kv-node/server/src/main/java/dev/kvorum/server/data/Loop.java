@@ -277,13 +277,14 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         return machines().stream().mapToInt(figure).sum();
     }
 
+    /** Loops beyond the number of lanes have no machine, and are steady as soon as they have begun. */
     public boolean isSteady() {
-        return !machines().isEmpty()
+        return data != null
                 && machines().stream().allMatch(machine -> machine.outlook().isSteady());
     }
 
     public boolean hasWarmedUp() {
-        return !machines().isEmpty()
+        return data != null
                 && machines().stream().allMatch(machine -> machine.outlook().hasWarmedUp());
     }
 

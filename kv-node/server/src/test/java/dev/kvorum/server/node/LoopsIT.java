@@ -18,7 +18,7 @@ class LoopsIT extends OnRealNodes {
     private static final int KEYS = 10;
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 3})
+    @ValueSource(ints = {1, 3, 9})
     void whatWasAcknowledgedAtOneLoopIsThereAtAllOthers(int loops) throws Exception {
         judge(Map.of("KVORUM_LOOPS", Integer.toString(loops)));
     }
