@@ -29,6 +29,7 @@ public final class SlowStart {
     private long windowEndMs = Long.MIN_VALUE;
     private int requests;
     private boolean isBusy;
+    private boolean isSteady = true;
     private int busyWindows;
     private int step = 1;
     private int windowsInStep;
@@ -50,11 +51,12 @@ public final class SlowStart {
         }
         windowEndMs = nowMs + SlowStartLimits.WINDOW_MS;
         isBusy = requests >= limits.busyRequests();
+        isSteady = present.isSteady();
         requests = 0;
         if (isBusy && !isWarm()) {
             busyWindows++;
         }
-        if (state == State.RUNNING && present.isSteady() && (!isBusy || ++windowsInStep == limits.windowsPerStep())) {
+        if (state == State.RUNNING && isSteady && (!isBusy || ++windowsInStep == limits.windowsPerStep())) {
             windowsInStep = 0;
             if (++step == Pace.STEPS) {
                 state = State.OVER;
@@ -100,12 +102,12 @@ public final class SlowStart {
     /**
      * Whether a shard that has been copied here may go on to serve; if so, it is counted. A cold and busy lane admits
      * its share evenly over the time that it needs to get warm. A running slow start admits only shards that it takes,
-     * so that their home comes here directly.
+     * so that their home comes here directly. A lane that stalls takes none, and must not hold up the ring change.
      *
      * @param share how many shards the lane would hold in an even ring
      */
     public boolean admitsArrival(int shard, int share) {
-        if (isRunning() && !Pace.ofStep(step).takes(shard)) {
+        if (isRunning() && isSteady && !Pace.ofStep(step).takes(shard)) {
             return false;
         }
         if (!isBusy || isWarm()) {

@@ -84,6 +84,8 @@ class SlowStartTest {
         assertThat(slowStart.pace(view)).isEqualTo(Pace.ONE_EIGHTH);
         assertThat(IntStream.range(0, 16).filter(shard -> slowStart.admitsArrival(shard, 16)))
                 .containsExactly(0, 15);
+        slowStart.step(nowMs, Pace.WARMING_UP);
+        assertThat(admitted(16)).as("while the lane keeps stalling").isEqualTo(16);
     }
 
     @Test
