@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * replica: the bucket's number is never used again, so no client can see a key that comes back.
  *
  * <p>It stores no progress. A shard is searched again after each start, after each change of its row, which includes
- * every deletion and the end of a copy, and when a late write has stored such a key.
+ * every deletion and the end of a copy, and when a late write has stored such a key. The stages of a move bring no keys
+ * to a complete replica, which therefore searches only at the move's end.
  */
 public final class BucketPurge {
 
@@ -33,6 +34,7 @@ public final class BucketPurge {
     /** The shards whose search has begun since they can last have got a key of a deleted bucket. */
     private final BitSet searched = new BitSet();
 
+    private BitSet searchedBuckets = new BitSet();
     private int shard = NONE;
 
     /** The search waits for this work, or it could miss a key that is still being written. */
@@ -91,7 +93,13 @@ public final class BucketPurge {
     }
 
     public void onEntryChanged(int changed) {
-        searched.clear(changed);
+        if (!searchedBuckets.equals(here.table().deletedBuckets())) {
+            searchedBuckets = here.table().deletedBuckets();
+            searched.clear();
+        }
+        if (changed == shard || here.table().row(changed).move() == null || !here.isComplete(changed)) {
+            searched.clear(changed);
+        }
         if (changed == shard) {
             endSearch();
         }
@@ -109,6 +117,10 @@ public final class BucketPurge {
                 pendingKeys++;
                 objects.modify(new KeyRemoval(stored.key()));
             }
+        }
+        if (pendingKeys == 0) {
+            // Finding nothing costs a seek for each slot.
+            here.throttle.spend(1, pageBegunMs, here.nowMs());
         }
         if (after == null) {
             endSearch();
