@@ -95,6 +95,11 @@ public final class Autoscaler {
     private Choice choose(long nowMs, Sample sample, Policy policy) {
         Activity activity = sample.activity();
         boolean fresh = window.isFresh(nowMs, policy);
+        int formerSize = Math.min(resizes.shrinksFrom(), policy.max());
+        if (hasSilentNodes() && formerSize > replicas) {
+            // The other zones would go on emptying their leaving nodes, which the cluster may now need.
+            return new Choice(formerSize, Cause.NODE_SILENT);
+        }
         if (activity != Activity.STEADY) {
             // A resize that waits for a silent node may not end for hours, so it can be raised more than once.
             // An order that is held up shows as the former size, and must be repeated or it would be withdrawn.

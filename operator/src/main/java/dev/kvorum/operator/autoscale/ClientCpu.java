@@ -42,7 +42,10 @@ final class ClientCpu {
             return Math.min(ops * secondsPerRequest, Math.max(capCores, MAX_OVERLOAD * served * secondsPerRequest));
         }
         capCores = measured * Math.min(ops / served, MAX_OVERLOAD);
-        if (sample.activity() == Activity.STEADY) {
+        // A resize that waits for a failed node does little work and may last for hours, also for a new operator.
+        boolean isWaiting =
+                sample.activity() == Activity.RESIZING && !sample.silent().isEmpty();
+        if (sample.activity() == Activity.STEADY || isWaiting) {
             // Per served request, or a flood of cheap refusals would lower the usual cost for minutes.
             double cost = Math.min(measured / Math.max(served, Double.MIN_NORMAL), MAX_SECONDS_PER_REQUEST);
             costs.add(sample.atMs(), cost, COST_SPAN_MS);

@@ -25,7 +25,7 @@ final class LoadWindow {
     private final ClientCpu clientCpu = new ClientCpu();
     private final Silence silence = new Silence();
     private Skew skew = Skew.NONE;
-    private Sample usable = new Sample(0, 1, Activity.STEADY, Map.of(), List.of(), 0, false);
+    private Sample usable = new Sample(0, 1, Activity.STEADY, Map.of(), List.of(), 0, List.of());
     private int usableInARow;
     private int completeInARow;
     private long completeAtMs = Long.MIN_VALUE;

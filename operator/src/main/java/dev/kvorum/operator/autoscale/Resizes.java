@@ -15,6 +15,7 @@ final class Resizes {
     private static final long LONGEST_LEAD_MS = 7_200_000;
 
     private int replicas;
+    private int shrinksFrom;
     private int orders;
     private boolean growing;
     private long orderedAtMs;
@@ -24,6 +25,7 @@ final class Resizes {
     void add(Sample sample) {
         if (sample.replicas() != replicas) {
             growing = replicas > 0 && sample.replicas() > replicas;
+            shrinksFrom = sample.replicas() < replicas ? replicas : 0;
             replicas = sample.replicas();
             orderedAtMs = sample.atMs();
             orders++;
@@ -36,6 +38,7 @@ final class Resizes {
                 leadMs = Math.min(sample.atMs() - orderedAtMs, LONGEST_LEAD_MS);
             }
             growing = false;
+            shrinksFrom = 0;
             orders = 0;
         }
     }
@@ -59,6 +62,11 @@ final class Resizes {
      */
     boolean isRedirected() {
         return orders > 1;
+    }
+
+    /** The size before the running scale-down; 0 if none runs. */
+    int shrinksFrom() {
+        return shrinksFrom;
     }
 
     long sameSizeForMs(long nowMs) {

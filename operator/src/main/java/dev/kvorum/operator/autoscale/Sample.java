@@ -14,8 +14,8 @@ import java.util.function.ToDoubleFunction;
  * @param nodes the answers, by the name of the node
  * @param silent the names of the nodes that hold shards and did not answer
  * @param postponed how many of {@code replicas} get no shards until a node of their zone is back
- * @param hasNodeDown whether a node that holds shards does not serve, or is not heard by the authority's leader. It may
- *     still report its load
+ * @param down the names of the nodes that hold shards and do not serve, or are not heard by the authority's leader.
+ *     They may still report their load
  */
 public record Sample(
         long atMs,
@@ -24,7 +24,7 @@ public record Sample(
         Map<String, NodeLoad> nodes,
         List<String> silent,
         int postponed,
-        boolean hasNodeDown) {
+        List<String> down) {
 
     public Sample {
         if (replicas < 1 || postponed < 0) {
@@ -38,11 +38,20 @@ public record Sample(
     /**
      * The factor from the load of the nodes that answer to that of a whole cluster whose nodes are as busy. It is right
      * whether a silent node is down, so that the others have its clients, or only cut off from the operator. It is 1
-     * during a repair, because a planned restart is no reason to grow.
+     * during a repair, because a planned restart is no reason to grow. A node that reports its load but is down carries
+     * none either. That does not count during a resize, in which new nodes are down until they have warmed up.
      */
     double extrapolation() {
         int size = Math.max(replicas, nodes.size() + silent.size());
-        return activity == Activity.REPAIRING ? 1 : (double) size / Math.max(1, size - silent.size() - postponed);
+        long idle = activity == Activity.STEADY
+                ? down.stream().filter(nodes::containsKey).count()
+                : 0;
+        long serving = size - silent.size() - postponed - idle;
+        return activity == Activity.REPAIRING ? 1 : (double) size / Math.max(1, serving);
+    }
+
+    boolean hasNodeDown() {
+        return !down.isEmpty();
     }
 
     double sum(ToDoubleFunction<NodeLoad> figure) {

@@ -34,13 +34,7 @@ final class Silence {
             return sample;
         }
         return new Sample(
-                sample.atMs(),
-                sample.replicas(),
-                sample.activity(),
-                loads,
-                nodes,
-                sample.postponed(),
-                sample.hasNodeDown());
+                sample.atMs(), sample.replicas(), sample.activity(), loads, nodes, sample.postponed(), sample.down());
     }
 
     /** The nodes that hold shards and have no fresh answer. */

@@ -11,11 +11,10 @@ import java.util.List;
  * @param replicas the cluster's number of nodes; during a resize, its target number
  * @param needed the pods that hold shards or are to get some; one that does not report its load counts as silent
  * @param postponed how many of {@code replicas} get no shards until a node of their zone is back
- * @param hasNodeDown whether a node that holds shards does not serve, or is not heard by the authority's leader. It may
- *     still report its load
+ * @param down the needed pods whose node does not serve, or is not heard by the authority's leader
  */
 public record Situation(
-        Policy policy, int replicas, Activity activity, List<String> needed, int postponed, boolean hasNodeDown) {
+        Policy policy, int replicas, Activity activity, List<String> needed, int postponed, List<String> down) {
 
     /** Whether autoscaling is off, so that the load is sampled only for its history. */
     boolean isOff() {
@@ -23,6 +22,6 @@ public record Situation(
     }
 
     public Situation whileVolumesGrow() {
-        return new Situation(policy.whileVolumesGrow(), replicas, activity, needed, postponed, hasNodeDown);
+        return new Situation(policy.whileVolumesGrow(), replicas, activity, needed, postponed, down);
     }
 }

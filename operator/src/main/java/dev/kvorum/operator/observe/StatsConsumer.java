@@ -107,7 +107,7 @@ sealed interface StatsConsumer {
             Situation now = situation;
             List<String> silent =
                     now.needed().stream().filter(pod -> !loads.containsKey(pod)).toList();
-            return new Sample(nowMs, now.replicas(), now.activity(), loads, silent, now.postponed(), now.hasNodeDown());
+            return new Sample(nowMs, now.replicas(), now.activity(), loads, silent, now.postponed(), now.down());
         }
     }
 

@@ -124,12 +124,14 @@ final class Roster {
                         .isPresent();
     }
 
-    /** Whether a needed node does not serve, or is not heard by the authority's leader. */
-    boolean hasNodeDown() {
+    /** The needed nodes that do not serve, or are not heard by the authority's leader. */
+    List<String> down() {
         return members().stream()
                 .filter(node -> isNeeded(node.name()))
-                .anyMatch(node -> seen.pod(node.name()).filter(Roster::serves).isEmpty()
-                        || seen.member(node.id()).filter(MemberReport::isHeard).isEmpty());
+                .filter(node -> seen.pod(node.name()).filter(Roster::serves).isEmpty()
+                        || seen.member(node.id()).filter(MemberReport::isHeard).isEmpty())
+                .map(Node::name)
+                .toList();
     }
 
     /**

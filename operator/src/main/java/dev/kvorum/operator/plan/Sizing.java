@@ -103,7 +103,7 @@ final class Sizing {
                         .filter(roster::isNeeded)
                         .toList(),
                 growth.shortfall(spread(seen, size)),
-                roster.hasNodeDown()));
+                roster.down()));
     }
 
     /** The number of owners, with the rest of a round that only some zones have got so far. */

@@ -27,6 +27,35 @@ class FailuresTest {
     }
 
     @Test
+    void nodeThatAnswersButDoesNotServeCarriesNoLoad() {
+        Scaled cluster = new Scaled(3, Scaled.OPS, 60, 600);
+        assertThat(cluster.run(900, 2400).replicas()).isEqualTo(3);
+        cluster.down = List.of("n1");
+        assertThat(cluster.run(80, 2400).replicas()).isEqualTo(6);
+    }
+
+    @Test
+    void newOperatorMeasuresCpuWhileAResizeWaitsForASilentNode() {
+        Scaled cluster = new Scaled(3, CPU, 10, 3600);
+        cluster.resizeMs = 9_000_000;
+        cluster.missing = 1;
+        cluster.run(200, 2400);
+        cluster.autoscaler = new Autoscaler();
+        cluster.run(200, 6000);
+        assertThat(cluster.sizes).containsExactly(6, 9);
+    }
+
+    @Test
+    void scaleDownIsWithdrawnWhenANodeFallsSilent() {
+        Scaled cluster = new Scaled(6, Scaled.OPS, 10, 20);
+        cluster.resizeMs = 900_000;
+        cluster.run(100, 100);
+        cluster.missing = 1;
+        cluster.run(3600, 100);
+        assertThat(cluster.sizes).containsExactly(3, 6);
+    }
+
+    @Test
     void postponedNodesCarryNoLoad() {
         Scaled cluster = new Scaled(6, Scaled.OPS, 10, 20);
         cluster.missing = 1;
@@ -50,9 +79,9 @@ class FailuresTest {
     @Test
     void neverShrinksWhileANodeAnswersButDoesNotServeNorRightAfterwards() {
         Scaled cluster = new Scaled(6, Scaled.OPS, 60, 600);
-        cluster.hasNodeDown = true;
+        cluster.down = List.of("n1");
         assertThat(cluster.run(3600, 100).reason()).isEqualTo(Cause.NODE_DOWN);
-        cluster.hasNodeDown = false;
+        cluster.down = List.of();
         cluster.run(30, 100);
         assertThat(cluster.sizes).isEmpty();
 
@@ -87,7 +116,7 @@ class FailuresTest {
             var moved = Map.of("n1", half, "n2", half);
             Decision decision = cluster.autoscaler.decide(
                     cluster.nowMs,
-                    new Sample(cluster.nowMs, 3, Activity.REPAIRING, moved, List.of("n0"), 0, true),
+                    new Sample(cluster.nowMs, 3, Activity.REPAIRING, moved, List.of("n0"), 0, List.of("n0")),
                     cluster.policy);
             assertThat(decision.inputs().ops()).isEqualTo(2400);
             assertThat(decision.replicas()).isEqualTo(3);

@@ -29,7 +29,7 @@ final class Scaled {
     boolean isFirstLate;
     double unserved;
     boolean repairing;
-    boolean hasNodeDown;
+    List<String> down = List.of();
     double hotOps;
     double p99Ms = 1;
     double volumes;
@@ -96,7 +96,6 @@ final class Scaled {
                     new NodeLoad(nowMs, cpuSeconds, own, node == 0 ? unserved : 0, own, p99Ms, 0, share, shards));
         }
         Activity activity = nowMs <= resizedAtMs ? Activity.RESIZING : Activity.STEADY;
-        return new Sample(
-                nowMs, replicas, repairing ? Activity.REPAIRING : activity, nodes, silent, postponed, hasNodeDown);
+        return new Sample(nowMs, replicas, repairing ? Activity.REPAIRING : activity, nodes, silent, postponed, down);
     }
 }

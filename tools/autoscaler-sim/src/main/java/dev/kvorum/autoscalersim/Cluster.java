@@ -157,6 +157,7 @@ final class Cluster {
         }
         int postponed = isDown ? Math.max(0, ordered - next) : 0;
         Activity activity = owners == next && next + postponed == ordered ? Activity.STEADY : Activity.RESIZING;
-        return new Sample(each.uptimeMs(), ordered, activity, nodes, silent, postponed, isDown);
+        return new Sample(
+                each.uptimeMs(), ordered, activity, nodes, silent, postponed, isDown ? List.of("0") : List.of());
     }
 }
