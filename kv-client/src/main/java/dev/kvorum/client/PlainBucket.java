@@ -126,9 +126,9 @@ public final class PlainBucket {
      * page. With a read quorum of each shard, the scan lists every key that exists from its start to its end. A key
      * that was written and deleted concurrently is listed, although {@link #get} may not find it.
      *
-     * <p>Without that quorum, or below feature level 9, the scan goes on with one replica
-     * of each shard, which may have missed writes. It then fails with {@code HOMES_CHANGED} if keys move to another
-     * node. Leader buckets always need the quorum.
+     * <p>If a page fails while a node is down, or below feature level 9, the scan goes on with one replica of each
+     * shard, which may have missed writes. It then fails with {@code HOMES_CHANGED} if keys move to another node.
+     * Leader buckets always need the quorum.
      *
      * @param reader takes a page; the next one is fetched when the future that it returns has succeeded
      */

@@ -110,15 +110,24 @@ final class Scan {
         });
     }
 
-    /** A slow page or a draining node alone must not cost the scan its guarantee. */
+    /**
+     * A slow page or a draining node alone must not cost the scan its guarantee. The cluster's state speaks only for
+     * the default bucket, and one node that is down leaves no quorum to a bucket that reads all replicas.
+     */
     private void fallBackOrFail(Throwable failure) {
-        state().onComplete(state -> {
-            if (state.succeeded() && state.result().contains("cluster_state:fail")) {
-                scanHomes();
-            } else {
-                done.fail(failure);
-            }
-        });
+        state().compose(state -> state.contains("cluster_state:fail") ? Future.succeededFuture(true) : isNodeDown())
+                .onComplete(lacksReplicas -> {
+                    if (lacksReplicas.succeeded() && lacksReplicas.result()) {
+                        scanHomes();
+                    } else {
+                        done.fail(failure);
+                    }
+                });
+    }
+
+    private Future<Boolean> isNodeDown() {
+        return loop.call(Target.ANY, Homes.QUESTION, timeoutMs, reply -> ((Reply.Bytes) reply).text())
+                .map(nodes -> nodes.contains(" disconnected"));
     }
 
     /** In a bucket with one slot, the home needs the quorum too. */

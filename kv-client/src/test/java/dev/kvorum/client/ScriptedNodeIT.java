@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the client against a fake node, for faults that a real node cannot show on demand. The fake answers the
@@ -36,6 +38,7 @@ class ScriptedNodeIT {
     private final BlockingQueue<HttpServerRequest> requests = new LinkedBlockingQueue<>();
     private final BlockingQueue<Map.Entry<NetSocket, String>> scans = new LinkedBlockingQueue<>();
     private volatile String state = "cluster_state:ok";
+    private volatile String link = "connected";
     private final int port = nodeVertx
             .createNetServer()
             .connectHandler(socket -> socket.handler(bytes -> onBytes(socket, bytes.toString())))
@@ -130,8 +133,11 @@ class ScriptedNodeIT {
         assertThat(found).map(Key::toString).containsExactly("a", "b", "d");
     }
 
-    @Test
-    void aScanThatLosesItsQuorumGoesOnNodeByNodeAndGivesEachKeyOnce() throws InterruptedException {
+    /** The state is ok if only the scanned bucket needs the node that is down. */
+    @ParameterizedTest
+    @CsvSource({"fail, connected", "ok, disconnected"})
+    void aScanThatLosesItsQuorumGoesOnNodeByNodeAndGivesEachKeyOnce(String cluster, String node)
+            throws InterruptedException {
         state = "cluster_state:ok kvorum_idempotency:1";
         BlockingQueue<Key> found = new LinkedBlockingQueue<>();
         Future<Void> scan = connect(ThreeNodes.PATIENT.withTimeout(Duration.ofSeconds(5)))
@@ -139,7 +145,8 @@ class ScriptedNodeIT {
                 .scan("*", keys -> Future.succeededFuture(found.addAll(keys)).mapEmpty());
         // The slots ascend from b over z to a.
         scanFrom(1L << 52).write("*2\r\n+7\r\n*3\r\n+b\r\n+{z}a\r\n+{z}b\r\n");
-        state = "cluster_state:fail kvorum_idempotency:1";
+        state = "cluster_state:" + cluster + " kvorum_idempotency:1";
+        link = node;
         Map.Entry<NetSocket, String> next = scans.take();
         while (next.getValue().contains("\n7\r")) {
             next.getKey().write("-CLUSTERDOWN quorum_unavailable too few replicas answer\r\n");
@@ -259,7 +266,7 @@ class ScriptedNodeIT {
             switch (word) {
                 case "INFO" -> socket.write("+" + state + "\r\n");
                 case "NODES" ->
-                    socket.write("+1 %s:%s@1 master - 0 0 1 connected 0-%s\r\n".formatted(HOST, port, lastSlot));
+                    socket.write("+1 %s:%s@1 master - 0 0 1 %s 0-%s\r\n".formatted(HOST, port, link, lastSlot));
                 case "INCRBY" -> asked.tryComplete(socket);
                 case "SCAN" -> scans.add(Map.entry(socket, commands));
                 case "KV.BUCKET" -> socket.write("-ERR unknown command 'KV.BUCKET'\r\n");
