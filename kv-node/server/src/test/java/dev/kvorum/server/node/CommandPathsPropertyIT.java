@@ -47,7 +47,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,8 +59,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>The store runs all requests as a leader does. For a quorum bucket, the test therefore covers the translation, the
  * rules and the limits, but not which of several live siblings a write replaces.
  */
-@Tag("slow")
-class CommandPathsPropertyTest {
+class CommandPathsPropertyIT {
 
     private static final long SEED = Long.getLong("kvorum.seed", 1);
     private static final long START_MS = 1_800_000_000_000L;
@@ -102,7 +100,7 @@ class CommandPathsPropertyTest {
 
     private record Outcome(String reply, Map<String, String> changes, List<String> events) {}
 
-    CommandPathsPropertyTest() throws IOException {
+    CommandPathsPropertyIT() throws IOException {
         DoorSettings settings = DoorFixture.doors();
         var gated = new GatedRequests(settings.now().gate(), store);
         talk = new RedisTalk(new InetSocketAddress(
