@@ -96,7 +96,7 @@ public final class Autoscaler {
         Activity activity = sample.activity();
         boolean fresh = window.isFresh(nowMs, policy);
         int formerSize = Math.min(resizes.shrinksFrom(), policy.max());
-        if (hasSilentNodes() && formerSize > replicas) {
+        if (activity == Activity.RESIZING && hasSilentNodes() && formerSize > replicas) {
             // The other zones would go on emptying their leaving nodes, which the cluster may now need.
             return new Choice(formerSize, Cause.NODE_SILENT);
         }

@@ -30,6 +30,7 @@ final class ClientCpu {
     private final Series costs = new Series();
     private Map<String, NodeLoad> before = Map.of();
     private double secondsPerRequest;
+    private boolean knowsCost;
     private double capCores;
 
     /** Takes the next sample, and returns how many cores its nodes would need to serve all their requests. */
@@ -42,14 +43,17 @@ final class ClientCpu {
             return Math.min(ops * secondsPerRequest, Math.max(capCores, MAX_OVERLOAD * served * secondsPerRequest));
         }
         capCores = measured * Math.min(ops / served, MAX_OVERLOAD);
-        // A resize that waits for a failed node does little work and may last for hours, also for a new operator.
-        boolean isWaiting =
-                sample.activity() == Activity.RESIZING && !sample.silent().isEmpty();
-        if (sample.activity() == Activity.STEADY || isWaiting) {
-            // Per served request, or a flood of cheap refusals would lower the usual cost for minutes.
-            double cost = Math.min(measured / Math.max(served, Double.MIN_NORMAL), MAX_SECONDS_PER_REQUEST);
+        // Per served request, or a flood of cheap refusals would lower the usual cost for minutes.
+        double cost = Math.min(measured / Math.max(served, Double.MIN_NORMAL), MAX_SECONDS_PER_REQUEST);
+        if (sample.activity() == Activity.STEADY) {
             costs.add(sample.atMs(), cost, COST_SPAN_MS);
             secondsPerRequest = Math.min(cost, costs.quantile(0.25));
+            knowsCost = true;
+        } else if (!knowsCost
+                && sample.activity() == Activity.RESIZING
+                && !sample.silent().isEmpty()) {
+            // The operator has started during a resize that may wait for hours. A guess is better than no growth.
+            secondsPerRequest = cost;
         }
         return Math.min(capCores, ops * secondsPerRequest);
     }

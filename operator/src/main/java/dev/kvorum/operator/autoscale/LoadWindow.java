@@ -87,7 +87,7 @@ final class LoadWindow {
 
     private void addDemand(Sample sample, Policy policy, long leadMs) {
         skew = Skew.of(sample, policy.shards());
-        double weight = skew.divisible() * sample.extrapolation();
+        double weight = skew.divisible() * sample.trafficExtrapolation();
         ops.add(sample.atMs(), sample.sum(NodeLoad::ops), weight, policy, leadMs);
         cpu.add(sample.atMs(), clientCpu.estimate(sample), weight, policy, leadMs);
         // Keep the last storage figure during a resize or repair, which would distort it. A moving shard is stored on

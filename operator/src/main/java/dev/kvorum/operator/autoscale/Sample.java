@@ -38,14 +38,23 @@ public record Sample(
     /**
      * The factor from the load of the nodes that answer to that of a whole cluster whose nodes are as busy. It is right
      * whether a silent node is down, so that the others have its clients, or only cut off from the operator. It is 1
-     * during a repair, because a planned restart is no reason to grow. A node that reports its load but is down carries
-     * none either. That does not count during a resize, in which new nodes are down until they have warmed up.
+     * during a repair, because a planned restart is no reason to grow.
      */
     double extrapolation() {
+        return extrapolation(0);
+    }
+
+    /**
+     * The same for requests and CPU, of which a node that answers but is down carries none. New nodes are down until
+     * they have warmed up, and all seem down while the authority has no leader, so neither case counts.
+     */
+    double trafficExtrapolation() {
+        boolean counts = activity == Activity.STEADY && 2 * down.size() < replicas;
+        return extrapolation(counts ? down.stream().filter(nodes::containsKey).count() : 0);
+    }
+
+    private double extrapolation(long idle) {
         int size = Math.max(replicas, nodes.size() + silent.size());
-        long idle = activity == Activity.STEADY
-                ? down.stream().filter(nodes::containsKey).count()
-                : 0;
         long serving = size - silent.size() - postponed - idle;
         return activity == Activity.REPAIRING ? 1 : (double) size / Math.max(1, serving);
     }

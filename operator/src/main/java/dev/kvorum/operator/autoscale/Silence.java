@@ -33,8 +33,10 @@ final class Silence {
             // The clients of a node that restarts already count on the other nodes.
             return sample;
         }
-        return new Sample(
-                sample.atMs(), sample.replicas(), sample.activity(), loads, nodes, sample.postponed(), sample.down());
+        // A node whose last answer still counts must not count as idle too.
+        List<String> down =
+                sample.down().stream().filter(sample.nodes()::containsKey).toList();
+        return new Sample(sample.atMs(), sample.replicas(), sample.activity(), loads, nodes, sample.postponed(), down);
     }
 
     /** The nodes that hold shards and have no fresh answer. */

@@ -30,6 +30,8 @@ class FailuresTest {
     void nodeThatAnswersButDoesNotServeCarriesNoLoad() {
         Scaled cluster = new Scaled(3, Scaled.OPS, 60, 600);
         assertThat(cluster.run(900, 2400).replicas()).isEqualTo(3);
+        cluster.down = List.of("n0", "n1", "n2");
+        assertThat(cluster.run(900, 2400).replicas()).as("without a leader").isEqualTo(3);
         cluster.down = List.of("n1");
         assertThat(cluster.run(80, 2400).replicas()).isEqualTo(6);
     }
@@ -51,6 +53,9 @@ class FailuresTest {
         cluster.resizeMs = 900_000;
         cluster.run(100, 100);
         cluster.missing = 1;
+        cluster.repairing = true;
+        assertThat(cluster.run(100, 100).replicas()).as("in a planned restart").isEqualTo(3);
+        cluster.repairing = false;
         cluster.run(3600, 100);
         assertThat(cluster.sizes).containsExactly(3, 6);
     }
