@@ -44,11 +44,24 @@ final class Moves {
         MovePace slowest = draft.history.paces().values().stream()
                 .min(Comparator.naturalOrder())
                 .orElse(MovePace.FULL);
-        List<Row> rows = draft.shards.stream().map(ShardState::row).toList();
-        int done = Math.max(0, draft.history.changes().getLast().moves() - target.movesFrom(rows));
-        int doneByEach = done / Math.max(1, target.parallelNodes(rows));
+        int doneByEach = doneByEach();
         this.mostCopying = limits.mostCopying(slowest, draft.shards.size(), doneByEach);
         this.mostIfUnknown = limits.mostCopying(MovePace.SIXTH, draft.shards.size(), doneByEach);
+    }
+
+    /** How many moves each source has finished, or each target if they are fewer. Exact only while that matters. */
+    private int doneByEach() {
+        int done = draft.history.changes().getLast().moves();
+        for (ShardState shard : draft.shards) {
+            done -= target.movesFrom(shard.row());
+        }
+        int atLeast = Math.max(0, done) / draft.nodes.size();
+        // Of the paces that ramp up, HALF allows the most.
+        if (done <= 0 || atLeast >= limits.mostCopying(MovePace.HALF, draft.shards.size(), Integer.MAX_VALUE)) {
+            return atLeast;
+        }
+        List<Row> rows = draft.shards.stream().map(ShardState::row).toList();
+        return done / Math.max(1, target.parallelNodes(rows));
     }
 
     static void advance(StateDraft draft) {
@@ -154,8 +167,11 @@ final class Moves {
 
     /** A source that was declared lost does not count, because the target copies from the other replicas. */
     private boolean hasSilentNode(Move move) {
-        return draft.history.silent().stream()
-                .anyMatch(node -> move.involves(node) && draft.node(node).isCurrent());
+        return isSilent(move.source()) || isSilent(move.target());
+    }
+
+    private boolean isSilent(NodeId node) {
+        return draft.history.silent().contains(node) && draft.node(node).isCurrent();
     }
 
     private boolean needsNoCopy(Row row) {

@@ -7,6 +7,7 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -72,9 +73,10 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table, List<Integer> 
 
     /** The same for one shard. */
     public int movesFrom(Row row) {
+        List<NodeId> present = row.readSet();
         int moves = 0;
         for (NodeId wanted : table.get(row.shard())) {
-            moves += row.readSet().contains(wanted) ? 0 : 1;
+            moves += present.contains(wanted) ? 0 : 1;
         }
         return moves;
     }
@@ -99,8 +101,8 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table, List<Integer> 
         TreeSet<NodeId> targets = new TreeSet<>();
         for (int shard = 0; shard < table.size(); shard++) {
             List<NodeId> present = rows.get(shard).readSet();
-            targets.addAll(missingIn(present, table.get(shard)));
-            sources.addAll(missingIn(table.get(shard), present));
+            addMissingIn(present, table.get(shard), targets);
+            addMissingIn(table.get(shard), present, sources);
         }
         return Math.min(sources.size(), targets.size());
     }
@@ -127,9 +129,17 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table, List<Integer> 
     }
 
     private static List<NodeId> missingIn(List<NodeId> present, List<NodeId> nodes) {
-        List<NodeId> missing = new ArrayList<>(nodes);
-        missing.removeAll(present);
+        List<NodeId> missing = new ArrayList<>(nodes.size());
+        addMissingIn(present, nodes, missing);
         return missing;
+    }
+
+    private static void addMissingIn(List<NodeId> present, List<NodeId> nodes, Collection<NodeId> missing) {
+        for (NodeId node : nodes) {
+            if (!present.contains(node)) {
+                missing.add(node);
+            }
+        }
     }
 
     public static RingTarget read(WireReader in) {
