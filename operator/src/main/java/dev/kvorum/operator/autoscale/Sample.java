@@ -49,7 +49,7 @@ public record Sample(
      * they have warmed up, and all seem down while the authority has no leader, so neither case counts.
      */
     double trafficExtrapolation() {
-        boolean counts = activity == Activity.STEADY && 2 * down.size() < replicas;
+        boolean counts = activity == Activity.STEADY && !isMostlyDown();
         return extrapolation(counts ? down.stream().filter(nodes::containsKey).count() : 0);
     }
 
@@ -57,6 +57,10 @@ public record Sample(
         int size = Math.max(replicas, nodes.size() + silent.size());
         long serving = size - silent.size() - postponed - idle;
         return activity == Activity.REPAIRING ? 1 : (double) size / Math.max(1, serving);
+    }
+
+    boolean isMostlyDown() {
+        return 2 * down.size() >= replicas;
     }
 
     boolean hasNodeDown() {

@@ -34,8 +34,9 @@ final class Silence {
             return sample;
         }
         // A node whose last answer still counts must not count as idle too.
-        List<String> down =
-                sample.down().stream().filter(sample.nodes()::containsKey).toList();
+        List<String> down = sample.isMostlyDown()
+                ? sample.down()
+                : sample.down().stream().filter(sample.nodes()::containsKey).toList();
         return new Sample(sample.atMs(), sample.replicas(), sample.activity(), loads, nodes, sample.postponed(), down);
     }
 

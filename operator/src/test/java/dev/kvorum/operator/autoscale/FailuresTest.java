@@ -37,6 +37,18 @@ class FailuresTest {
     }
 
     @Test
+    void lastNodeThatAnswersIsNotTakenForIdleWhenTheLeaderIsGone() {
+        Scaled cluster = new Scaled(3, Scaled.OPS, 60, 600);
+        Silence silence = new Silence();
+        silence.fill(cluster.sample(2400), cluster.policy);
+        cluster.missing = 2;
+        cluster.down = List.of("n0", "n1", "n2");
+
+        assertThat(silence.fill(cluster.sample(2400), cluster.policy).trafficExtrapolation())
+                .isOne();
+    }
+
+    @Test
     void newOperatorMeasuresCpuWhileAResizeWaitsForASilentNode() {
         Scaled cluster = new Scaled(3, CPU, 10, 3600);
         cluster.resizeMs = 9_000_000;
