@@ -66,6 +66,13 @@ class CommandPathsPropertyIT {
     private static final int MAX_PAIR_BYTES = BucketTraits.PAIR_STANDARD_BYTES;
     private static final Pattern LARGE_INTEGER = Pattern.compile("(?<=:)-?\\d{16,}");
 
+    /**
+     * A blocking command waits only when it comes alone. PUBLISH and TIME then do not go to the store. The commands of
+     * consumer groups are refused, which aborts a transaction.
+     */
+    private static final Pattern DIFFERS_ALONE =
+            Pattern.compile("B[LRZ].*|PUBLISH|TIME|X(ACK|AUTOCLAIM|CLAIM|GROUP|PENDING|READGROUP)");
+
     /** Any other error must fail only its own command, at {@code EXEC}. */
     private static final Pattern ABORTS_MULTI =
             Pattern.compile("-ERR (wrong number of arguments|bad_request|key_too_large|value_too_large) ");
@@ -140,13 +147,21 @@ class CommandPathsPropertyIT {
         use("leader");
         FamilyCommands commands = new FamilyCommands((int) SEED, 100);
         talk.ask(commands.filling());
-        for (int turn = 0; turn < 1_000; turn++) {
-            List<String> command = commands.next();
-            // A blocking command waits only when it comes alone, and PUBLISH then does not go to the store.
-            if (!command.getFirst().matches("B[LRZ].*|PUBLISH")) {
+        var missing = new TreeSet<String>();
+        Specs.all().stream()
+                .filter(spec -> spec.group() != Spec.Group.SCRIPTING
+                        && !DIFFERS_ALONE.matcher(spec.name()).matches())
+                .forEach(spec -> missing.add(spec.name()));
+        for (int turn = 0; turn < 1_000 || (turn < 10_000 && !missing.isEmpty()); turn++) {
+            List<String> command = turn % 100 == 0
+                    ? List.of("XINFO", "STREAM", commands.keys("stream").getFirst())
+                    : commands.next();
+            if (!DIFFERS_ALONE.matcher(command.getFirst()).matches()) {
                 compare(command, "turn " + turn);
+                missing.remove(command.getFirst());
             }
         }
+        assertThat(missing).as("commands that were never drawn").isEmpty();
         assertNoDifferences();
     }
 
