@@ -88,7 +88,7 @@ final class Volumes {
                 .map(found -> Path.of(Json.text(found, "spec", "hostPath", "path")))
                 .orElseThrow(() -> new CannotStartException("persistentvolumeclaim \"" + name + "\" is not bound yet"));
         if (!Files.isDirectory(path)) {
-            throw new CannotStartException("the volume's directory " + path + " is gone: delete the claim " + name
+            throw new CannotStartException("the volume's directory " + path + " is gone: delete the PVC " + name
                     + " and the pod to start with an empty one");
         }
         return path;

@@ -75,7 +75,7 @@ final class StatefulSetRules implements KindRules {
         spec.path(field).properties().forEach(e -> {
             if (!e.getValue().asText().equals("Retain")) {
                 errors.add(FieldError.forbidden(
-                        "spec." + field + "." + e.getKey(), "the local stand-in keeps every claim: say Retain"));
+                        "spec." + field + "." + e.getKey(), "the local stand-in keeps every PVC: use Retain"));
             }
         });
     }
