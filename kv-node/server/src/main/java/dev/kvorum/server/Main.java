@@ -1,5 +1,6 @@
 package dev.kvorum.server;
 
+import dev.kvorum.server.background.CompilerDirectives;
 import dev.kvorum.server.config.InvalidConfiguration;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.config.SetUpException;
@@ -60,6 +61,7 @@ public final class Main {
     }
 
     private static void run(ServerConfig config) {
+        CompilerDirectives.install();
         long limitMs = 2L * config.node().stopGraceMs() + STOP_REST_MS;
         NodeServer server = new NodeServer(config, () -> Runtime.getRuntime().halt(FAILED));
         Promise<Void> started = Promise.promise();

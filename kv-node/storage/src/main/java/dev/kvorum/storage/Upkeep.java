@@ -13,6 +13,7 @@ import dev.kvorum.storage.files.StoreFiles;
 import dev.kvorum.storage.rocks.RocksErrors;
 import dev.kvorum.storage.rocks.WholeIndexes;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +45,11 @@ public final class Upkeep {
 
     /** One of RocksDB's table files. It never changes, but a compaction may delete it at any time. */
     public record Table(Path file, long sizeBytes) {}
+
+    /** May block, to leave the CPU to others. */
+    public interface Rest {
+        void after(Duration compacted) throws InterruptedIOException;
+    }
 
     Upkeep(OpenStore open, Gate gate, Committer committer, Garbage garbage) {
         this.committer = committer;
@@ -185,10 +191,11 @@ public final class Upkeep {
      * for ever. Tables that lie within a range go first, because that makes room for compacting the others. A range
      * that no longer takes space is skipped, so a table file with many of these ranges is rewritten only once.
      *
+     * @param rest called between two compactions; if it throws, the remaining ranges are not tried
      * @return how many of the ranges needed a compaction
      * @throws IOException if a range has kept its space; the others were still tried
      */
-    public int reclaim(List<SlotRange> deleted) throws IOException {
+    public int reclaim(List<SlotRange> deleted, Rest rest) throws IOException {
         for (SlotRange slots : deleted) {
             deleteTables(slots);
         }
@@ -197,20 +204,32 @@ public final class Upkeep {
         }
         int compacted = 0;
         IOException failed = null;
+        Duration last = Duration.ZERO;
         for (SlotRange slots : deleted) {
+            if (sizeBytes(slots) <= NEGLIGIBLE_BYTES) {
+                continue;
+            }
+            if (last.isPositive()) {
+                rest.after(last);
+            }
+            long begunNs = System.nanoTime();
             try {
-                if (sizeBytes(slots) > NEGLIGIBLE_BYTES) {
-                    compact(slots);
-                    compacted++;
-                }
+                compact(slots);
+                compacted++;
             } catch (IOException noRoom) {
                 failed = noRoom;
             }
+            last = Duration.ofNanos(System.nanoTime() - begunNs);
         }
         if (failed != null) {
             throw failed;
         }
         return compacted;
+    }
+
+    /** The same without rests. */
+    public int reclaim(List<SlotRange> deleted) throws IOException {
+        return reclaim(deleted, compacted -> {});
     }
 
     private void flush() throws IOException {

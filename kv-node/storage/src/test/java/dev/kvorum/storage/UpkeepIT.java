@@ -18,8 +18,11 @@ import dev.kvorum.storage.rocks.RocksStore;
 import dev.kvorum.storage.rocks.StorageConfig;
 import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -100,6 +103,23 @@ class UpkeepIT extends OnVolume {
         }
         assertThat(usedBytes()).isBetween(900_000L, 1_300_000L);
         volume.open().close();
+    }
+
+    @Test
+    void reclaimingRestsBetweenCompactionsAndEndsWhenInterrupted() throws IOException {
+        List<SlotRange> quarters = SlotRange.ALL.split(4);
+        try (NodeStorage storage = volume.open()) {
+            writeNoise(storage, 0, 1_000);
+            List<Duration> compacted = new ArrayList<>();
+
+            assertThat(storage.upkeep().reclaim(quarters, compacted::add)).isEqualTo(4);
+
+            assertThat(compacted).hasSize(3).allMatch(Duration::isPositive);
+            assertThatExceptionOfType(InterruptedIOException.class)
+                    .isThrownBy(() -> storage.upkeep().reclaim(quarters, last -> {
+                        throw new InterruptedIOException();
+                    }));
+        }
     }
 
     @Test

@@ -98,7 +98,7 @@ final class Subject {
 
     @Option(
             names = "--default-jit",
-            description = "starts the nodes without huge pages and inlining limits;"
+            description = "starts the nodes without the JVM flags for huge pages and inlining;"
                     + " with --against, only those of the other build")
     private boolean hasDefaultJit;
 

@@ -26,6 +26,7 @@ public final class BackgroundShell implements Background {
     private static final ThreadLocal<long[]> PAID_NS = ThreadLocal.withInitial(() -> new long[1]);
 
     private final BackgroundScheduler scheduler;
+    private final Scheduling scheduling = new Scheduling();
     private final EnumMap<Kind, Long> cpuSpentUs = new EnumMap<>(Kind.class);
 
     public BackgroundShell(int minPercent) {
@@ -43,6 +44,16 @@ public final class BackgroundShell implements Background {
                 .setPeriodic(
                         BackgroundScheduler.WINDOW_MS,
                         timer -> shares.accept(endWindow(limit.read(), isRingChanging.getAsBoolean()))));
+    }
+
+    /** Makes the threads that do background work for the node give way to its event loops. Blocks briefly. */
+    public void giveWay() {
+        scheduling.giveWay();
+    }
+
+    /** Whether clients limit the share of background work. */
+    public synchronized boolean isLimited() {
+        return scheduler.sharePerMille() < BackgroundScheduler.FULL_PER_MILLE;
     }
 
     private synchronized int endWindow(Cpu cpu, boolean isRingChanging) {

@@ -69,6 +69,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -188,7 +189,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         horizons = found.horizons();
         tell(new NodeInput.Opened(found.standing()));
         homeScan = new HomeScan(vertx, opened, this);
-        volumeWatch = new VolumeWatch(contexts.control(), config.repair(), opened, this, ownCluster).begin();
+        volumeWatch = new VolumeWatch(contexts.control(), config.repair(), opened, this, ownCluster).begin(background);
         identity = new Identity(opened.identity().nodeId(), opened.identity().volumeId());
         return ownCluster
                 .load(opened)
@@ -277,7 +278,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         background.begin(
                 contexts.control(),
                 loops.size(),
-                () -> joined().state().history().running() != null,
+                () -> isChanging(founded),
                 share -> ownCluster.tellAuthority(new AuthorityGroupInput.BackgroundShare(share)));
         if (store().tree().wasUnknown()) {
             tellLoops(new ReplicationInput.CheckAsked());
@@ -295,6 +296,10 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public void adopt(CurrentRing next) {
+        if (isChanging(next) && !isChanging(founded)) {
+            // The JIT has most to do in the first seconds, before any stream begins.
+            var _ = Workers.call(vertx, Executors.callable(background::giveWay, true));
+        }
         founded = next.with(config.doors().now().durability());
         for (Loop loop : loops) {
             loop.context().runOnContext(here -> loop.adopt(next));
@@ -306,6 +311,10 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         var _ = scripts.prepare(next.buckets(), loops.getFirst().context());
         control.adopt(next);
         ownCluster.onAdopted(next.state());
+    }
+
+    private static boolean isChanging(@Nullable CurrentRing ring) {
+        return ring != null && ring.state().history().running() != null;
     }
 
     @Override

@@ -86,11 +86,10 @@ public final class Streams {
         this.traffic = new Traffic(limits);
         this.transfers = transfers;
         this.lanes = lanes;
-        Scheduling scheduling = new Scheduling();
         IoHandlerFactory loops = transport.ioHandlerFactory();
-        pulls = Threads.inOrder(Threads.named("stream-in", loops, scheduling));
-        exports = Threads.atOnce(MAX_ACCEPTED, Threads.named("stream-out", loops, scheduling));
-        ingestions = Threads.inOrder(Threads.named("stream-ingest", loops, scheduling));
+        pulls = Threads.inOrder(Threads.named("stream-in", loops, limits.background()));
+        exports = Threads.atOnce(MAX_ACCEPTED, Threads.named("stream-out", loops, limits.background()));
+        ingestions = Threads.inOrder(Threads.named("stream-ingest", loops, limits.background()));
         sockets.onAccepted(this::accept);
     }
 

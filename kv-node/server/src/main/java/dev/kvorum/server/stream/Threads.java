@@ -1,5 +1,6 @@
 package dev.kvorum.server.stream;
 
+import dev.kvorum.server.background.BackgroundShell;
 import io.netty.channel.IoHandlerFactory;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -33,11 +34,11 @@ final class Threads {
         return new Threads(0, most, new SynchronousQueue<>(), threads);
     }
 
-    static ThreadFactory named(String name, IoHandlerFactory transport, Scheduling scheduling) {
+    static ThreadFactory named(String name, IoHandlerFactory transport, BackgroundShell background) {
         AtomicInteger numbers = new AtomicInteger();
         return work -> {
             Runnable beforeCompilers = () -> {
-                scheduling.giveWay();
+                background.giveWay();
                 work.run();
             };
             return new StreamThread(beforeCompilers, name + "-" + numbers.getAndIncrement(), transport);

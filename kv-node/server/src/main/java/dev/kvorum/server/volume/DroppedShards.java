@@ -10,8 +10,11 @@ import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.storage.NodeStorage;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,12 +38,14 @@ final class DroppedShards {
 
     private final NodeStorage store;
     private final NodeView node;
+    private final BooleanSupplier hasClients;
     private List<ShardState> handled = List.of();
     private long handledMs = Clock.nowMs();
 
-    DroppedShards(NodeStorage store, NodeView node) {
+    DroppedShards(NodeStorage store, NodeView node, BooleanSupplier hasClients) {
         this.store = store;
         this.node = node;
+        this.hasClients = hasClients;
     }
 
     /**
@@ -69,7 +74,9 @@ final class DroppedShards {
 
     private long reclaim(CurrentRing founded) {
         try {
-            store.upkeep().reclaim(foreign(founded));
+            store.upkeep().reclaim(foreign(founded), this::rest);
+        } catch (InterruptedIOException stopping) {
+            return AFTER_FAILURE_MS;
         } catch (IOException failed) {
             LOG.warn("the space of shards that have moved away is not free yet: {}", failed.getMessage());
             return AFTER_FAILURE_MS;
@@ -77,6 +84,19 @@ final class DroppedShards {
         handled = founded.state().shards();
         handledMs = Clock.nowMs();
         return LOOK_MS;
+    }
+
+    /** Beside clients, the node compacts only for a fifth of the time, unless it needs the space. */
+    private void rest(Duration compacted) throws InterruptedIOException {
+        long endMs = Clock.nowMs() + VolumeWatch.REST_FACTOR * compacted.toMillis();
+        try {
+            while (Clock.nowMs() < endMs && hasClients.getAsBoolean() && hasAmpleRoom() && !store.full()) {
+                Thread.sleep(Math.clamp(endMs - Clock.nowMs(), 0, LOOK_MS));
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the node is stopping");
+        }
     }
 
     /** The ranges of slots whose data this node does not hold. Adjacent ranges are merged. */

@@ -2,6 +2,7 @@ package dev.kvorum.server.volume;
 
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.server.background.BackgroundShell;
 import dev.kvorum.server.config.RepairConfig;
 import dev.kvorum.server.control.OwnCluster;
 import dev.kvorum.server.door.NodeView;
@@ -40,7 +41,7 @@ public final class VolumeWatch {
     private static final long NEVER = -1;
 
     /** After a compaction that it has asked for, the node rests this many times as long as that took. */
-    private static final int REST_FACTOR = 4;
+    static final int REST_FACTOR = 4;
 
     private final Vertx vertx;
     private final WorkerExecutor threads;
@@ -63,9 +64,9 @@ public final class VolumeWatch {
         this.discard = new DiscardShell(control, threads, store, node, cluster);
     }
 
-    public VolumeWatch begin() {
+    public VolumeWatch begin(BackgroundShell background) {
         discard.begin();
-        repeat(LOOK_MS, new DroppedShards(store, node)::look);
+        repeat(LOOK_MS, new DroppedShards(store, node, background::isLimited)::look);
         repeat(LOOK_MS, this::reclaimDeleted);
         repeat(LOOK_MS, this::partitionOneTable);
         if (config.fileCheckIntervalMs() > 0) {

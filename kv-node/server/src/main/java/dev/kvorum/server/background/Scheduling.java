@@ -1,4 +1,4 @@
-package dev.kvorum.server.stream;
+package dev.kvorum.server.background;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The optimising compiler also gets a lower priority. A copy runs much code for the first time, and would otherwise
  * lose a quarter of the processors to compilations that end too late for it. A process cannot raise a priority again,
- * so this begins with the node's first stream, not with its start.
+ * so this begins with the node's first ring change or stream, not with its start.
  */
 final class Scheduling {
 

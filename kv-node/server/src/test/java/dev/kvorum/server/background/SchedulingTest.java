@@ -1,4 +1,4 @@
-package dev.kvorum.server.stream;
+package dev.kvorum.server.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
