@@ -1,12 +1,15 @@
 package dev.kvorum.server.background;
 
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.overload.BackgroundScheduler;
 import dev.kvorum.core.overload.BackgroundScheduler.Cpu;
 import dev.kvorum.core.overload.ClientMeter;
 import dev.kvorum.core.turn.Background;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.Workers;
 import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
@@ -14,7 +17,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.Executors;
 import java.util.function.IntConsumer;
 
 /** Runs the node's {@link BackgroundScheduler}. For any thread. */
@@ -28,6 +31,7 @@ public final class BackgroundShell implements Background {
     private final BackgroundScheduler scheduler;
     private final Scheduling scheduling = new Scheduling();
     private final EnumMap<Kind, Long> cpuSpentUs = new EnumMap<>(Kind.class);
+    private boolean isRingChanging;
 
     public BackgroundShell(int minPercent) {
         scheduler = new BackgroundScheduler(10 * minPercent);
@@ -38,12 +42,20 @@ public final class BackgroundShell implements Background {
      *
      * @param shares is told the share after each window, on this context
      */
-    public void begin(Context context, int loops, BooleanSupplier isRingChanging, IntConsumer shares) {
+    public void begin(Context context, int loops, IntConsumer shares) {
         var limit = new CpuLimit(Path.of("/"), loops);
         context.runOnContext(here -> context.owner()
-                .setPeriodic(
-                        BackgroundScheduler.WINDOW_MS,
-                        timer -> shares.accept(endWindow(limit.read(), isRingChanging.getAsBoolean()))));
+                .setPeriodic(BackgroundScheduler.WINDOW_MS, timer -> shares.accept(endWindow(limit.read()))));
+    }
+
+    /** Called with each state that the node adopts. */
+    public synchronized void onAdopted(Vertx vertx, AuthorityState state) {
+        boolean wasChanging = isRingChanging;
+        isRingChanging = state.history().running() != null;
+        if (isRingChanging && !wasChanging) {
+            // The JIT has most to do in the first seconds, before any stream begins.
+            var _ = Workers.call(vertx, Executors.callable(this::giveWay, true));
+        }
     }
 
     /** Makes the threads that do background work for the node give way to its event loops. Blocks briefly. */
@@ -56,7 +68,7 @@ public final class BackgroundShell implements Background {
         return scheduler.sharePerMille() < BackgroundScheduler.FULL_PER_MILLE;
     }
 
-    private synchronized int endWindow(Cpu cpu, boolean isRingChanging) {
+    private synchronized int endWindow(Cpu cpu) {
         if (isRingChanging) {
             scheduler.onRingChanging();
         }

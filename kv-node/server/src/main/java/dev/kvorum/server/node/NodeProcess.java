@@ -69,7 +69,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -257,6 +256,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
             return;
         }
         control.begin(greetings.membershipConfig(), greetings.member(), first);
+        background.onAdopted(vertx, first.state());
         jobs.begin(greetings.id());
         var machines =
                 LaneMachines.of(greetings.id(), lanes, config.repair(), ownCluster.withRestored(horizons), store());
@@ -278,7 +278,6 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         background.begin(
                 contexts.control(),
                 loops.size(),
-                () -> isChanging(founded),
                 share -> ownCluster.tellAuthority(new AuthorityGroupInput.BackgroundShare(share)));
         if (store().tree().wasUnknown()) {
             tellLoops(new ReplicationInput.CheckAsked());
@@ -296,10 +295,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public void adopt(CurrentRing next) {
-        if (isChanging(next) && !isChanging(founded)) {
-            // The JIT has most to do in the first seconds, before any stream begins.
-            var _ = Workers.call(vertx, Executors.callable(background::giveWay, true));
-        }
+        background.onAdopted(vertx, next.state());
         founded = next.with(config.doors().now().durability());
         for (Loop loop : loops) {
             loop.context().runOnContext(here -> loop.adopt(next));
@@ -311,10 +307,6 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         var _ = scripts.prepare(next.buckets(), loops.getFirst().context());
         control.adopt(next);
         ownCluster.onAdopted(next.state());
-    }
-
-    private static boolean isChanging(@Nullable CurrentRing ring) {
-        return ring != null && ring.state().history().running() != null;
     }
 
     @Override
