@@ -46,10 +46,18 @@ public enum Feature {
     /** Nodes tell each other their requests by shard, and a ring change moves the busiest shards first. */
     BUSIEST_FIRST(12),
     /** A node tells its peers when its disk cannot even store a deletion. */
-    EXHAUSTED_DISKS(12);
+    EXHAUSTED_DISKS(12),
+    /** A round may carry only what is new in the journal, and a changed page only its changed bytes. */
+    PARTIAL_ROUNDS(13),
+    /** A program may touch more keys and change more bytes, and its leader may extend its deadline. */
+    LONG_PROGRAMS(13),
+    /** Keys may be empty or have up to 8 KiB, and a leader bucket may allow values of several megabytes. */
+    LARGE_VALUES(13),
+    /** A bucket may have a size above which its keys are evicted. */
+    EVICTION(13);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 12;
+    public static final int KNOWN_LEVEL = 13;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;

@@ -33,8 +33,11 @@ public final class IdentityFile {
     /** The format that may hold deleted buckets. */
     public static final int BUCKET_DELETION = 8;
 
+    /** The format that may hold journals in several notes, longer keys, larger values, and buckets with eviction. */
+    public static final int LARGE_DATA = 9;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = BUCKET_DELETION;
+    public static final int FORMAT = LARGE_DATA;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;
