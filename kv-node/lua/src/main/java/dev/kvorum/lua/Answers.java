@@ -13,6 +13,9 @@ record Answers(LuaStack stack, int protocol) {
 
     private static final int MAX_DEPTH = Answer.MAX_DEPTH - 8;
 
+    /** About the heap for an element of an answer, without its bytes. */
+    private static final int ELEMENT_BYTES = 48;
+
     /** A string as one line of RESP. */
     static String line(LuaStack stack, int at) {
         return new String(stack.bytes(at), UTF_8).replace('\r', ' ').replace('\n', ' ');
@@ -66,6 +69,7 @@ record Answers(LuaStack stack, int protocol) {
     /** Takes the value on top of the stack. */
     Answer pop(int depth) {
         stack.reserve();
+        stack.meter.copy(ELEMENT_BYTES);
         int at = stack.top();
         Answer answer = switch (stack.type(at)) {
             case LuaStack.STRING -> Answer.bulk(stack.bytes(at));

@@ -66,12 +66,18 @@ final class Functions {
             stack.meter.spend(CALL_INSTRUCTIONS);
             Named called = all.get((int) stack.number(FIRST_UPVALUE));
             stack.function = called.name();
+            // Only a registration keeps what it copies.
+            if (!called.name().equals("register_function")) {
+                stack.meter.forgetCopies();
+            }
             return called.body().getAsInt();
         } catch (LuaError error) {
             pending = error;
             stack.meter.raiseOnReturn();
         } catch (RuntimeException | Error failure) {
             if (!stack.meter.isStopped()) {
+
+                
                 LOG.warn("the function {} of a script failed", stack.function, failure);
                 stack.meter.stop(new LimitPassed("the node failed to run the script; see its log"));
             }

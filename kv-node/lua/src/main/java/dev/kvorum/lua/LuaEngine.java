@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.core.redis.ScriptEngine;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
+import dev.kvorum.core.redis.ScriptLimits;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.resp.Words;
@@ -11,11 +12,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The script engine of one event loop. It touches no native code before its first script or {@link #warmUp}. */
+/** The script engine of one thread. It touches no native code before its first script or {@link #warmUp}. */
 public final class LuaEngine implements ScriptEngine {
-
-    /** The processor time that counts as one instruction, which gives a request 50 ms. */
-    private static final long INSTRUCTION_NS = 50;
 
     private static final int WARM_UP_RUNS = 200;
     private static final String WARM_UP = """
@@ -34,7 +32,7 @@ public final class LuaEngine implements ScriptEngine {
     private @Nullable Sandbox sandbox;
 
     public LuaEngine() {
-        this(INSTRUCTION_NS);
+        this(ScriptLimits.UNIT_NS);
     }
 
     LuaEngine(long instructionNs) {
@@ -71,6 +69,14 @@ public final class LuaEngine implements ScriptEngine {
     @Override
     public Answer call(String library, String function, List<byte[]> keys, List<byte[]> arguments, Caller caller) {
         return inSandbox(caller, open -> open.call(library, function, keys, arguments));
+    }
+
+    /** Frees the native memory. The next script gets a new state. */
+    public void close() {
+        if (sandbox != null) {
+            sandbox.close();
+            sandbox = null;
+        }
     }
 
     private <T> T inSandbox(Caller caller, Function<Sandbox, T> work) {

@@ -4,7 +4,6 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kvorum.core.redis.LimitPassed;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
@@ -26,7 +25,6 @@ final class LuaStack {
     static final int FUNCTION = 6;
     static final int REGISTRY = -10_000;
     static final int GLOBALS = -10_002;
-    static final int MAX_STRING_BYTES = 2 << 20;
 
     private static final List<String> TYPES =
             List.of("no value", "nil", "boolean", "userdata", "number", "string", "table", "function");
@@ -120,6 +118,7 @@ final class LuaStack {
         long address = address(at);
         long length = scratch.get(JAVA_LONG, 0);
         meter.spend(1 + length / BYTES_PER_INSTRUCTION);
+        meter.copy(length);
         byte[] bytes = new byte[(int) length];
         MemorySegment.copy(Api.MEMORY, JAVA_BYTE, address, bytes, 0, bytes.length);
         return bytes;
@@ -135,9 +134,7 @@ final class LuaStack {
 
     /** Ends the script if a library function is about to make a string that is too long. */
     void checkLength(long bytes) {
-        if (bytes > MAX_STRING_BYTES) {
-            throw meter.stop(new LimitPassed("the script needs more than 2 MiB of memory for one string"));
-        }
+        meter.checkLength(bytes);
     }
 
     // Each push returns 1, the number of results of a function that ends with it.

@@ -1,6 +1,8 @@
 package dev.kvorum.lua;
 
 import dev.kvorum.core.redis.LimitPassed;
+import dev.kvorum.core.redis.ScriptEngine.Caller;
+import dev.kvorum.core.redis.ScriptLimits;
 import java.lang.foreign.MemorySegment;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -20,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Meter {
 
-    private static final long MAX_BYTES = 8 << 20;
     private static final int COUNT_EVERY = 250;
     private static final int ON_CALL = 1;
     private static final int ON_RETURN = 2;
@@ -42,6 +43,8 @@ final class Meter {
 
     private long raisingHook;
     private long allowed = Long.MAX_VALUE;
+    private ScriptLimits limits = ScriptLimits.NARROW;
+    private long copiedBytes;
     private long counted;
     private long grownBytes;
     private boolean inJava;
@@ -49,6 +52,7 @@ final class Meter {
     private volatile @Nullable RuntimeException stopped;
 
     // Shared with the sampler, under this object's lock.
+    private @Nullable Caller caller;
     private long thread;
     private boolean isSampling;
     private boolean isTimed;
@@ -71,9 +75,12 @@ final class Meter {
         raisingHook = Api.GET_HOOK.call(state);
     }
 
-    synchronized void begin(long instructions) {
+    synchronized void begin(Caller request) {
         RUNNING.set(this);
-        allowed = instructions;
+        caller = request;
+        limits = request.limits();
+        allowed = limits.units() - request.instructions(0);
+        copiedBytes = 0;
         counted = 0;
         grownBytes = 0;
         sampledNs = 0;
@@ -86,6 +93,7 @@ final class Meter {
     synchronized long end() {
         isTimed = false;
         RUNNING.set(null);
+        caller = null;
         return Math.max(counted, sampledNs / instructionNs);
     }
 
@@ -101,9 +109,36 @@ final class Meter {
     private long count(long instructions) {
         counted += instructions;
         if (counted > allowed && stopped == null) {
-            stop(new LimitPassed("the script needs more than 1,000,000 instructions"));
+            stop(tooLong("instructions than fit into"));
         }
         return counted;
+    }
+
+    private LimitPassed tooLong(String what) {
+        return new LimitPassed("the script needs more " + what + " " + limits.cpuMs() + " ms of CPU");
+    }
+
+    private LimitPassed tooLarge(long bytes, String what) {
+        return LimitPassed.onMemory("the script needs more than " + (bytes >> 20) + " MiB of memory" + what);
+    }
+
+    /** Ends the script if a library function is about to make a string that is too long. */
+    void checkLength(long bytes) {
+        if (bytes > limits.stringBytes()) {
+            throw stop(tooLarge(limits.stringBytes(), " for one string"));
+        }
+    }
+
+    /** Charges what is copied to the heap for one call or answer. A table can name the same string many times. */
+    void copy(long bytes) {
+        copiedBytes += bytes;
+        if (copiedBytes > limits.copiedBytes()) {
+            throw stop(tooLarge(limits.copiedBytes(), " for one command or answer"));
+        }
+    }
+
+    void forgetCopies() {
+        copiedBytes = 0;
     }
 
     boolean isStopped() {
@@ -128,7 +163,7 @@ final class Meter {
     synchronized void countAgain() {
         count(COUNT_EVERY);
         if (stopped == null) {
-            Api.SET_HOOK.call(state, COUNTING_HOOK, ON_COUNT, COUNT_EVERY);
+            Api.SET_HOOK.call(state, COUNTING_HOOK, ON_COUNT, (long) COUNT_EVERY * limits.instructionsPerUnit());
         }
     }
 
@@ -155,10 +190,10 @@ final class Meter {
 
     private long allocate(long block, long fromBytes, long toBytes) {
         if (toBytes > fromBytes) {
-            if (toBytes - fromBytes > MAX_BYTES - grownBytes) {
-                stop(new LimitPassed("the script needs more than 8 MiB of memory"));
+            if (toBytes - fromBytes > limits.memoryBytes() - grownBytes) {
+                stop(tooLarge(limits.memoryBytes(), ""));
             }
-            if (!inJava && (stopped instanceof LimitPassed || toBytes > MAX_BYTES)) {
+            if (!inJava && (stopped instanceof LimitPassed || toBytes > limits.memoryBytes())) {
                 hasRefused = true;
                 return 0;
             }
@@ -197,7 +232,11 @@ final class Meter {
         sampledNs += Math.min(processorNs - lastProcessorNs, Math.max(SAMPLE_NS, System.nanoTime() - timedSinceNs));
         lastProcessorNs = processorNs;
         if (sampledNs / instructionNs > allowed) {
-            stop(new LimitPassed("the script needs more CPU time than 1,000,000 instructions may take"));
+            stop(tooLong("time than"));
+        }
+        RuntimeException interruption = caller == null ? null : caller.interruption();
+        if (interruption != null) {
+            stop(interruption);
         }
         sampleLater();
     }

@@ -4,7 +4,6 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.kvorum.core.redis.ScriptEngine;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
 import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.resp.Answer;
@@ -118,7 +117,7 @@ final class Sandbox {
     /** Does work within what is left of the caller's instructions. The methods below are only called inside it. */
     <T> T metered(Caller caller, Function<Sandbox, T> work) {
         RUNNING.set(this);
-        meter.begin(ScriptEngine.MAX_INSTRUCTIONS - caller.instructions(0));
+        meter.begin(caller);
         try {
             json.reset();
             redis.serve(caller);
@@ -212,6 +211,7 @@ final class Sandbox {
     private Answer answer(int arguments, Supplier<String> name) {
         errorLine = 1;
         if (meter.callLimited(arguments)) {
+            meter.forgetCopies();
             return redis.answers().pop(0);
         }
         return Answer.error(error() + " script: " + name.get() + ", on @" + functions.chunk + ":" + errorLine + ".");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.core.redis.LimitPassed;
+import dev.kvorum.core.redis.ScriptLimits;
 import dev.kvorum.core.resp.Answer;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -76,6 +78,29 @@ class LimitsTest {
         String script = "for i = 1, 990000 do end return 1";
         assertThat(request.run(untimed, script)).isEqualTo(Answer.ONE);
         assertThatThrownBy(() -> request.run(untimed, script)).isInstanceOf(LimitPassed.class);
+    }
+
+    @Test
+    void aWideRunMayTakeMoreAndCanBeInterrupted() {
+        var stop = new IllegalStateException("killed");
+        var request = new Echo() {
+            @Override
+            public ScriptLimits limits() {
+                return ScriptLimits.wide(32 << 20);
+            }
+
+            @Override
+            public @Nullable RuntimeException interruption() {
+                return calls > 0 ? stop : null;
+            }
+        };
+        assertThat(request.run(untimed, "local t = {} for i = 1, 1e6 do t[i] = i end return #('x'):rep(5e6)"))
+                .isEqualTo(Answer.integer(5_000_000));
+        assertThatThrownBy(() ->
+                        request.run(untimed, "local t, s = {}, ('x'):rep(1e6) for i = 1, 99 do t[i] = s end return t"))
+                .hasMessageContaining("memory for one command or answer");
+        assertThatThrownBy(() -> request.run(untimed, "redis.call('echo', 'x') while true do end"))
+                .isSameAs(stop);
     }
 
     @Test

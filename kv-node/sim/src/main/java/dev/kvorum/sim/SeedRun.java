@@ -39,6 +39,7 @@ import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.Witness;
 import dev.kvorum.sim.world.World;
 import dev.kvorum.sim.world.WorldSettings;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -249,8 +250,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     @Override
-    public void onSynced(Node node, Note note) {
-        led.onSynced(node, note);
+    public void onSynced(Node node, List<Note> journal) {
+        led.onSynced(node, journal);
     }
 
     @Override

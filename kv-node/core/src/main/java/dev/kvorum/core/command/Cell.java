@@ -128,8 +128,8 @@ final class Cell {
     }
 
     void copyTo(Cell target) {
-        if (sizeBytes() > Draft.MAX_BYTES) {
-            throw new LimitPassed("COPY may change at most " + Draft.MAX_BYTES + " bytes, but the value has "
+        if (!cells.bounds.isWide() && sizeBytes() > cells.bounds.changeBytes()) {
+            throw new LimitPassed("COPY may change at most " + cells.bounds.changeBytes() + " bytes, but the value has "
                     + sizeBytes() + ": use RENAME, or scan it and write it in parts");
         }
         giveTo(target, isCollection() ? opened().copy() : null);
@@ -156,6 +156,7 @@ final class Cell {
     private PagedTree opened() {
         if (tree == null) {
             cells.spend(value.length / 8);
+            cells.draft.effort.keep(value.length);
             tree = PagedTree.open(value, cells.pages);
         }
         return tree;
@@ -200,6 +201,7 @@ final class Cell {
     }
 
     private void become(Kind newKind, String newType, byte[] newValue) {
+        cells.draft.effort.keep((long) newValue.length - value.length);
         kind = newKind;
         contentType = newType;
         value = newValue;

@@ -115,6 +115,7 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
 
     private void admit(int bytes) {
         cells.requireFit("an element", (long) bytes - ORDER_BYTES);
+        cells.draft.effort.keep(bytes);
         search(bytes);
     }
 

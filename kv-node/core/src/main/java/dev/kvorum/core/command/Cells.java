@@ -1,6 +1,5 @@
 package dev.kvorum.core.command;
 
-import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Sizes;
@@ -18,12 +17,11 @@ final class Cells {
 
     static final String READ_ONLY = "ERR Write commands are not allowed from read-only scripts.";
 
-    /** Loads from the cache end within the event loop's turn, so all runs of a request can add up to one pause. */
-    private static final long MAX_ALL_RUNS_STEPS = 3 * Keyspace.MAX_STEPS;
+    /** About the heap for a cell and its changed object, without the value. */
+    private static final int CELL_BYTES = 256;
 
     private static final int MISSES_BEFORE_GUESSING = 3;
     private static final int MISSES_BEFORE_READ_AHEAD = 16;
-    private static final int MAX_GUESSED_KEYS = 128;
 
     final Draft draft;
 
@@ -31,6 +29,7 @@ final class Cells {
     final Key first;
 
     final BucketSettings bucket;
+    final Bounds bounds;
     final DraftPages pages;
     boolean isReadOnly;
 
@@ -43,11 +42,13 @@ final class Cells {
     private boolean hasReadAhead;
     private int guessedKeys;
     private long steps;
+    private long commandSteps;
     private long revision;
 
     Cells(Draft draft, Key first) {
         this.draft = draft;
         this.first = first;
+        this.bounds = draft.effort.bounds;
         this.bucket = draft.host.settings(first);
         this.pages = new DraftPages(this);
     }
@@ -77,6 +78,7 @@ final class Cells {
             KvObject object = load(List.of(key)) ? draft.object(key) : KvObject.ABSENT;
             spend(draft.changed().containsKey(key) ? 0 : object.valueBytes() / 2);
             revision = Math.max(revision, object.highestHlc());
+            draft.effort.keep((long) CELL_BYTES + name.length);
             cell = new Cell(this, key, object);
             open.put(key, cell);
         }
@@ -97,15 +99,15 @@ final class Cells {
 
     /** Returns false if the run is to go on as if the keys that are not loaded were absent. */
     private boolean load(List<Key> keys) {
-        if (open.size() + keys.stream().filter(key -> !open.containsKey(key)).count() > Programs.MAX_KEYS) {
-            throw new LimitPassed("a command or transaction may touch at most " + Programs.MAX_KEYS + " keys");
+        if (open.size() + keys.stream().filter(key -> !open.containsKey(key)).count() > bounds.keys()) {
+            throw new LimitPassed("a command or transaction may touch at most " + bounds.keys() + " keys");
         }
         boolean isLoaded = true;
         for (Key key : keys) {
             if (!open.containsKey(key) && !draft.keys.load(List.of(key))) {
                 isLoaded = false;
                 guessedKeys++;
-                if (guessedKeys > MAX_GUESSED_KEYS) {
+                if (guessedKeys > bounds.guessedKeys()) {
                     break;
                 }
             }
@@ -121,7 +123,7 @@ final class Cells {
      * it lacks. Otherwise a loop over n keys would run n times.
      */
     void guess() {
-        if (draft.effort.misses < MISSES_BEFORE_GUESSING || guessedKeys > MAX_GUESSED_KEYS) {
+        if (draft.effort.misses < MISSES_BEFORE_GUESSING || guessedKeys > bounds.guessedKeys()) {
             throw new NotLoaded();
         }
         hasGuessed = true;
@@ -138,13 +140,25 @@ final class Cells {
         return hasGuessed;
     }
 
+    void beginCommand() {
+        commandSteps = 0;
+    }
+
     void spend(long more) {
-        if (more > Keyspace.MAX_STEPS - steps || more > MAX_ALL_RUNS_STEPS - draft.effort.steps) {
-            throw new LimitPassed(
-                    "this is too much work for one command or transaction: use smaller ranges, or a scan");
+        if (more > bounds.workOfCommand() - commandSteps) {
+            throw LimitPassed.onMemory(Effort.tooMuchWork().reason());
+        }
+        commandSteps += more;
+        spendOnPages(more);
+    }
+
+    /** This work leaves only garbage, because the pages that stay are charged. */
+    void spendOnPages(long more) {
+        if (more > bounds.work() - steps) {
+            throw Effort.tooMuchWork();
         }
         steps += more;
-        draft.effort.steps += more;
+        draft.effort.spend(more);
     }
 
     void requireFit(String what, long bytes) {
@@ -193,6 +207,7 @@ final class Cells {
     }
 
     void saveAll() {
+        beginCommand();
         open.values().forEach(Cell::save);
     }
 }

@@ -29,17 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** The changes of one request while it runs. Nothing is stored before the request has ended. */
 public final class Draft {
 
-    /** The most bytes that a program may change, and the most that its steps other than Redis commands may show. */
-    public static final int MAX_BYTES = 1 << 20;
-
-    /** The most bytes of the answers and messages of a program's Redis commands. The reply must fit one frame. */
-    public static final int MAX_ANSWERS_BYTES = 8 << 20;
-
-    private static final Failed TOO_MANY_PAGES = Failed.notApplied(
-            ErrorCode.VALUE_TOO_LARGE,
-            "a command or transaction may change at most " + MAX_BYTES
-                    + " bytes, counted in whole pages: in a large collection, change 50 to 100 elements at a time,"
-                    + " as with ZRANGEBYSCORE ... LIMIT 0 50 and ZREM");
+    /** About the heap for the reply to one step. */
+    private static final int REPLY_BYTES = 160;
 
     /** The keys as the bucket's mode keeps them. */
     public interface Keys {
@@ -119,7 +110,7 @@ public final class Draft {
             forget();
             return discard.failed;
         } catch (LimitPassed passed) {
-            return discarded(Failed.notApplied(ErrorCode.VALUE_TOO_LARGE, passed.reason()));
+            return discarded(effort.refusal(passed));
         } catch (RuntimeException | StackOverflowError bug) {
             return discarded(unexpected(bug));
         }
@@ -133,15 +124,11 @@ public final class Draft {
         if (keyspace != null) {
             keyspace.cells.saveAll();
         }
-        if (changedBytes() <= MAX_BYTES) {
-            return reply;
-        }
-        return discarded(
-                changed.keySet().stream().anyMatch(Key::isHidden) ? TOO_MANY_PAGES : tooLarge("change", MAX_BYTES));
+        return reply;
     }
 
     /** A draft has touched no state of the lane, so the node can go on. The exception's message might show a value. */
-    private static Failed unexpected(Throwable bug) {
+    static Failed unexpected(Throwable bug) {
         String place = Arrays.stream(bug.getStackTrace())
                 .filter(frame -> !frame.getClassName().startsWith("java."))
                 .findFirst()
@@ -167,9 +154,10 @@ public final class Draft {
             }
             replies.add(reply);
             shownBytes += reply instanceof ClientReply.Answered ? 0 : shownBytes(reply);
-            if (shownBytes > MAX_BYTES) {
-                return discarded(tooLarge("read", MAX_BYTES));
+            if (shownBytes > effort.bounds.replyBytes()) {
+                throw tooLarge("read", effort.bounds.replyBytes());
             }
+            effort.keep(REPLY_BYTES);
         }
         return new Ran(Ran.End.DONE, replies, Achieved.NOTHING);
     }
@@ -202,13 +190,17 @@ public final class Draft {
         if (!(operation instanceof Operation.Write write)) {
             return new ClientReply.Value(before.withoutReceipts(), nowMs, Achieved.NOTHING);
         }
+        if (write.plain() instanceof Operation.Modify) {
+            effort.spend(before.valueBytes() / 8);
+        }
         Edit edit = WriteRules.of(write, key, before, nowMs, host);
         if (edit == null) {
             return new ClientReply.ConditionFailed(before.withoutReceipts(), nowMs, Achieved.NOTHING);
         }
         Sibling fresh = keys.stamped(edit);
         KvObject after = keys.holding(fresh);
-        changed.put(key, after);
+        KvObject former = changed.put(key, after);
+        effort.keep(after.aboutBytes() - (former == null ? 0L : former.aboutBytes()));
         Version context = after.contextAfterWrite(Version.EMPTY, fresh.dot());
         Result result = WriteRules.result(write, edit, before, nowMs);
         return new ClientReply.Written(context, fresh.hlc(), after.digest(), result, nowMs, Achieved.NOTHING, null);
@@ -240,17 +232,8 @@ public final class Draft {
         keyspace = keyspace == null ? null : keyspace.anew();
     }
 
-    static Failed tooLarge(String verb, int mostBytes) {
-        return Failed.notApplied(
-                ErrorCode.VALUE_TOO_LARGE,
-                "a command or transaction may " + verb + " at most " + mostBytes + " bytes: split it");
-    }
-
-    private long changedBytes() {
-        return changed.entrySet().stream()
-                .mapToLong(each ->
-                        (long) each.getKey().bytes().length + each.getValue().sizeBytes())
-                .sum();
+    static LimitPassed tooLarge(String verb, long mostBytes) {
+        return new LimitPassed("a command or transaction may " + verb + " at most " + mostBytes + " bytes: split it");
     }
 
     private static int shownBytes(ClientReply reply) {

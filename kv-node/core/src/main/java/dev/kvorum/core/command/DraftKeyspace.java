@@ -3,6 +3,7 @@ package dev.kvorum.core.command;
 import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.NotLoaded;
+import dev.kvorum.core.redis.ScriptLimits;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
@@ -97,6 +98,7 @@ final class DraftKeyspace implements Keyspace {
     }
 
     private Answer execute(Spec spec, Words words) {
+        cells.beginCommand();
         spend(COMMAND_STEPS + words.size() + words.sizeBytes() / 8);
         int number = commands++;
         Answer error = undone.get(number);
@@ -177,8 +179,8 @@ final class DraftKeyspace implements Keyspace {
 
     private void show(long bytes, long heapBytes) {
         shownBytes += bytes;
-        if (shownBytes > Draft.MAX_ANSWERS_BYTES) {
-            throw new ProgramAborted(Draft.tooLarge("read", Draft.MAX_ANSWERS_BYTES));
+        if (shownBytes > draft.effort.bounds.answerBytes()) {
+            throw Draft.tooLarge("read", draft.effort.bounds.answerBytes());
         }
         draft.effort.hold(bytes + heapBytes);
     }
@@ -297,6 +299,16 @@ final class DraftKeyspace implements Keyspace {
     public long instructions(long more) {
         draft.effort.instructions += more;
         return draft.effort.instructions;
+    }
+
+    @Override
+    public ScriptLimits scriptLimits() {
+        return draft.effort.bounds.script();
+    }
+
+    @Override
+    public @Nullable RuntimeException interruption() {
+        return draft.effort.interruption();
     }
 
     @Override

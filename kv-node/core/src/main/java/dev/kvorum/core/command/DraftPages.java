@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** The pages of one run, as hidden keys of its slot. */
 final class DraftPages implements Pages {
 
-    private static final int MAX_READ = 8_192;
-    private static final int MAX_READ_BYTES = 12 << 20;
     private static final byte[] ABSENT = {};
 
     private final Cells cells;
@@ -51,9 +49,9 @@ final class DraftPages implements Pages {
     @Override
     public void expect(long bytes) {
         readBytes += bytes;
-        if (read.size() > MAX_READ || readBytes > MAX_READ_BYTES) {
-            throw new LimitPassed("a command or transaction may read at most " + MAX_READ + " pages and "
-                    + MAX_READ_BYTES + " bytes of collections: use smaller ranges, or a scan");
+        if (read.size() > cells.bounds.pages() || readBytes > cells.bounds.pageBytes()) {
+            throw new LimitPassed("a command or transaction may read at most " + cells.bounds.pages() + " pages and "
+                    + cells.bounds.pageBytes() + " bytes of collections: use smaller ranges, or a scan");
         }
         draft.effort.holdPage(bytes);
     }
@@ -70,13 +68,25 @@ final class DraftPages implements Pages {
     }
 
     @Override
+    public void expectCopies(long bytes) {
+        if (cells.bounds.isWide()) {
+            draft.effort.expect(bytes);
+        }
+    }
+
+    @Override
+    public void keep(long bytes) {
+        draft.effort.keep(bytes);
+    }
+
+    @Override
     public PageId newId() {
         return new PageId(draft.keys.unique(), made++);
     }
 
     @Override
     public void spend(long steps) {
-        cells.spend(steps);
+        cells.spendOnPages(steps);
     }
 
     private Key key(PageId id) {

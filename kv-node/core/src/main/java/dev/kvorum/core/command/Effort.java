@@ -1,7 +1,9 @@
 package dev.kvorum.core.command;
 
+import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /** What the runs of one request share. A leader keeps it while it loads the keys that a run has lacked. */
 public final class Effort {
@@ -16,7 +18,13 @@ public final class Effort {
         boolean hold(long bytes, long expectedBytes);
     }
 
+    final Bounds bounds;
+
     private final Memory memory;
+
+    private volatile @Nullable Failed interruption;
+    private boolean hasPassedBounds;
+    private boolean lacksMemory;
 
     /** Fixed by the first run. Otherwise each run of an {@code SPOP} would ask for other pages. */
     long seed;
@@ -31,7 +39,95 @@ public final class Effort {
     long heldBytes;
 
     public Effort(Memory memory) {
+        this(memory, Bounds.NARROW);
+    }
+
+    public Effort(Memory memory, Bounds bounds) {
         this.memory = memory;
+        this.bounds = bounds;
+    }
+
+    /** Draws the same random numbers as the earlier runs, and counts how often they have lacked keys. */
+    public void continueAfter(Effort earlier) {
+        seed = earlier.seed;
+        misses = earlier.misses;
+        if (earlier.bounds.equals(bounds)) {
+            steps = earlier.steps;
+            instructions = earlier.instructions;
+        }
+    }
+
+    /** Whether a run has ended at one of its {@link Bounds}. */
+    public boolean hasPassedBounds() {
+        return hasPassedBounds;
+    }
+
+    /** Whether a larger reservation might have let the run go on. */
+    public boolean lacksMemory() {
+        return lacksMemory;
+    }
+
+    /** Ends the run soon, with this reply and without an effect. May be called from any thread. */
+    public void interrupt(Failed reply) {
+        interruption = reply;
+    }
+
+    @Nullable
+    RuntimeException interruption() {
+        Failed reply = interruption;
+        return reply == null ? null : new ProgramAborted(reply);
+    }
+
+    /** The reply to a request that has passed a limit. */
+    Failed refusal(LimitPassed passed) {
+        lacksMemory |= passed.isOnMemory();
+        return passed(Failed.notApplied(ErrorCode.VALUE_TOO_LARGE, passed.reason()));
+    }
+
+    Failed passed(Failed refusal) {
+        hasPassedBounds = true;
+        return refusal;
+    }
+
+    /** The reply to a request whose run has ended with this exception. */
+    public Failed replyTo(Throwable ending) {
+        return switch (ending) {
+            case LimitPassed passed -> refusal(passed);
+            case ProgramAborted aborted when aborted.failed != null -> aborted.failed;
+            default -> Draft.unexpected(ending);
+        };
+    }
+
+    public boolean isWide() {
+        return bounds.isWide();
+    }
+
+    /** Counts work against the limit of all runs. */
+    public void spend(long more) {
+        RuntimeException ending = interruption();
+        if (ending != null) {
+            throw ending;
+        }
+        if (more > bounds.workOfAllRuns() - steps) {
+            throw tooMuchWork();
+        }
+        steps += more;
+    }
+
+    static LimitPassed tooMuchWork() {
+        return new LimitPassed("this is too much work for one command or transaction: use smaller ranges, or a scan");
+    }
+
+    /** Charges what a wide run keeps, or frees. The limits of other runs keep this small. */
+    void keep(long moreBytes) {
+        if (bounds.isWide()) {
+            hold(moreBytes);
+        }
+    }
+
+    /** Ends the run unless its memory suffices, after its {@link Memory} has charged something of its own. */
+    public void checkMemory() {
+        require(heldBytes, heldBytes);
     }
 
     void hold(long bytes) {
@@ -52,6 +148,7 @@ public final class Effort {
 
     private void require(long bytes, long expectedBytes) {
         if (!memory.hold(bytes, expectedBytes)) {
+            lacksMemory = true;
             throw new ProgramAborted(CROWDED);
         }
     }

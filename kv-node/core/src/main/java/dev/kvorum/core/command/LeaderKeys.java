@@ -27,7 +27,7 @@ final class LeaderKeys implements Draft.Keys {
     /** The tombstones of the expired values that the request has found. They are stored even if it is aborted. */
     final Map<Key, KvObject> expired = new LinkedHashMap<>();
 
-    long loadedBytes;
+    final Bounds bounds;
 
     private final Function<Key, @Nullable KvObject> loaded;
 
@@ -36,7 +36,8 @@ final class LeaderKeys implements Draft.Keys {
 
     final long revision;
 
-    LeaderKeys(Function<Key, @Nullable KvObject> loaded, long revision) {
+    LeaderKeys(Function<Key, @Nullable KvObject> loaded, long revision, Bounds bounds) {
+        this.bounds = bounds;
         this.loaded = loaded;
         this.revision = revision;
         this.nowMs = Hlc.millis(revision);
@@ -48,11 +49,8 @@ final class LeaderKeys implements Draft.Keys {
     }
 
     void require(Key key) {
-        KvObject object = loaded.apply(key);
-        if (object == null) {
+        if (loaded.apply(key) == null) {
             missing.add(key);
-        } else {
-            loadedBytes += object.valueBytes();
         }
     }
 

@@ -11,12 +11,13 @@ import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.wire.WireWriter;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the pages that a request has cut off, by comparing the links in its objects before and after. They are named in
@@ -25,9 +26,6 @@ import java.util.Set;
  */
 public final class Orphans {
     private static final int PAGES_PER_LIST = 32;
-
-    /** Their lists take about 300 KiB of the round, beside the request's own changes. */
-    private static final int MAX_PAGES = 16_384;
 
     private static final long LONG_AGO_MS = 1;
 
@@ -87,8 +85,8 @@ public final class Orphans {
     /** Ends a run, and adds the lists to its changes. */
     static Programs.Done listed(Map<Key, KvObject> changed, ClientReply reply, LeaderKeys keys) {
         List<PageId> orphans = keys.hasSeenCollection ? find(changed, keys) : List.of();
-        if (orphans.size() > MAX_PAGES) {
-            return new Programs.Done(Collections.emptyMap(), Draft.tooLarge("change", Draft.MAX_BYTES));
+        if (orphans.size() > keys.bounds.orphans()) {
+            throw Draft.tooLarge("change", keys.bounds.changeBytes());
         }
         for (int from = 0; from < orphans.size(); from += PAGES_PER_LIST) {
             byte[] links = PagedTree.linking(orphans.subList(from, Math.min(orphans.size(), from + PAGES_PER_LIST)));
@@ -102,7 +100,14 @@ public final class Orphans {
 
     private static List<PageId> find(Map<Key, KvObject> changed, LeaderKeys keys) {
         Set<PageId> orphans = new LinkedHashSet<>();
-        changed.keySet().forEach(key -> orphans.addAll(linksOf(keys.stored(key))));
+        List<KvObject> relinked = new ArrayList<>(0);
+        changed.forEach((key, object) -> {
+            KvObject former = keys.stored(key);
+            if (!haveSameLinks(former.latest(), object.latest())) {
+                orphans.addAll(linksOf(former));
+                relinked.add(object);
+            }
+        });
         changed.forEach((key, object) -> {
             PageId id = key.isHidden() ? PageId.named(key.bytes()) : null;
             if (id != null && object.newest(keys.nowMs) == null) {
@@ -111,7 +116,15 @@ public final class Orphans {
                 orphans.add(id);
             }
         });
-        changed.values().forEach(object -> linksOf(object).forEach(orphans::remove));
+        relinked.forEach(object -> linksOf(object).forEach(orphans::remove));
         return List.copyOf(orphans);
+    }
+
+    private static boolean haveSameLinks(@Nullable Sibling one, @Nullable Sibling other) {
+        return one != null
+                && other != null
+                && isCollection(one.kind())
+                && isCollection(other.kind())
+                && PagedTree.haveSameLinks(one.value(), other.value());
     }
 }

@@ -1,6 +1,8 @@
 package dev.kvorum.core.command;
 
+import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.NotLoaded;
+import dev.kvorum.core.redis.tree.PageDiff;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
@@ -41,12 +43,8 @@ public final class Programs {
             "a transaction on several keys needs one leader bucket, and the same {hash tag} in all keys"
                     + " or oneSlot: true");
 
-    public static final int MAX_KEYS = 1_000;
-
-    /** The event loop does nothing else while a program runs. */
-    public static final int MAX_STEPS = 10_000;
-
-    private static final int MAX_LOADED_BYTES = 24 << 20;
+    /** About what a patch takes in a journal beside its edits. */
+    private static final int PATCH_BYTES = 40;
 
     /** A receipt is one object, which replicas accept only up to {@link Limits#MAX_OBJECT_BYTES}. */
     private static final int MAX_RECEIPT_BYTES = Limits.MAX_OBJECT_BYTES / 2;
@@ -82,18 +80,28 @@ public final class Programs {
      */
     public static Run run(
             ClientRequest request, Function<Key, @Nullable KvObject> loaded, Times times, Host host, Effort effort) {
-        Failed refusal = isProgram(request.operation()) ? refusal(request.key(), request.operation()) : null;
-        if (refusal != null) {
-            return unchanged(refusal);
+        try {
+            return runWithin(request, loaded, times, host, effort);
+        } catch (LimitPassed | ProgramAborted ending) {
+            return unchanged(effort.replyTo(ending));
         }
-        LeaderKeys keys = new LeaderKeys(loaded, times.revision());
+    }
+
+    private static Run runWithin(
+            ClientRequest request, Function<Key, @Nullable KvObject> loaded, Times times, Host host, Effort effort) {
+        Failed refusal =
+                isProgram(request.operation()) ? refusal(request.key(), request.operation(), effort.bounds) : null;
+        if (refusal != null) {
+            return unchanged(refusal.equals(CROSS_SLOT) ? refusal : effort.passed(refusal));
+        }
+        LeaderKeys keys = new LeaderKeys(loaded, times.revision(), effort.bounds);
         named(request.key(), request.operation()).forEach(keys::require);
         Key receipt = receiptKey(request);
         if (receipt != null) {
             keys.require(receipt);
         }
         if (!keys.missing.isEmpty()) {
-            return portion(keys, host);
+            return new Missing(keys.missing);
         }
         Draft draft = new Draft(keys, keys.nowMs, host, effort);
         try {
@@ -116,18 +124,10 @@ public final class Programs {
                 Objects.requireNonNull(receiptKey(answered)), put, answered.levels(), null, 0, answered.timeoutMs());
     }
 
-    static @Nullable Key receiptKey(ClientRequest request) {
+    /** Null if the request leaves no receipt. */
+    public static @Nullable Key receiptKey(ClientRequest request) {
         RequestId id = request.id();
         return id == null || request.operation().isRead() ? null : request.key().hidden(id.identity());
-    }
-
-    /** A thousand of the largest values would fill the heap, so they are loaded in portions, and counted. */
-    private static Run portion(LeaderKeys keys, Host host) {
-        if (keys.loadedBytes > MAX_LOADED_BYTES) {
-            return unchanged(Draft.tooLarge("load", MAX_LOADED_BYTES));
-        }
-        int most = MAX_LOADED_BYTES / 2 / host.settings(keys.missing.getFirst()).maxPairBytes();
-        return new Missing(keys.missing.subList(0, Math.min(most, keys.missing.size())));
     }
 
     /**
@@ -171,7 +171,15 @@ public final class Programs {
     }
 
     /** Why the program can run in no bucket, whatever its keys hold; null if it can. */
-    public static @Nullable Failed refusal(Key first, Operation program) {
+    public static @Nullable Failed refusal(Key first, Operation program, Bounds bounds) {
+        if (program.weight() > bounds.steps()) {
+            return tooMany(bounds);
+        }
+        if (program.sizeBytes() > bounds.changeBytes()) {
+            return Failed.notApplied(
+                    ErrorCode.VALUE_TOO_LARGE,
+                    Draft.tooLarge("change", bounds.changeBytes()).reason());
+        }
         Collection<Key> named = named(first, program);
         for (Key key : named) {
             boolean isOfBucket = key.bucket() == first.bucket()
@@ -180,12 +188,48 @@ public final class Programs {
                 return CROSS_SLOT;
             }
         }
-        if (named.size() > MAX_KEYS || program.weight() > MAX_STEPS) {
-            return Failed.notApplied(
-                    ErrorCode.BAD_REQUEST,
-                    "a transaction may have at most " + MAX_KEYS + " keys and " + MAX_STEPS + " steps: split it");
+        return named.size() > bounds.keys() ? tooMany(bounds) : null;
+    }
+
+    private static Failed tooMany(Bounds bounds) {
+        return Failed.notApplied(
+                ErrorCode.BAD_REQUEST,
+                "a transaction may have at most " + bounds.keys() + " keys and " + bounds.steps() + " steps: split it");
+    }
+
+    /** About what the changes take in a journal that has patches. */
+    public static long journalBytes(Map<Key, KvObject> changed, Function<Key, KvObject> before) {
+        long bytes = 0;
+        for (var change : changed.entrySet()) {
+            Key key = change.getKey();
+            byte[] edits = key.isHidden() ? PageDiff.between(key, before.apply(key), change.getValue()) : null;
+            bytes += edits != null
+                    ? PATCH_BYTES + edits.length
+                    : key.bytes().length + change.getValue().aboutBytes();
         }
-        return program.sizeBytes() > Draft.MAX_BYTES ? Draft.tooLarge("change", Draft.MAX_BYTES) : null;
+        return bytes;
+    }
+
+    /** Only its memory limits what a wide run changes. */
+    private static void requireFit(LeaderKeys keys, Map<Key, KvObject> changed) {
+        int maxBytes = keys.bounds.changeBytes();
+        if (keys.bounds.isWide()
+                || journalBytes(changed, _ -> KvObject.ABSENT) <= maxBytes
+                || (keys.bounds.width() == Bounds.Width.NARROW && encodedBytes(changed) <= maxBytes)) {
+            return;
+        }
+        if (changed.keySet().stream().noneMatch(Key::isHidden)) {
+            throw Draft.tooLarge("change", maxBytes);
+        }
+        throw new LimitPassed("below feature level 13, a command or transaction may change at most " + maxBytes
+                + " bytes, counted in whole pages: update all nodes, or change 50 to 100 elements at a time");
+    }
+
+    private static long encodedBytes(Map<Key, KvObject> changed) {
+        return changed.entrySet().stream()
+                .mapToLong(each ->
+                        (long) each.getKey().bytes().length + each.getValue().sizeBytes())
+                .sum();
     }
 
     private static Done apply(ClientRequest request, Draft draft, LeaderKeys keys, Times times) {
@@ -196,6 +240,7 @@ public final class Programs {
         if (reply instanceof ClientReply.Value value) {
             reply = new ClientReply.Value(value.object(), value.nowHlcMs(), value.achieved(), times.decidedHlc());
         }
+        requireFit(keys, draft.changed());
         keys.expired.forEach(draft.changed()::putIfAbsent);
         return Orphans.listed(draft.changed(), reply, keys);
     }

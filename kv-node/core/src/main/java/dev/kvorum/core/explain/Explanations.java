@@ -4,6 +4,7 @@ import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
 import dev.kvorum.core.lane.LeaderMessage.Confirmed;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
@@ -151,6 +152,8 @@ public final class Explanations {
                     propose.shard(),
                     one -> one.onMajorityAsked(
                             to, id, propose.journal().term(), propose.journal().round()));
+        } else if (message instanceof ProposePart(long _, int shard, var part)) {
+            tell(shard, one -> one.onMajorityAsked(to, id, part.term(), part.round()));
         } else if (message instanceof Confirm confirm) {
             for (ShardTerm asked : confirm.terms()) {
                 tell(asked.shard(), one -> one.onMajorityAsked(to, id, asked.term(), 0));

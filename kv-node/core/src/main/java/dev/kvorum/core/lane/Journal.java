@@ -10,15 +10,22 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a leader proposes in one round. It replaces the journals of all earlier rounds.
+ * The changes of a shard that are not published yet, as of one round. It replaces the journals of all earlier rounds.
  *
  * @param time the shard's time, a timestamp that no revision up to this round exceeds
  * @param objects the newest object of each key that is not published yet
  * @param ancestors only in the first round of a term: the round that was adopted, followed by that one's ancestors
  * @param senders the completion records of forwarded writes whose senders may still lack the replies
+ * @param patches the unpublished changes of pages that are not among the objects, each page's in their order
  */
 public record Journal(
-        Term term, long round, long time, List<StoredObject> objects, List<Ancestor> ancestors, List<Sender> senders) {
+        Term term,
+        long round,
+        long time,
+        List<StoredObject> objects,
+        List<Ancestor> ancestors,
+        List<Sender> senders,
+        List<Patch> patches) {
 
     private static final int MAX_ANCESTORS = 8;
 
@@ -41,10 +48,10 @@ public record Journal(
     public record Completion(long number, byte[] reply) {}
 
     public Journal(Term term, long round, long time, List<StoredObject> objects) {
-        this(term, round, time, objects, List.of(), List.of());
+        this(term, round, time, objects, List.of(), List.of(), List.of());
     }
 
-    /** Reads all but the senders, which the forms of earlier feature levels lack. */
+    /** Reads all but the senders and the patches, which the forms of earlier feature levels lack. */
     public static Journal read(WireReader in) {
         return new Journal(
                 Term.read(in),
@@ -53,13 +60,24 @@ public record Journal(
                 RepairCodec.readList(
                         in, Integer.BYTES, () -> new StoredObject(Key.read(in), KvObject.decode(in.getBytes()))),
                 RepairCodec.readList(in, Long.BYTES, () -> new Ancestor(Term.read(in), in.getVar())),
+                List.of(),
                 List.of());
     }
 
-    /** This journal with the senders that {@link #writeSenders} has written. */
-    public Journal readSenders(WireReader in) {
+    /** This journal with what {@link #writeRest} has written, which must be all that is left to read. */
+    public Journal readRest(WireReader in) {
+        Journal read = in.remaining() > 0 ? readSenders(in) : this;
+        return in.remaining() > 0 ? read.readPatches(in) : read;
+    }
+
+    Journal readSenders(WireReader in) {
         List<Sender> read = RepairCodec.readList(in, Long.BYTES, () -> readSender(in));
-        return new Journal(term, round, time, objects, ancestors, read);
+        return new Journal(term, round, time, objects, ancestors, read, patches);
+    }
+
+    Journal readPatches(WireReader in) {
+        List<Patch> read = RepairCodec.readList(in, Long.BYTES, () -> Patch.read(in));
+        return new Journal(term, round, time, objects, ancestors, senders, read);
     }
 
     private static Sender readSender(WireReader in) {
@@ -70,9 +88,9 @@ public record Journal(
                 RepairCodec.readList(in, Long.BYTES, () -> new Completion(in.getLong(), in.getBytes())));
     }
 
-    /** Writes nothing if there are none, so that older builds can read the result. */
-    public WireWriter writeSenders(WireWriter out) {
-        if (!senders.isEmpty()) {
+    /** Writes the senders and the patches. An empty list at the end is left out, so that older builds can read it. */
+    public WireWriter writeRest(WireWriter out) {
+        if (!senders.isEmpty() || !patches.isEmpty()) {
             out.putVar(senders.size());
         }
         for (Sender sender : senders) {
@@ -81,6 +99,10 @@ public record Journal(
             for (Completion completion : sender.completions) {
                 out.putLong(completion.number).putBytes(completion.reply);
             }
+        }
+        if (!patches.isEmpty()) {
+            out.putVar(patches.size());
+            patches.forEach(patch -> patch.write(out));
         }
         return out;
     }
@@ -96,6 +118,23 @@ public record Journal(
             ancestor.term.write(out).putVar(ancestor.round);
         }
         return out;
+    }
+
+    /** About the size of the encoded journal, and seldom less. */
+    public int sizeBytes() {
+        int bytes = 256;
+        for (StoredObject stored : objects) {
+            bytes += stored.key().bytes().length + stored.object().aboutBytes();
+        }
+        for (Patch patch : patches) {
+            bytes += patch.sizeBytes();
+        }
+        for (Sender sender : senders) {
+            for (Completion completion : sender.completions) {
+                bytes += 2 * Long.BYTES + completion.reply.length;
+            }
+        }
+        return bytes;
     }
 
     /** The ancestors of a term that adopts this journal. */
@@ -119,6 +158,9 @@ public record Journal(
                         .filter(stored -> slots.contains(stored.key().slot()))
                         .toList(),
                 ancestors,
-                senders);
+                senders,
+                patches.stream()
+                        .filter(patch -> slots.contains(patch.key().slot()))
+                        .toList());
     }
 }

@@ -4,10 +4,12 @@ import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
 import dev.kvorum.core.lane.LeaderMessage.Confirmed;
 import dev.kvorum.core.lane.LeaderMessage.Inquiry;
+import dev.kvorum.core.lane.LeaderMessage.Lagging;
 import dev.kvorum.core.lane.LeaderMessage.Outbid;
 import dev.kvorum.core.lane.LeaderMessage.Prepare;
 import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.LeaderMessage.Release;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.LeaderMessage.Started;
@@ -40,6 +42,11 @@ final class LeaderCodec {
     private static final int INQUIRY = 61;
     private static final int VERDICT = 62;
     private static final int RELEASE = 63;
+    private static final int PROMISED_WITH_PATCHES = 70;
+    private static final int PROPOSE_WITH_PATCHES = 71;
+    private static final int PROPOSE_PART = 72;
+    private static final int LAGGING = 73;
+    private static final int PROLONGED = 74;
 
     private LeaderCodec() {}
 
@@ -47,13 +54,19 @@ final class LeaderCodec {
         switch (message) {
             case Prepare(long id, int shard, Term term) -> term.write(begin(PREPARE, id, shard, out));
             case Promised(long id, int shard, Term term, Journal journal, long leastTime) -> {
-                term.write(begin(journal.senders().isEmpty() ? PROMISED : PROMISED_WITH_SENDERS, id, shard, out));
-                journal.writeSenders(journal.write(out)).putLong(leastTime);
+                int kind = kindFor(journal, PROMISED, PROMISED_WITH_SENDERS, PROMISED_WITH_PATCHES);
+                journal.writeRest(journal.write(term.write(begin(kind, id, shard, out))))
+                        .putLong(leastTime);
             }
             case Propose(long id, int shard, Journal journal) -> {
-                begin(journal.senders().isEmpty() ? PROPOSE : PROPOSE_WITH_SENDERS, id, shard, out);
-                journal.writeSenders(journal.write(out));
+                int kind = kindFor(journal, PROPOSE, PROPOSE_WITH_SENDERS, PROPOSE_WITH_PATCHES);
+                journal.writeRest(journal.write(begin(kind, id, shard, out)));
             }
+            case ProposePart(long id, int shard, PartialRound part) ->
+                begin(PROPOSE_PART, id, shard, out).putBytes(part.changes());
+            case Lagging(long id, int shard, Term term) -> term.write(begin(LAGGING, id, shard, out));
+            case LeaderMessage.Prolonged(long id, int totalMs) ->
+                out.putByte(PROLONGED).putLong(id).putVar(totalMs);
             case Inquiry(long id, NodeId asker, long session, int slot, Term term) -> {
                 asker.write(out.putByte(INQUIRY).putLong(id));
                 term.write(out.putLong(session).putShort(slot));
@@ -87,6 +100,12 @@ final class LeaderCodec {
                 new Promised(id, in.getShort(), Term.read(in), Journal.read(in).readSenders(in), in.getLong());
             case PROPOSE_WITH_SENDERS ->
                 new Propose(id, in.getShort(), Journal.read(in).readSenders(in));
+            case PROMISED_WITH_PATCHES ->
+                new Promised(id, in.getShort(), Term.read(in), readWithPatches(in), in.getLong());
+            case PROPOSE_WITH_PATCHES -> new Propose(id, in.getShort(), readWithPatches(in));
+            case PROPOSE_PART -> new ProposePart(id, in.getShort(), PartialRound.read(in.getBytes()));
+            case LAGGING -> new Lagging(id, in.getShort(), Term.read(in));
+            case PROLONGED -> new LeaderMessage.Prolonged(id, (int) in.getVar());
             case INQUIRY -> new Inquiry(id, NodeId.read(in), in.getLong(), readSlot(in), Term.read(in));
             case VERDICT ->
                 new Verdict(id, NodeId.read(in), Term.read(in), in.getByte() == 0 ? null : RequestCodec.readReply(in));
@@ -101,6 +120,17 @@ final class LeaderCodec {
                         id, SlotRange.read(in), Term.read(in), Term.read(in), in.getVar(), in.getByte(), in.getByte());
             default -> UpkeepCodec.read(kind, id, in);
         };
+    }
+
+    private static int kindFor(Journal journal, int plain, int withSenders, int withPatches) {
+        if (!journal.patches().isEmpty()) {
+            return withPatches;
+        }
+        return journal.senders().isEmpty() ? plain : withSenders;
+    }
+
+    private static Journal readWithPatches(WireReader in) {
+        return Journal.read(in).readSenders(in).readPatches(in);
     }
 
     private static void writeVerdict(Verdict verdict, WireWriter out) {

@@ -22,20 +22,23 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
     record Propose(long id, int shard, Journal journal) implements LeaderMessage {
         @Override
         public long valueBytes() {
-            long bytes = 0;
-            for (StoredObject stored : journal.objects()) {
-                bytes += stored.object().valueBytes();
-            }
-            for (Journal.Sender sender : journal.senders()) {
-                for (Journal.Completion completion : sender.completions()) {
-                    bytes += completion.reply().length;
-                }
-            }
-            return bytes;
+            return journal.sizeBytes();
         }
     }
 
-    /** Answer to {@link Propose}: this round, or a later one of its term, is synced. */
+    /** Asks a replica to add a round to its journal. Needs feature level 13. */
+    record ProposePart(long id, int shard, PartialRound part) implements LeaderMessage {
+
+        @Override
+        public long valueBytes() {
+            return part.changes().length;
+        }
+    }
+
+    /** Answer to {@link ProposePart}: the replica lacks the round before it, and needs the whole journal. */
+    record Lagging(long id, int shard, Term term) implements LeaderMessage {}
+
+    /** Answer to either proposal: this round, or a later one of its term, is synced. */
     record Accepted(long id, int shard, Term term, long round) implements LeaderMessage {}
 
     /** Refuses a message, because the replica has promised this higher term. */
@@ -90,6 +93,14 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
             return reply == null ? 0 : reply.heapBytes();
         }
     }
+
+    /**
+     * Tells the sender of a request that runs long, or waits for one that does, to wait longer. Needs feature level 13.
+     *
+     * @param id that of the {@link ReplicationMessage.Forward}
+     * @param totalMs counts from the first deadline, so a delayed message cannot outlast the completion record
+     */
+    record Prolonged(long id, int totalMs) implements LeaderMessage {}
 
     /** The sender will not ask about its writes to these slots that have ticket numbers below {@code id}. */
     record Release(long id, long session, SlotRange slots) implements LeaderMessage {}

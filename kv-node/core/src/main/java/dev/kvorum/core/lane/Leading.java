@@ -27,6 +27,22 @@ public interface Leading {
             return Long.MAX_VALUE;
         }
 
+        /** Moves the deadline if it is nearer than this, here and at the nodes that have forwarded the request. */
+        default void prolong(int leastMs) {}
+
+        /** By how much the deadline has moved in all. */
+        default int prolongedMs() {
+            return 0;
+        }
+
+        /** Gives up what {@link #hold} has charged. */
+        default void releaseMemory() {}
+
+        /** What the request has last asked {@link #hold} for, also in an earlier attempt. */
+        default long wantedBytes() {
+            return 0;
+        }
+
         /** From now on the request may take effect, so a timeout is {@code unknown}. */
         void onJournaled();
 

@@ -25,10 +25,10 @@ public record Note(byte[] name, byte[] content) {
     /** The last epoch in which the node may have reported its copy of a shard, and so must not stage its writes. */
     public static final byte OPEN = 5;
 
-    /** What a replica has promised to the leaders of a shard, and its journal. */
+    /** What a replica has promised to the leaders of a shard and its journal, or a partial round of that. */
     public static final byte JOURNAL = 6;
 
-    /** The kinds of notes that lanes need at their start. Of each there is at most one for each shard. */
+    /** The kinds of notes that lanes need at their start. There are few of them. */
     public static final List<Byte> RESTORED = List.of(HORIZON, STRAY, OPEN, JOURNAL);
 
     public Note deleted() {

@@ -89,6 +89,9 @@ public sealed interface ReplicationEffect {
     /** Answer with {@link ReplicationInput.Resumed} after the inputs that are waiting now. */
     record Resume(long id) implements ReplicationEffect {}
 
+    /** Run the task off the event loop, and then answer with {@link ReplicationInput.Resumed}. */
+    record RunOnWorker(long id, WorkerTask task) implements ReplicationEffect {}
+
     /**
      * Delete all objects whose keys hash to these slots and their staged writes ({@link Note.Range#staged}), and reset
      * their hashes. This is one synced write that must succeed even on a full disk, and take effect before any later
@@ -171,6 +174,8 @@ public sealed interface ReplicationEffect {
         TERM_STARTED,
         /** A leader asked other voters for a key, because it has not caught up with them in its slot. */
         FIRST_READ,
+        /** A leader has handed a program to a worker thread. */
+        LONG_RUN,
         HEDGED,
         REPAIRED,
         REPAIR_REFUSED,

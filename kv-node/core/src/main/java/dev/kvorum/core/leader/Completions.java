@@ -89,8 +89,9 @@ final class Completions {
     }
 
     /** Rule 16: puts the reply into the next round, and returns its number. */
-    long add(Ticket ticket, ClientReply reply) {
-        Sender sender = sender(ticket.session(), ticket.waitMs() + ticket.waitMs() / 8L + MARGIN_MS);
+    long add(Ticket ticket, ClientReply reply, int prolongedMs) {
+        long waitMs = (long) ticket.waitMs() + prolongedMs;
+        Sender sender = sender(ticket.session(), waitMs + waitMs / 8 + MARGIN_MS);
         byte[] encoded = encodeIfFits(reply);
         if (encoded == null) {
             sender.unknownUpTo = Math.max(sender.unknownUpTo, ticket.number());
@@ -159,8 +160,8 @@ final class Completions {
         return senders;
     }
 
-    void onDecided(Journal journal, Achieved by) {
-        decided = journal.senders();
+    void onDecided(List<Journal.Sender> senders, Achieved by) {
+        decided = senders;
         achieved = by;
     }
 

@@ -48,7 +48,7 @@ final class Confirms {
         if (forwarder == null
                 || job.hasNotices()
                 || job.round > leader.rounds.decided()
-                || !leader.rounds.isFollowedBy(forwarder)) {
+                || !leader.followers.include(forwarder)) {
             return false;
         }
         int both = leader.majority.of(here.self) | leader.majority.of(forwarder);

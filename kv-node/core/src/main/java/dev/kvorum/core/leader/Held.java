@@ -34,6 +34,10 @@ final class Held {
         slotHash = hashes.of(key.slot());
     }
 
+    void forgetStored() {
+        stored = null;
+    }
+
     /** What this node's store has; null if the slot has changed since that was noted. */
     @Nullable
     KvObject stored(SlotHashes hashes) {

@@ -20,6 +20,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 
 /**
@@ -150,8 +151,10 @@ final class KeyLoad implements LocalObjects.Task {
         if (!hasEnded) {
             end();
             for (LeaderRequest job : waiting) {
-                job.call.answer(Failed.notApplied(
-                        ErrorCode.QUORUM_UNAVAILABLE, "the shard's leader could not read the key from its disk"));
+                if (!job.isAnswered()) {
+                    job.call.answer(Failed.notApplied(
+                            ErrorCode.QUORUM_UNAVAILABLE, "the shard's leader could not read the key from its disk"));
+                }
                 leader.keys.release(job);
             }
         }
@@ -188,9 +191,12 @@ final class KeyLoad implements LocalObjects.Task {
             // A sweep must wait for this store too (rule 11).
             leader.shared.loads.put(id, this);
         }
-        held.object = newest;
+        // A long run may have changed the key meanwhile.
+        held.object = Objects.requireNonNullElse(held.object, newest);
         // After a loss, the adopted time may be too early, and a merge would drop the key's next object.
         leader.rounds.reach(newest.highestHlc());
+        leader.adopted.onLoaded(held);
+        leader.onProgress();
         for (LeaderRequest job : waiting) {
             job.recorder.onOwn(own);
             job.missing--;

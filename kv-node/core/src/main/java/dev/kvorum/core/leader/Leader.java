@@ -16,7 +16,6 @@ import dev.kvorum.core.lane.state.Claim;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply.Failed;
-import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Key;
@@ -27,14 +26,20 @@ import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The leader of one shard in one term. It runs each request in one step, on the keys that it holds in memory. */
 final class Leader {
+    /** A read by rank in a busy queue could need yet another page in each run, unless it takes the lock. */
+    private static final int MAX_RERUNS = 16;
+
     final Shared shared;
     final LaneState here;
     final int shard;
@@ -44,11 +49,13 @@ final class Leader {
     final Claim tenure;
     final Majority majority;
     final Election election;
+    final Followers followers;
     final Rounds rounds;
+    final AdoptedPatches adopted;
     final HeldKeys keys;
     final Publishing publishing;
     final Confirms confirms;
-    final Precedence precedence;
+    final LongRuns longRuns;
     final Completions completions;
 
     /** The requests that wait for the term to start, or for room in the journal. */
@@ -65,6 +72,9 @@ final class Leader {
 
     private boolean isDue;
 
+    /** When a round was last decided, or an object loaded or published. */
+    long progressMs;
+
     Leader(Shared shared, Row row, Term term, Claim tenure) {
         this.shared = shared;
         this.here = shared.here;
@@ -75,12 +85,21 @@ final class Leader {
         this.tenure = tenure;
         majority = new Majority(here, row);
         election = new Election(this);
+        followers = new Followers(this);
         rounds = new Rounds(this);
+        adopted = new AdoptedPatches(this);
         keys = new HeldKeys(this);
         publishing = new Publishing(this);
         confirms = new Confirms(this);
-        precedence = new Precedence(this);
+        longRuns = new LongRuns(this);
         completions = new Completions(this);
+    }
+
+    void onProgress() {
+        progressMs = here.nowMs();
+        if (!longRuns.isEmpty()) {
+            becomeDue();
+        }
     }
 
     /** Rule 3. */
@@ -88,14 +107,16 @@ final class Leader {
         return rounds.decided() > 0;
     }
 
-    boolean hasQueued() {
-        return !queued.isEmpty();
+    boolean waitsForRoom() {
+        return !queued.isEmpty() || !adopted.isEmpty();
     }
 
-    void onElected(Journal adopted) {
-        rounds.reach(adopted.time());
-        adopted.objects().forEach(keys::change);
-        completions.adopt(adopted);
+    void onElected(Journal journal) {
+        rounds.reach(journal.time());
+        journal.objects().forEach(stored -> keys.change(stored, KvObject.ABSENT));
+        adopted.adopt(journal);
+        completions.adopt(journal);
+        journal.objects().stream().filter(StagedChange::isCommit).forEach(longRuns::close);
         rounds.propose();
     }
 
@@ -111,8 +132,8 @@ final class Leader {
         }
     }
 
-    private void checkTicket(LeaderRequest job) {
-        if (job.ticket != null && !completions.admits(job.ticket)) {
+    void checkTicket(LeaderRequest job) {
+        if (job.ticket != null && !job.isAnswered() && !completions.admits(job.ticket)) {
             ((Leading.Forwardable) job.call).turnAway(term);
         }
     }
@@ -124,18 +145,38 @@ final class Leader {
             keys.release(job);
             return;
         }
+        if (longRuns.isClosedFor(job)) {
+            return;
+        }
         if (job.keys.isEmpty()) {
             job.recorder.awaitOwn();
             keys.hold(job, job.call.request().key());
         }
-        if (job.missing == 0 && keys.charge(job, 0) && !waitsForTurn(job)) {
-            precedence.onRunning(job);
-            var times = new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard));
-            switch (Programs.run(job.call.request(), key -> keys.show(job, key), times, here, job.effort)) {
-                case Programs.Missing missing -> precedence.load(job, missing.keys());
-                case Programs.Done done when done.reply().equals(Effort.CROWDED) -> keys.crowdOut(job);
-                case Programs.Done done -> onRun(job, done, times.revision());
-            }
+        if (job.missing > 0 || !keys.charge(job, 0)) {
+            return;
+        }
+        if (job.isLong) {
+            longRuns.begin(job);
+        } else if (!waitsForTurn(job)) {
+            runBriefly(job);
+        }
+    }
+
+    Programs.Times nextTimes() {
+        return new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard));
+    }
+
+    private void runBriefly(LeaderRequest job) {
+        Programs.Times times = nextTimes();
+        Programs.Run run = Programs.run(job.call.request(), key -> keys.show(job, key), times, here, job.effort);
+        if (job.effort.hasPassedBounds() || (run instanceof Programs.Missing && ++job.reruns > MAX_RERUNS)) {
+            longRuns.add(job);
+            return;
+        }
+        switch (run) {
+            case Programs.Missing missing -> keys.load(job, missing.keys());
+            case Programs.Done done when done.reply().equals(Effort.CROWDED) -> keys.crowdOut(job);
+            case Programs.Done done -> onRun(job, done, times.revision());
         }
     }
 
@@ -161,47 +202,63 @@ final class Leader {
     }
 
     private void onRun(LeaderRequest job, Programs.Done done, long revision) {
-        if (precedence.defers(job, done.changed())) {
+        if (!done.changed().isEmpty() && longRuns.blocks(job)) {
             return;
         }
         job.reply = done.reply();
-        // A script that only publishes needs a completion record too, or its repetition would publish again.
-        if (done.changed().isEmpty() && (job.ticket == null || !job.hasNotices())) {
+        Function<Key, @Nullable KvObject> before = key -> keys.show(job, key);
+        if (!needsRound(job, done)) {
             confirms.await(job);
-        } else if (majority.lacksRoom() && !mayUseReserve(job, done)) {
-            job.call.answer(Failed.notApplied(
-                    ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full"));
-        } else if (rounds.hasRoom()) {
-            if (here.audience.wantsEvents()) {
-                job.expired = expired(job, done, Hlc.millis(revision));
+        } else if (hasDiskFor(job, done, () -> Shrinking.holds(job.call.request(), done.changed(), before))) {
+            if (!rounds.room.hasRoom()) {
+                queued.add(job);
+                return;
             }
-            done.changed().forEach((key, object) -> job.round = keys.change(new StoredObject(key, object)));
-            if (job.ticket != null) {
-                job.round = completions.add(job.ticket, done.reply());
-            }
-            job.writes = true;
-            job.call.onJournaled();
-            job.recorder.awaitMajority(term, job.round);
-            undecided.add(job);
-        } else {
-            queued.add(job);
-            return;
+            job.expired = here.audience.wantsEvents() ? expired(done, before, revision) : List.of();
+            journal(job, done, _ -> KvObject.ABSENT);
         }
         keys.release(job);
     }
 
-    private boolean mayUseReserve(LeaderRequest job, Programs.Done done) {
-        ClientRequest request = job.call.request();
-        return request.operation().isRead()
-                || done.changed().isEmpty()
-                || (!here.disks.isExhausted() && Shrinking.holds(request, done.changed(), key -> keys.show(job, key)));
+    /** A script that only publishes needs a completion record too, or its repetition would publish again. */
+    static boolean needsRound(LeaderRequest job, Programs.Done done) {
+        return !done.changed().isEmpty()
+                || (job.ticket != null && !done.reply().notices().isEmpty());
     }
 
-    private List<Notice> expired(LeaderRequest job, Programs.Done done, long nowMs) {
+    /** Refuses the request if the disks are full, unless it may use their reserve. */
+    boolean hasDiskFor(LeaderRequest job, Programs.Done done, BooleanSupplier shrinks) {
+        boolean fits = !majority.lacksRoom()
+                || job.call.request().operation().isRead()
+                || done.changed().isEmpty()
+                || (!here.disks.isExhausted() && shrinks.getAsBoolean());
+        if (!fits) {
+            job.call.answer(Failed.notApplied(
+                    ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full"));
+        }
+        return fits;
+    }
+
+    /** Puts the changes into the next round. {@code before} knows the former objects of keys that are not held. */
+    void journal(LeaderRequest job, Programs.Done done, Function<Key, KvObject> before) {
+        job.reply = done.reply();
+        done.changed()
+                .forEach((key, object) -> job.round = keys.change(new StoredObject(key, object), before.apply(key)));
+        if (job.ticket != null) {
+            job.round = completions.add(job.ticket, done.reply(), job.call.prolongedMs());
+        }
+        job.writes = true;
+        job.call.onJournaled();
+        job.recorder.awaitMajority(term, job.round);
+        undecided.add(job);
+    }
+
+    /** The events of the expired values that a run has replaced. */
+    static List<Notice> expired(Programs.Done done, Function<Key, @Nullable KvObject> loaded, long revision) {
         List<Notice> events = new ArrayList<>();
         for (Key key : done.changed().keySet()) {
-            KvObject before = key.isHidden() ? null : keys.show(job, key);
-            if (before != null && before.newest(0) != null && before.newest(nowMs) == null) {
+            KvObject before = key.isHidden() ? null : loaded.apply(key);
+            if (before != null && before.newest(0) != null && before.newest(Hlc.millis(revision)) == null) {
                 events.add(new Notice.Event('x', "expired", key));
             }
         }
@@ -217,7 +274,8 @@ final class Leader {
         }
     }
 
-    void onDecided(List<StoredObject> changed, Achieved achieved) {
+    void onDecided(Round round, Collection<Round.Change> changes, Achieved achieved) {
+        onProgress();
         if (rounds.decided() == 1) {
             start(achieved);
         }
@@ -225,7 +283,13 @@ final class Leader {
         for (int left = undecided.size(); left > 0; left--) {
             answerWhenDecided(undecided.remove(), achieved);
         }
-        changed.forEach(publishing::publish);
+        List<StoredObject> changed = new ArrayList<>(changes.size());
+        for (Round.Change change : changes) {
+            changed.add(change.stored);
+            publishing.publish(change, round);
+        }
+        round.staged.forEach(changed::addAll);
+        round.staged = List.of();
         publishing.onDecided();
         for (Leading.Listener listener : shared.listeners) {
             listener.onDecided(shard, rounds.decidedTime(), changed);
@@ -235,6 +299,7 @@ final class Leader {
     private void start(Achieved achieved) {
         here.trace(Event.TERM_STARTED, shard);
         announce(achieved);
+        adopted.loadMore();
         for (int left = queued.size(); left > 0; left--) {
             run(queued.remove());
         }
@@ -242,11 +307,11 @@ final class Leader {
 
     /** Rule 14. A term that ended in its first round has announced nothing, so its news is passed on too. */
     private void announce(Achieved by) {
-        for (Journal.Ancestor adopted : election.ancestors()) {
+        for (Journal.Ancestor ancestor : election.ancestors()) {
             send(
                     Majority.ALL,
                     new Started(
-                            here.nextId(), slots, term, adopted.term(), adopted.round(), by.replicas(), by.zones()));
+                            here.nextId(), slots, term, ancestor.term(), ancestor.round(), by.replicas(), by.zones()));
         }
     }
 
@@ -270,7 +335,9 @@ final class Leader {
     void resume(Map<NodeId, List<ShardTerm>> questions) {
         if (serves()) {
             runQueued();
-            precedence.resume();
+            longRuns.resume();
+            publishing.beginMore();
+            adopted.loadMore();
             publishing.answerFlushes();
             rounds.proposeIfWanted();
             confirms.askIfWanted(questions);
@@ -280,7 +347,7 @@ final class Leader {
 
     /** Stops at a request that has to wait for time. Otherwise all would run later, only to find the journal full. */
     private void runQueued() {
-        while (dequeued == null && !queued.isEmpty() && rounds.hasRoom()) {
+        while (dequeued == null && !queued.isEmpty() && rounds.room.hasRoom()) {
             LeaderRequest job = queued.remove();
             job.refuseIfLate(here.nowMs());
             run(job);
@@ -293,11 +360,12 @@ final class Leader {
         completions.onTick();
         rounds.onTick();
         keys.onTick();
+        adopted.onTick();
         publishing.onTick();
         confirms.onTick();
-        precedence.onTick();
+        longRuns.onTick();
         undecided.removeIf(LeaderRequest::isAnswered);
-        if (hasQueued()) {
+        if (!queued.isEmpty()) {
             queued.stream().filter(LeaderRequest::isAnswered).forEach(keys::release);
             queued.removeIf(LeaderRequest::isAnswered);
             becomeDue();
@@ -314,7 +382,7 @@ final class Leader {
             }
         }
         confirms.end();
-        precedence.end();
+        longRuns.end();
         queued.forEach(job -> job.call.routeAnew());
         deferred.forEach(job -> job.call.routeAnew());
         deferred.clear();

@@ -1,6 +1,7 @@
 package dev.kvorum.core.leader;
 
 import dev.kvorum.core.command.Audience;
+import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.explain.Recorder;
 import dev.kvorum.core.lane.LeaderMessage.Ticket;
@@ -28,7 +29,9 @@ final class LeaderRequest {
     final Leading.Call call;
     final @Nullable Ticket ticket;
     final Recorder recorder;
-    final Effort effort = new Effort(this::holdForRun);
+    final boolean isLong;
+
+    Effort effort = new Effort(this::holdForRun, Bounds.BRIEF);
     final List<Held> keys = new ArrayList<>(2);
 
     /** How many of the keys are being loaded. */
@@ -60,14 +63,38 @@ final class LeaderRequest {
 
     long ranAtMs;
 
+    private boolean isReplaced;
+
     LeaderRequest(Leading.Call call, Recorder recorder) {
+        this(call, recorder, false);
+    }
+
+    private LeaderRequest(Leading.Call call, Recorder recorder, boolean isLong) {
+        this.isLong = isLong;
         this.call = call;
         this.ticket = call instanceof Leading.Forwardable forwarded ? forwarded.ticket() : null;
         this.recorder = recorder;
     }
 
+    /** The request that takes this one's place, and will run on a worker thread. */
+    LeaderRequest asLong() {
+        isReplaced = true;
+        return new LeaderRequest(call, recorder, true);
+    }
+
     boolean isAnswered() {
-        return call.isAnswered();
+        return isReplaced || call.isAnswered();
+    }
+
+    /** Forgets the keys, which were released, and frees their memory while the request waits. */
+    void pause() {
+        reply = null;
+        loadedBytes = 0;
+        lacking = List.of();
+        asked = 0;
+        reruns = 0;
+        effort = new Effort(this::holdForRun, Bounds.BRIEF);
+        call.releaseMemory();
     }
 
     /** For a request that is queued at a leader which makes progress. If it ran this late, it might time out. */
@@ -79,14 +106,15 @@ final class LeaderRequest {
 
     /** Charges the loaded keys, and expects the missing ones to be like the last. Returns whether they fit. */
     boolean holdKeys(long lastBytes) {
-        return call.hold(keyBytes(), keyBytes() + lastBytes * Math.max(0, missing - 1 + lacking.size() - asked));
+        return isAnswered()
+                || call.hold(keyBytes(), keyBytes() + lastBytes * Math.max(0, missing - 1 + lacking.size() - asked));
     }
 
     private boolean holdForRun(long runBytes, long expectedBytes) {
         return call.hold(keyBytes() + runBytes, keyBytes() + expectedBytes);
     }
 
-    private long keyBytes() {
+    long keyBytes() {
         return loadedBytes + (long) KEY_BYTES * keys.size();
     }
 

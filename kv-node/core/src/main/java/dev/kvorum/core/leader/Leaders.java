@@ -5,10 +5,12 @@ import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
 import dev.kvorum.core.lane.LeaderMessage.Confirmed;
 import dev.kvorum.core.lane.LeaderMessage.Inquiry;
+import dev.kvorum.core.lane.LeaderMessage.Lagging;
 import dev.kvorum.core.lane.LeaderMessage.Outbid;
 import dev.kvorum.core.lane.LeaderMessage.Prepare;
 import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.LeaderMessage.Release;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.LeaderMessage.Started;
@@ -64,9 +66,9 @@ public final class Leaders implements Leading {
         this.promises = shared.promises;
     }
 
-    /** Loads a note of the kind {@link Note#JOURNAL} at the start of the process. */
-    public void restore(Note note) {
-        promises.restore(note);
+    /** Loads the notes of the kind {@link Note#JOURNAL} at the start of the process. */
+    public void restore(List<Note> notes) {
+        promises.restore(notes);
     }
 
     @Override
@@ -93,7 +95,7 @@ public final class Leaders implements Leading {
 
     /** The size of the objects that this lane's leaders have yet to publish. */
     public long journalBytes() {
-        return shared.journalBytes;
+        return shared.room.heldBytes();
     }
 
     @Override
@@ -208,6 +210,7 @@ public final class Leaders implements Leading {
     public void onTick() {
         reconsider();
         handovers.onTick();
+        here.charges.memory().onPagesHeld(shared.room.heldBytes());
         byShard.values().forEach(Leader::onTick);
     }
 
@@ -219,6 +222,15 @@ public final class Leaders implements Leading {
         }
         long id = here.nextId();
         questions.forEach((replica, terms) -> shared.send(replica, new Confirm(id, terms)));
+    }
+
+    /** Returns false if no task of a present leader has this id. */
+    public boolean onWorkerEnded(long id) {
+        Runnable then = shared.tasks.remove(id);
+        if (then != null) {
+            then.run();
+        }
+        return then != null;
     }
 
     // ---- messages
@@ -235,6 +247,8 @@ public final class Leaders implements Leading {
         switch (message) {
             case Prepare prepare -> promises.onPrepare(from, prepare);
             case Propose propose -> promises.onPropose(from, propose);
+            case ProposePart propose -> promises.onProposePart(from, propose);
+            case Lagging lagging -> tell(lagging.shard(), lagging.term(), leader -> leader.followers.onLagging(from));
             case Confirm confirm -> promises.onConfirm(from, confirm);
             case Promised promised ->
                 tell(promised.shard(), promised.term(), leader -> leader.election.onPromised(from, promised));
@@ -243,7 +257,7 @@ public final class Leaders implements Leading {
             case Confirmed(long id, List<ShardTerm> terms) ->
                 terms.forEach(one -> tell(one.shard(), one.term(), leader -> leader.confirms.onConfirmed(from, id)));
             case Release release -> release(release);
-            case Unconfirmed _, Inquiry _, Verdict _ ->
+            case Unconfirmed _, Inquiry _, Verdict _, LeaderMessage.Prolonged _ ->
                 throw new IllegalArgumentException("that is for the coordinator");
             case Outbid outbid -> endIfBelow(outbid.shard(), outbid.promised());
             case Started news -> {

@@ -5,12 +5,15 @@ import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
 import dev.kvorum.core.lane.LeaderMessage.Confirmed;
+import dev.kvorum.core.lane.LeaderMessage.Lagging;
 import dev.kvorum.core.lane.LeaderMessage.Outbid;
 import dev.kvorum.core.lane.LeaderMessage.Prepare;
 import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.Note;
+import dev.kvorum.core.lane.PartialRound;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
@@ -20,20 +23,20 @@ import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.lane.state.Replica;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
-import dev.kvorum.core.ring.Slots;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.wire.WireReader;
-import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The replica's side of leader mode. For each shard it keeps the highest term that it has promised and the latest
- * journal, together in one note. Both count at once, but an answer leaves only when the note is synced.
+ * journal. Both count at once, but an answer leaves only when they are synced.
  */
-public final class Promises {
-    /** A slow disk skips rounds, because the latest journal replaces the earlier ones. */
+final class Promises {
+
+    /** On a slow disk, further rounds share a batch, and one that is published meanwhile is skipped. */
     private static final int MAX_WRITES_OF_SHARD = 2;
 
     /** How long a message may wait here for its sender's newer ring. */
@@ -41,47 +44,33 @@ public final class Promises {
 
     private record Answer(NodeId to, LeaderMessage message) {}
 
-    private record Writing(Kept kept, long journalEpoch, Answer answer, List<Kept> halves) {}
+    private record Writing(Shard shard, KeptJournal.Write write, Answer answer, List<Shard> halves) {}
 
-    private static final class Kept {
-        final int shard;
-        Term promised = Term.NONE;
-        Journal journal = Journal.NONE;
-
-        /** How many shards the ring had when this was last changed. That tells of a split also after a restart. */
-        int shards = Slots.COUNT;
-
+    private static final class Shard {
+        final KeptJournal kept;
         long syncedJournalEpoch;
         int writes;
 
         @Nullable
         Answer unwritten;
 
-        Kept(int shard) {
-            this.shard = shard;
-        }
+        /** When the journal may go to the same candidate again. */
+        long promisesAgainAtMs;
 
-        void raise(Term term, Journal offered) {
-            promised = term.isAfter(promised) ? term : promised;
-            journal = offered.isAfter(journal) ? offered : journal;
-        }
-
-        Note note() {
-            WireWriter out = promised.write(journal.write(new WireWriter(512))).putVar(shards);
-            return new Note(
-                    new byte[] {Note.JOURNAL, (byte) (shard >> Byte.SIZE), (byte) shard},
-                    journal.writeSenders(out).toBytes());
+        Shard(KeptJournal kept) {
+            this.kept = kept;
+            this.syncedJournalEpoch = kept.log.term().epoch();
         }
     }
 
     private final LaneState here;
     private final Shared shared;
     private final Replica replica;
-    private final ByShard<Kept> byShard = new ByShard<>();
+    private final ByShard<Shard> byShard = new ByShard<>();
     private final LongMap<Writing> writing = new LongMap<>();
 
     /** New shards whose inherited notes are not synced. They join each write of their parent's note. */
-    private final List<Kept> halves = new ArrayList<>();
+    private final List<Shard> halves = new ArrayList<>();
 
     Promises(Shared shared, Replica replica) {
         this.here = shared.here;
@@ -89,69 +78,86 @@ public final class Promises {
         this.replica = replica;
     }
 
-    /** The shard of a note of the kind {@link Note#JOURNAL}. */
-    public static int shardOf(Note note) {
-        return new WireReader(note.name(), 1, Short.BYTES).getShort();
-    }
-
-    /** The journal in such a note, without its senders. */
-    public static Journal journalOf(Note note) {
-        return Journal.read(new WireReader(note.content()));
-    }
-
-    void restore(Note note) {
-        if (here.lane.owns(shardOf(note))) {
-            Kept kept = kept(shardOf(note));
-            WireReader in = new WireReader(note.content());
-            kept.journal = Journal.read(in);
-            kept.promised = Term.read(in);
-            kept.shards = (int) in.getVar();
-            if (in.remaining() > 0) {
-                kept.journal = kept.journal.readSenders(in);
+    void restore(List<Note> notes) {
+        Map<Integer, List<Note>> grouped = new TreeMap<>();
+        notes.forEach(note -> grouped.computeIfAbsent(KeptJournal.shardOf(note), _ -> new ArrayList<>())
+                .add(note));
+        grouped.forEach((shard, ofShard) -> {
+            if (here.lane.owns(shard)) {
+                byShard.put(shard, new Shard(KeptJournal.read(ofShard)));
             }
-            kept.syncedJournalEpoch = kept.journal.term().epoch();
-        }
+        });
     }
 
-    private Kept kept(int shard) {
-        Kept kept = byShard.get(shard);
-        if (kept == null) {
-            kept = new Kept(shard);
-            byShard.put(shard, kept);
+    private Shard shard(int number) {
+        Shard shard = byShard.get(number);
+        if (shard == null) {
+            shard = new Shard(new KeptJournal(number));
+            byShard.put(number, shard);
         }
-        return kept;
+        return shard;
     }
 
-    Term promised(int shard) {
-        Kept kept = byShard.get(shard);
-        return kept == null ? Term.NONE : kept.promised;
+    Term promised(int number) {
+        Shard shard = byShard.get(number);
+        return shard == null ? Term.NONE : shard.kept.promised;
     }
 
     boolean hasJournalOf(Row row) {
-        Kept kept = byShard.get(row.shard());
-        return kept != null && kept.syncedJournalEpoch == row.epoch();
+        Shard shard = byShard.get(row.shard());
+        return shard != null && shard.syncedJournalEpoch == row.epoch();
     }
 
     /** Rule 1. */
     void onPrepare(NodeId from, Prepare prepare) {
-        int shard = prepare.shard();
-        if (admits(from, prepare, shard, prepare.term())) {
-            Kept kept = kept(shard);
-            kept.raise(prepare.term(), Journal.NONE);
-            var promised =
-                    new Promised(prepare.id(), shard, prepare.term(), kept.journal, here.horizons.leastHlc(shard));
-            answerWhenSynced(kept, new Answer(from, promised));
+        int number = prepare.shard();
+        if (!admits(from, prepare, number, prepare.term())) {
+            return;
         }
+        Shard shard = shard(number);
+        if (prepare.term().equals(shard.kept.promised) && here.nowMs() < shard.promisesAgainAtMs) {
+            // The candidate asks again because a large journal takes long. Further copies would fill its heap.
+            return;
+        }
+        shard.kept.raise(prepare.term(), Journal.NONE);
+        Journal journal = shard.kept.journal();
+        if (prepare.term().isAfter(journal.term())) {
+            shard.kept.log.replace(journal);
+        }
+        shard.promisesAgainAtMs = here.nowMs() + Retry.carryingMs(journal.sizeBytes());
+        var promised = new Promised(prepare.id(), number, prepare.term(), journal, here.horizons.leastHlc(number));
+        answerWhenSynced(shard, new Answer(from, promised));
     }
 
     void onPropose(NodeId from, Propose propose) {
         Journal journal = propose.journal();
         if (admits(from, propose, propose.shard(), journal.term())) {
-            Kept kept = kept(propose.shard());
-            kept.raise(journal.term(), journal);
-            var accepted = new Accepted(propose.id(), kept.shard, journal.term(), kept.journal.round());
-            answerWhenSynced(kept, new Answer(from, accepted));
+            Shard shard = shard(propose.shard());
+            shard.kept.raise(journal.term(), journal);
+            accept(shard, from, propose.id());
         }
+    }
+
+    /** Rule 18. */
+    void onProposePart(NodeId from, ProposePart propose) {
+        PartialRound part = propose.part();
+        if (!admits(from, propose, propose.shard(), part.term())) {
+            return;
+        }
+        Shard shard = shard(propose.shard());
+        if (shard.kept.log.isDirectlyBefore(part)) {
+            shard.kept.log.add(part);
+        }
+        if (shard.kept.log.isBefore(part.term(), part.round())) {
+            shared.send(from, new Lagging(propose.id(), propose.shard(), part.term()));
+        } else {
+            accept(shard, from, propose.id());
+        }
+    }
+
+    private void accept(Shard shard, NodeId from, long id) {
+        var accepted = new Accepted(id, shard.kept.shard, shard.kept.log.term(), shard.kept.log.round());
+        answerWhenSynced(shard, new Answer(from, accepted));
     }
 
     void onConfirm(NodeId from, Confirm confirm) {
@@ -189,27 +195,32 @@ public final class Promises {
         return isOutbid;
     }
 
-    private void answerWhenSynced(Kept kept, Answer answer) {
-        kept.shards = here.ring().shards();
-        if (kept.writes >= MAX_WRITES_OF_SHARD) {
-            kept.unwritten = answer;
-            return;
+    private void answerWhenSynced(Shard shard, Answer answer) {
+        KeptJournal kept = shard.kept;
+        List<Shard> own = halves.isEmpty() ? List.of() : halvesOf(kept.shard);
+        if (kept.shards != here.ring().shards() || !own.isEmpty()) {
+            kept.shards = here.ring().shards();
+            kept.writeWholeNext();
         }
-        kept.writes++;
-        kept.unwritten = null;
-        List<Kept> own = halves.isEmpty() ? List.of() : halvesOf(kept.shard);
-        List<Note> notes = new ArrayList<>(1);
-        notes.add(kept.note());
-        own.forEach(half -> notes.add(half.note()));
-        long id = here.nextId();
-        writing.put(id, new Writing(kept, kept.journal.term().epoch(), answer, own));
-        here.emit(new ReplicationEffect.WriteJournals(id, notes));
+        shard.unwritten = null;
+        if (shard.writes >= (kept.hasNews() ? MAX_WRITES_OF_SHARD : 1)) {
+            shard.unwritten = answer;
+        } else if (kept.hasNews()) {
+            shard.writes++;
+            long id = here.nextId();
+            KeptJournal.Write write = kept.write(id);
+            own.forEach(half -> write.notes().add(half.kept.wholeNote()));
+            writing.put(id, new Writing(shard, write, answer, own));
+            here.emit(new ReplicationEffect.WriteJournals(id, write.notes()));
+        } else if (here.serves()) {
+            shared.send(answer.to, answer.message);
+        }
     }
 
-    private List<Kept> halvesOf(int shard) {
+    private List<Shard> halvesOf(int shard) {
         int founded = here.ring().layout().founded();
         return halves.stream()
-                .filter(half -> half.shard % founded == shard % founded)
+                .filter(half -> half.kept.shard % founded == shard % founded)
                 .toList();
     }
 
@@ -219,48 +230,54 @@ public final class Promises {
         if (written == null) {
             return false;
         }
-        Kept kept = written.kept;
-        kept.writes--;
-        if (result instanceof NotesWritten && here.serves()) {
-            kept.syncedJournalEpoch = Math.max(kept.syncedJournalEpoch, written.journalEpoch);
+        Shard shard = written.shard;
+        shard.writes--;
+        if (!(result instanceof NotesWritten)) {
+            shard.kept.onFailed(result.id(), written.write);
+        } else if (!shard.kept.onSynced(written.write) || !here.serves()) {
+            shard.kept.writeWholeNext();
+        } else {
+            shard.syncedJournalEpoch =
+                    Math.max(shard.syncedJournalEpoch, written.write.term().epoch());
             halves.removeAll(written.halves);
             shared.send(written.answer.to, written.answer.message);
         }
-        if (kept.unwritten != null) {
-            answerWhenSynced(kept, kept.unwritten);
+        if (shard.unwritten != null) {
+            answerWhenSynced(shard, shard.unwritten);
         }
         return true;
     }
 
     void onRingChanged() {
-        List.copyOf(byShard.values()).forEach(this::bequeath);
+        List.copyOf(byShard.values()).forEach(shard -> bequeath(shard.kept));
         List.copyOf(byShard.values()).forEach(this::deleteIfLeft);
     }
 
     /** Rule 13. */
-    private void bequeath(Kept parent) {
+    private void bequeath(KeptJournal parent) {
         int shards = here.ring().shards();
-        for (int shard = parent.shard + parent.shards; shard < shards; shard += parent.shards) {
-            Kept half = kept(shard);
-            half.raise(parent.promised, parent.journal);
-            half.shards = Math.min(half.shards, shards);
+        for (int number = parent.shard + parent.shards; number < shards; number += parent.shards) {
+            Shard half = shard(number);
+            half.kept.raise(parent.promised, parent.journal());
+            half.kept.shards = Math.min(half.kept.shards, shards);
             halves.add(half);
         }
         parent.shards = Math.max(parent.shards, shards);
     }
 
     /** A note that outlives a failed deletion does no harm, since its terms are over. The next process deletes it. */
-    private void deleteIfLeft(Kept kept) {
+    private void deleteIfLeft(Shard shard) {
+        KeptJournal kept = shard.kept;
         if (!here.table().hasShard(kept.shard)) {
             return;
         }
         ShardEntry entry = here.entry(kept.shard);
         if (!entry.isReplica(here.self) && kept.promised.epoch() < entry.epoch()) {
             byShard.remove(kept.shard);
-            halves.removeAll(List.of(kept));
-            kept.unwritten = null;
-            List<Note> notes = new ArrayList<>(List.of(kept.note().deleted()));
-            halvesOf(kept.shard).forEach(half -> notes.add(half.note()));
+            halves.removeAll(List.of(shard));
+            shard.unwritten = null;
+            List<Note> notes = kept.deletions();
+            halvesOf(kept.shard).forEach(half -> notes.add(half.kept.wholeNote()));
             here.emit(new ReplicationEffect.WriteJournals(here.nextId(), notes));
         }
     }

@@ -21,11 +21,10 @@ final class Publication implements LocalObjects.Task {
     final StoredObject stored;
 
     /** The earliest round with a change of the key that this publishes. */
-    final long round;
+    final Round round;
 
     /** Follows this one, if the key has been decided again meanwhile. */
-    @Nullable
-    Publication next;
+    Publishing.@Nullable Pending next;
 
     private final Leader leader;
     private final LaneState here;
@@ -38,7 +37,7 @@ final class Publication implements LocalObjects.Task {
     private boolean isSent;
     private boolean hasEnded;
 
-    Publication(Leader leader, StoredObject stored, long round) {
+    Publication(Leader leader, StoredObject stored, Round round) {
         this.leader = leader;
         this.here = leader.here;
         this.objects = leader.shared.objects;
@@ -54,7 +53,7 @@ final class Publication implements LocalObjects.Task {
 
     void begin() {
         leader.shared.publications.put(id, this);
-        retry.begin(here.nowMs(), leader.shared.journalBytes);
+        retry.begin(here.nowMs(), leader.shared.publishingBytes);
         storeOwn();
     }
 

@@ -9,10 +9,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** The decided objects that one leader is publishing, one at a time for each key, and the flushes that wait. */
+/**
+ * The decided objects that one leader is publishing, one at a time for each key, and the flushes that wait. A patched
+ * page is published late, so that many changes share its write.
+ */
 final class Publishing implements Leading.Publisher {
+
     private static final int FLUSH_MS = 5_000;
+
+    /** How long a patched page waits, unless room is needed or no more patches come. */
+    private static final int PATCHED_MS = 10_000;
+
+    private static final int IDLE_MS = 500;
+
+    /** A large round is published in portions, or it would fill the links and the committer's queue. */
+    private static final int MAX_RUNNING = 1_024;
+
+    private static final int MAX_RUNNING_BYTES = 2 << 20;
+
+    /** Room is freed only when a publication ends, so all that have begun by then are too early. */
+    private static final int MAX_RUNNING_WITH_PATCHED = 128;
+
+    /** The newest decided object of a key, and the earliest round that waits for it. */
+    static final class Pending {
+        final Round round;
+        final long dueAtMs;
+        StoredObject stored;
+
+        Pending(StoredObject stored, Round round, long dueAtMs) {
+            this.stored = stored;
+            this.round = round;
+            this.dueAtMs = dueAtMs;
+        }
+    }
 
     private static final class Flush {
         final Consumer<OptionalLong> done;
@@ -30,47 +61,109 @@ final class Publishing implements Leading.Publisher {
     private final Map<Key, Publication> running = new LinkedHashMap<>();
     private final ArrayDeque<Flush> flushes = new ArrayDeque<>(0);
 
-    /** What was decided during the pause. */
-    private final Map<Key, Publication> withheld = new LinkedHashMap<>();
+    private final LinkedHashMap<Key, Pending> queued = new LinkedHashMap<>();
+    private final LinkedHashMap<Key, Pending> patched = new LinkedHashMap<>();
 
+    /** What was decided during the pause. */
+    private final Map<Key, Pending> withheld = new LinkedHashMap<>();
+
+    private long runningBytes;
+    private long patchedMs;
     private boolean isPaused;
 
     Publishing(Leader leader) {
         this.leader = leader;
     }
 
-    void publish(StoredObject stored) {
-        long round = leader.rounds.decided();
+    void publish(Round.Change change, Round round) {
+        var pending = new Pending(change.stored, round, change.isPatch ? leader.here.nowMs() + PATCHED_MS : 0);
+        patchedMs = change.isPatch ? leader.here.nowMs() : patchedMs;
         if (isPaused) {
-            Publication former = withheld.get(stored.key());
-            withheld.put(stored.key(), new Publication(leader, stored, former == null ? round : former.round));
+            withheld.merge(change.stored.key(), pending, this::joined);
         } else {
-            publish(stored, round);
+            enqueue(pending);
         }
     }
 
-    private void publish(StoredObject stored, long round) {
-        Publication former = running.get(stored.key());
-        if (former == null) {
-            begin(new Publication(leader, stored, round));
+    /** For an object of a round that precedes every pause. */
+    void publishAdopted(StoredObject stored, Round first) {
+        enqueue(new Pending(stored, first, 0));
+    }
+
+    private void enqueue(Pending pending) {
+        Key key = pending.stored.key();
+        Publication former = running.get(key);
+        if (StagedChange.isCommit(pending.stored)) {
+            leader.longRuns.onPublishable(pending.stored, pending.round);
+        } else if (former != null) {
+            former.next = former.next == null ? pending : joined(former.next, pending);
+        } else if (!queued.containsKey(key) && (pending.dueAtMs > 0 || patched.containsKey(key))) {
+            patched.merge(key, pending, this::joined);
+        } else if (queued.isEmpty() && hasRoom()) {
+            begin(pending);
         } else {
-            former.next = new Publication(leader, stored, former.next == null ? round : former.next.round);
+            queued.merge(key, pending, this::joined);
         }
     }
 
-    private void begin(Publication publication) {
+    private Pending joined(Pending earlier, Pending later) {
+        earlier.stored = later.stored;
+        leader.rounds.onSettled(later.round);
+        return earlier;
+    }
+
+    /** Whether an object in the slot of this key is still to be published. */
+    boolean hasAnyIn(Key other) {
+        return Stream.of(running, queued, patched, withheld)
+                .anyMatch(each -> each.keySet().stream()
+                        .anyMatch(key -> key.slot() == other.slot() && key.baseBucket() == other.baseBucket()));
+    }
+
+    boolean hasRoom() {
+        return running.size() < MAX_RUNNING && runningBytes < MAX_RUNNING_BYTES;
+    }
+
+    /** Begins what has waited for room, or for its time. */
+    void beginMore() {
+        while (!queued.isEmpty() && hasRoom()) {
+            begin(queued.pollFirstEntry().getValue());
+        }
+        while (!patched.isEmpty() && hasRoom() && isDue(patched.firstEntry().getValue())) {
+            begin(patched.pollFirstEntry().getValue());
+        }
+    }
+
+    private boolean isDue(Pending page) {
+        return isPaused
+                || !flushes.isEmpty()
+                || leader.longRuns.isPublishing()
+                || Math.min(page.dueAtMs, patchedMs + IDLE_MS) <= leader.here.nowMs()
+                || (running.size() < MAX_RUNNING_WITH_PATCHED && leader.rounds.room.isTight());
+    }
+
+    private void begin(Pending pending) {
+        var publication = new Publication(leader, pending.stored, pending.round);
         running.put(publication.key(), publication);
+        count(Rounds.sizeOf(pending.stored));
         publication.begin();
+    }
+
+    private void count(long moreBytes) {
+        runningBytes += moreBytes;
+        leader.shared.publishingBytes += moreBytes;
     }
 
     void onPublished(Publication done) {
         done.end();
+        leader.onProgress();
         running.remove(done.key());
+        count(-Rounds.sizeOf(done.stored));
         leader.keys.onPublished(done.stored);
+        leader.rounds.onSettled(done.round);
         if (done.next != null) {
-            begin(done.next);
+            enqueue(done.next);
         }
-        if (!flushes.isEmpty() || leader.hasQueued()) {
+        if (!flushes.isEmpty() || !queued.isEmpty() || !patched.isEmpty() || leader.waitsForRoom()) {
             leader.becomeDue();
         }
     }
@@ -78,17 +171,22 @@ final class Publishing implements Leading.Publisher {
     @Override
     public void pause() {
         isPaused = true;
+        beginMore();
     }
 
     @Override
     public boolean isIdle() {
-        return running.isEmpty();
+        return running.isEmpty()
+                && queued.isEmpty()
+                && patched.isEmpty()
+                && leader.adopted.isEmpty()
+                && !leader.longRuns.isPublishing();
     }
 
     @Override
     public void resume() {
         isPaused = false;
-        withheld.values().forEach(one -> publish(one.stored, one.round));
+        withheld.values().forEach(this::enqueue);
         withheld.clear();
     }
 
@@ -101,6 +199,7 @@ final class Publishing implements Leading.Publisher {
     }
 
     void onDecided() {
+        beginMore();
         for (Flush flush : flushes) {
             if (flush.round == leader.rounds.decided()) {
                 flush.time = leader.rounds.decidedTime();
@@ -110,28 +209,26 @@ final class Publishing implements Leading.Publisher {
     }
 
     void answerFlushes() {
-        while (!flushes.isEmpty() && isPublished(flushes.element().round)) {
+        while (!flushes.isEmpty() && flushes.element().round <= leader.rounds.published()) {
             Flush flush = flushes.remove();
             flush.done.accept(OptionalLong.of(flush.time));
         }
-    }
-
-    private boolean isPublished(long round) {
-        return round <= leader.rounds.decided()
-                && running.values().stream().allMatch(one -> one.round > round)
-                && withheld.values().stream().allMatch(one -> one.round > round);
     }
 
     void onTick() {
         if (!running.isEmpty()) {
             List.copyOf(running.values()).forEach(Publication::onTick);
         }
+        beginMore();
         failFlushes(leader.here.nowMs());
     }
 
     void end() {
         running.values().forEach(Publication::end);
         withheld.clear();
+        queued.clear();
+        patched.clear();
+        count(-runningBytes);
         failFlushes(Long.MAX_VALUE);
     }
 

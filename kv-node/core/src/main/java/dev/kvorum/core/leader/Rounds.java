@@ -1,26 +1,28 @@
 package dev.kvorum.core.leader;
 
 import dev.kvorum.core.lane.Journal;
-import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.PartialRound;
+import dev.kvorum.core.lane.Patch;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.version.Hlc;
+import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** The journal and the time of one leader, and the rounds in which it gets them decided (rules 5 and 9). */
+/** The journal and the time of one leader, and the rounds in which it gets them decided (rules 5, 9 and 19). */
 final class Rounds {
+
     private static final int MAX_IN_FLIGHT = 2;
-
-    /** Writes wait beyond these sizes. A program adds up to 1 MiB, so a journal fits a frame. */
-    private static final int MAX_SHARD_BYTES = 1 << 20;
-
-    private static final int MAX_LANE_BYTES = 4 << 20;
 
     /** Replicas drop published objects with the next round. If no write causes one for so long, it is empty. */
     private static final int TRIM_AFTER_MS = 500;
@@ -28,51 +30,52 @@ final class Rounds {
     /** A larger journal is emptied at once, because the replicas keep it in memory. */
     private static final int TRIM_AT_ONCE_BYTES = 64 << 10;
 
+    final JournalRoom room;
+
     private final Leader leader;
     private final LaneState here;
+    private final Followers followers;
     private final Map<Key, StoredObject> unpublished = new LinkedHashMap<>();
-    private final ArrayDeque<Journal> inFlight = new ArrayDeque<>(MAX_IN_FLIGHT);
-    private final long[] accepted;
-    private final Retry retry = new Retry();
-    private Journal sent = Journal.NONE;
+    private final ArrayDeque<Round> inFlight = new ArrayDeque<>(MAX_IN_FLIGHT);
+
+    /** The decided rounds from the first that is not fully published. */
+    private final ArrayDeque<Round> retained = new ArrayDeque<>(MAX_IN_FLIGHT);
+
+    private Round next = new Round(1);
     private long sentMs;
     private long sentBytes;
     private long sentRecordBytes;
+    private boolean hasSentRecords;
     private long decided;
     private long decidedTime;
     private long time;
     private long timedMs;
-    private long bytes;
-    private int followers;
     private boolean isWanted;
 
     Rounds(Leader leader) {
         this.leader = leader;
         this.here = leader.here;
         this.timedMs = here.nowMs();
-        this.accepted = new long[leader.row.replicas().size()];
+        this.room = new JournalRoom(here, leader.shared.room);
+        this.followers = leader.followers;
     }
 
     /** The number of the last round that was proposed. */
     long sent() {
-        return sent.round();
+        return next.number - 1;
     }
 
     long decided() {
         return decided;
     }
 
+    /** All changes up to this round are published. */
+    long published() {
+        return retained.isEmpty() ? decided : retained.element().number - 1;
+    }
+
     long decidedTime() {
         return decidedTime;
-    }
-
-    /** Whether the node is a replica that has accepted a round of this term, and so has its ring. */
-    boolean isFollowedBy(NodeId node) {
-        return (followers & leader.majority.of(node)) != 0;
-    }
-
-    boolean hasRoom() {
-        return bytes <= MAX_SHARD_BYTES && leader.shared.journalBytes <= MAX_LANE_BYTES;
     }
 
     void reach(long timestamp) {
@@ -97,30 +100,58 @@ final class Rounds {
     long want() {
         isWanted = true;
         leader.becomeDue();
-        return sent.round() + 1;
+        return next.number;
     }
 
-    /** Puts the object into the next round, and returns its number. */
-    long add(StoredObject stored) {
-        StoredObject former = unpublished.put(stored.key(), stored);
-        count(sizeOf(stored) - (former == null ? 0 : sizeOf(former)));
+    /** Puts the object, which replaces {@code former}, into the next round, and returns its number. */
+    long add(StoredObject stored, KvObject former) {
+        Round.Change earlier = next.changes.putIfAbsent(stored.key(), new Round.Change(stored, former));
+        long more = sizeOf(stored) - (earlier == null ? 0 : sizeOf(earlier.stored));
+        if (earlier != null) {
+            earlier.stored = stored;
+        }
+        next.bytes += more;
+        room.count(0, more);
+        hold(stored);
         return want();
     }
 
-    /** Takes a published object out of the journal. Returns false if its key has a newer one there. */
-    boolean trim(StoredObject stored) {
+    /** The next round commits a staged change with these objects. */
+    void addStaged(List<StoredObject> objects) {
+        next.staged = Stream.concat(next.staged.stream(), Stream.of(objects)).toList();
+    }
+
+    /** Notes the key's newest unpublished object. */
+    void hold(StoredObject stored) {
+        StoredObject former = unpublished.put(stored.key(), stored);
+        room.count(sizeOf(stored) - (former == null ? 0 : sizeOf(former)), 0);
+    }
+
+    /** Forgets a published object. Returns false if its key has a newer one. */
+    boolean release(StoredObject stored) {
         boolean isNewest = unpublished.remove(stored.key(), stored);
-        count(isNewest ? -sizeOf(stored) : 0);
+        room.count(isNewest ? -sizeOf(stored) : 0, 0);
         return isNewest;
     }
 
-    private static int sizeOf(StoredObject stored) {
-        return stored.key().bytes().length + stored.object().sizeBytes();
+    /** One change of the round is published, or will be with an earlier change of its key. */
+    void onSettled(Round round) {
+        round.unpublished--;
+        trim();
     }
 
-    private void count(long more) {
-        bytes += more;
-        leader.shared.journalBytes += more;
+    private void trim() {
+        while (!retained.isEmpty() && retained.element().unpublished == 0) {
+            uncount(retained.remove());
+        }
+    }
+
+    private void uncount(Round round) {
+        room.count(0, -round.bytes);
+    }
+
+    static long sizeOf(StoredObject stored) {
+        return (long) stored.key().bytes().length + stored.object().aboutBytes();
     }
 
     void proposeIfWanted() {
@@ -130,29 +161,84 @@ final class Rounds {
     }
 
     void propose() {
+        Round round = next;
+        next = new Round(round.number + 1);
         isWanted = false;
-        List<Journal.Ancestor> ancestors = sent.round() == 0 ? leader.election.ancestors() : List.of();
-        List<StoredObject> objects = new ArrayList<>(unpublished.values());
-        sent = new Journal(leader.term, sent.round() + 1, time, objects, ancestors, leader.completions.forRound());
+        round.time = time;
+        round.senders = leader.completions.forRound();
+        round.unpublished = round.changes.size();
+        boolean mayBePartial = round.number > 1 && here.table().has(Feature.PARTIAL_ROUNDS);
+        List<Patch> patches = mayBePartial ? patches(round) : leader.adopted.patchesFor(round);
+        if (mayBePartial && (!patches.isEmpty() || !isWorthRepeating(round))) {
+            proposePart(round, patches);
+        } else {
+            proposeWhole(round, patches);
+        }
+        inFlight.add(round);
         sentMs = here.nowMs();
-        sentBytes = bytes;
+        sentBytes = room.journalBytes();
         sentRecordBytes = leader.completions.bytes();
-        inFlight.add(sent);
-        retry.begin(sentMs, leader.shared.journalBytes + leader.shared.completionBytes);
-        leader.send(Majority.ALL, new Propose(here.nextId(), leader.shard, sent));
+        hasSentRecords = !round.senders.isEmpty();
     }
 
-    void onAccepted(NodeId from, long round) {
-        followers |= leader.majority.of(from);
-        int holders = leader.majority.advance(accepted, from, round);
-        while (!inFlight.isEmpty() && inFlight.element().round() <= round && leader.majority.isEnough(holders)) {
-            Journal journal = inFlight.remove();
-            List<StoredObject> changed = new ArrayList<>(journal.objects());
-            changed.removeIf(stored -> stored.object().highestHlc() <= decidedTime);
-            decided = journal.round();
-            decidedTime = journal.time();
-            leader.completions.onDecided(journal, leader.majority.achieved(holders));
-            leader.onDecided(changed, leader.majority.achieved(holders));
+    private List<Patch> patches(Round round) {
+        List<Patch> patches = new ArrayList<>(0);
+        round.changes.forEach((key, change) -> {
+            Patch patch = Patch.between(key, change.former, change.stored.object());
+            if (patch != null) {
+                patches.add(patch);
+                change.isPatch = true;
+                leader.keys.onPatched(key);
+            }
+            change.former = KvObject.ABSENT;
+        });
+        return patches;
+    }
+
+    private boolean isWorthRepeating(Round round) {
+        return room.heldBytes() - round.bytes <= room.repeatedBytes() && leader.adopted.isEmpty();
+    }
+
+    private void proposePart(Round round, List<Patch> patches) {
+        List<StoredObject> objects = new ArrayList<>(round.changes.size() - patches.size());
+        for (Round.Change change : round.changes.values()) {
+            if (!change.isPatch) {
+                objects.add(change.stored);
+            }
+        }
+        var changes = new Journal(leader.term, round.number, time, objects, List.of(), round.senders, patches);
+        PartialRound part = PartialRound.of(changes, published());
+        resize(round, part.changes().length);
+        followers.propose(part);
+    }
+
+    private void proposeWhole(Round round, List<Patch> patches) {
+        List<Journal.Ancestor> ancestors = round.number == 1 ? leader.election.ancestors() : List.of();
+        List<StoredObject> objects = new ArrayList<>(unpublished.values());
+        retained.forEach(earlier -> resize(earlier, 0));
+        inFlight.forEach(earlier -> resize(earlier, 0));
+        resize(round, room.heldBytes() + (patches.isEmpty() ? 0 : leader.adopted.sizeBytes()));
+        followers.propose(new Journal(leader.term, round.number, time, objects, ancestors, round.senders, patches));
+    }
+
+    private void resize(Round round, long bytes) {
+        room.count(0, bytes - round.bytes);
+        round.bytes = bytes;
+    }
+
+    void onAccepted(NodeId from, long number) {
+        int holders = followers.onAccepted(from, number);
+        while (!inFlight.isEmpty() && inFlight.element().number <= number && leader.majority.isEnough(holders)) {
+            Round round = inFlight.remove();
+            Collection<Round.Change> changes = round.changes.values();
+            round.changes = Collections.emptyMap();
+            decided = round.number;
+            decidedTime = round.time;
+            retained.add(round);
+            trim();
+            leader.completions.onDecided(round.senders, leader.majority.achieved(holders));
+            round.senders = List.of();
+            leader.onDecided(round, changes, leader.majority.achieved(holders));
             if (isWanted) {
                 leader.becomeDue();
             }
@@ -160,25 +246,19 @@ final class Rounds {
     }
 
     void onTick() {
-        boolean hasShrunk = sentBytes > 0 || (!sent.senders().isEmpty() && leader.completions.isEmpty());
+        boolean hasShrunk = sentBytes > 0 || (hasSentRecords && leader.completions.isEmpty());
         long freedBytes = sentBytes + (leader.completions.isEmpty() ? sentRecordBytes : 0);
-        if (hasShrunk && bytes == 0 && (freedBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= TRIM_AFTER_MS)) {
+        boolean isEmpty = unpublished.isEmpty() && leader.adopted.isEmpty() && published() == sent();
+        if (hasShrunk && isEmpty && (freedBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= TRIM_AFTER_MS)) {
             want();
         }
-        // A decided round is repeated too, because a rebuilding replica waits for it (rule 12).
-        int lagging = 0;
-        for (int place = 0; place < accepted.length; place++) {
-            if (accepted[place] < sent.round()
-                    && (!inFlight.isEmpty() || here.isLive(leader.row.replicas().get(place)))) {
-                lagging |= 1 << place;
-            }
-        }
-        if (lagging != 0 && retry.fires(here.nowMs())) {
-            leader.send(lagging, new Propose(here.nextId(), leader.shard, sent));
-        }
+        followers.onTick();
     }
 
     void end() {
-        count(-bytes);
+        room.count(-room.heldBytes(), 0);
+        retained.forEach(this::uncount);
+        inFlight.forEach(this::uncount);
+        uncount(next);
     }
 }

@@ -19,6 +19,7 @@ final class Shared {
     final Leaders.Unacknowledged unacknowledged;
     final List<Leading.Listener> listeners = new ArrayList<>();
     final LongMap<KeyLoad> loads = new LongMap<>();
+    final LongMap<Runnable> tasks = new LongMap<>();
     final LongMap<Publication> publications = new LongMap<>();
 
     /** The messages of this node to itself, which arrive before the step ends. */
@@ -27,14 +28,22 @@ final class Shared {
     /** The leaders that have something to send when the event loop's turn ends. */
     final ArrayDeque<Leader> due = new ArrayDeque<>();
 
-    long journalBytes;
+    final JournalRoom room;
+
+    long publishingBytes;
     long completionBytes;
 
     Shared(LaneState here, LocalObjects objects, Replica replica, Leaders.Unacknowledged unacknowledged) {
         this.here = here;
         this.objects = objects;
+        this.room = new JournalRoom(here, null);
         this.unacknowledged = unacknowledged;
         this.promises = new Promises(this, replica);
+    }
+
+    /** About what the lane's leaders have sent besides their rounds, and so may delay the answer to one. */
+    long unacknowledgedBytes() {
+        return publishingBytes + completionBytes;
     }
 
     void send(NodeId to, LeaderMessage message) {

@@ -1,6 +1,6 @@
 package dev.kvorum.core.pubsub;
 
-import dev.kvorum.core.command.Draft;
+import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.redis.Blocking;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.request.ClientReply;
@@ -160,7 +160,7 @@ public final class BlockedCommand {
                 return new Try(pinning, null);
             }
         }
-        if (read != null && Answer.sizeBytes(read) > Draft.MAX_BYTES) {
+        if (read != null && Answer.sizeBytes(read) > Bounds.NARROW.changeBytes()) {
             due.clear();
         }
         int index = due.nextSetBit(read == null ? 0 : present + 1);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public interface Keyspace {
 
     /**
-     * The steps that a program may {@link #spend}. A step takes a few nanoseconds, like comparing or copying a byte.
+     * The steps that a program may {@link #spend} in any bucket. A step takes a few nanoseconds, like comparing or copying a byte.
      */
     long MAX_STEPS = 16L << 20;
 
@@ -87,9 +87,15 @@ public interface Keyspace {
     /** Replaces all libraries. Fails if they are too large, or unless the user may read and write every key. */
     void setLibraries(List<Library> all);
 
-    /** Counts work before it is done, and throws {@link LimitPassed} beyond {@link #MAX_STEPS}. */
+    /** Counts work before it is done, and throws {@link LimitPassed} if that is too much. */
     void spend(long steps);
 
     /** Counts instructions of scripts, and returns their sum over all runs of this request. */
     long instructions(long more);
+
+    ScriptLimits scriptLimits();
+
+    /** See {@link ScriptEngine.Caller#interruption}. */
+    @Nullable
+    RuntimeException interruption();
 }

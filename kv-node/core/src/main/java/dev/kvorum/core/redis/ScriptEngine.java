@@ -5,15 +5,13 @@ import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.resp.Words;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs Lua scripts for one thread. No script sees anything of an earlier one. All methods throw {@link CommandError}
  * if the script cannot start, {@link LimitPassed} at a limit, and whatever the {@link Caller} throws.
  */
 public interface ScriptEngine {
-
-    /** What the scripts of one request may run, over all its reruns. */
-    long MAX_INSTRUCTIONS = 1_000_000;
 
     /** The flags of a shebang or a function, in the order in which Redis lists them. */
     List<String> FLAGS = List.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
@@ -30,8 +28,17 @@ public interface ScriptEngine {
         /** A seed for {@code math.random}, which is the same in a rerun. */
         long seed();
 
-        /** Adds to the instructions of the request, and returns their sum. */
+        /** Adds to the request's {@link ScriptLimits#units}, and returns their sum. */
         long instructions(long more);
+
+        default ScriptLimits limits() {
+            return ScriptLimits.NARROW;
+        }
+
+        /** What to end the script with, or null if it may go on. Is asked from another thread. */
+        default @Nullable RuntimeException interruption() {
+            return null;
+        }
     }
 
     /** Compiles a script without running it. */

@@ -1,9 +1,16 @@
 package dev.kvorum.core.redis;
 
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
+import java.util.function.BooleanSupplier;
 
 /** What a lane gives the scripts of one bucket. */
-public record Scripts(ScriptEngine engine, ScriptTexts texts) {
+public record Scripts(ScriptEngine engine, ScriptTexts texts, BooleanSupplier killAll) {
+
+    /** The answer to {@code SCRIPT KILL}, after stopping the bucket's scripts that run long on this node. */
+    public Answer kill() {
+        return killAll.getAsBoolean() ? Answer.OK : Answer.error("NOTBUSY No scripts in execution right now.");
+    }
 
     /** The refusal in a bucket that allows no scripts. After "unknown command", Redisson would retry for ever. */
     public static CommandError forbiddenIn(String bucket) {

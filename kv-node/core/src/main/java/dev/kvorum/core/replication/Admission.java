@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
@@ -9,6 +10,7 @@ import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.change.Row;
 import java.util.ArrayList;
@@ -65,7 +67,7 @@ final class Admission {
         if (refusal == null && Programs.isProgram(request.operation())) {
             refusal = OlderNodes.hasCall(request.operation()) && !here.table().has(Feature.REDIS)
                     ? OlderNodes.NO_CALLS
-                    : Programs.refusal(request.key(), request.operation());
+                    : beyondBounds(request);
         }
         if (refusal != null) {
             origin.answer(here, refusal);
@@ -107,6 +109,17 @@ final class Admission {
         } else {
             restart.enter(waited.origin, waited.request.withTimeoutMs(leftMs));
         }
+    }
+
+    /** A request that waits is checked at each tick, so the keys of a large one are left to its worker thread. */
+    private @Nullable Failed beyondBounds(ClientRequest request) {
+        Operation program = request.operation();
+        boolean isWide = here.table().isLed(request.key()) && here.table().has(Feature.LONG_PROGRAMS);
+        Bounds bounds = isWide ? Bounds.wide(here.charges.memory().programBytes()) : Bounds.NARROW;
+        if (isWide && program.weight() > Bounds.BRIEF.steps() && program.sizeBytes() <= bounds.changeBytes()) {
+            return null;
+        }
+        return Programs.refusal(request.key(), program, bounds);
     }
 
     private boolean isHome(ClientRequest request) {

@@ -1,7 +1,9 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.command.Effort;
+import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.Timers;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
@@ -14,8 +16,11 @@ abstract sealed class ClientOperation permits WriteOperation, ReadOperation, For
     final Origin origin;
     final ClientRequest request;
     final int shard;
-    final long deadlineMs;
+    long deadlineMs;
     private boolean answered;
+
+    /** When the timer of a prolonged deadline fires. */
+    private long prolongedTimerMs;
 
     ClientOperation(long id, Origin origin, ClientRequest request, int shard, long deadlineMs) {
         this.id = id;
@@ -31,6 +36,22 @@ abstract sealed class ClientOperation permits WriteOperation, ReadOperation, For
 
     long givesUpAtMs(LaneState here) {
         return answered ? deadlineMs : here.charges.givesUpAtMs(origin, deadlineMs, request.timeoutMs());
+    }
+
+    /** Moves the deadline, and tells the node that waits for the answer. */
+    void prolong(LaneState here, int moreMs, int graceMs, Timers.Cause cause) {
+        deadlineMs += moreMs;
+        prolongedTimerMs = deadlineMs + graceMs;
+        here.timers.at(prolongedTimerMs, id, cause);
+        int totalMs = here.charges.prolong(origin, moreMs);
+        if (origin instanceof Origin.Peer peer) {
+            here.send(peer.node(), new LeaderMessage.Prolonged(peer.id(), totalMs));
+        }
+    }
+
+    /** Whether a timer that fires now is that of a former deadline. */
+    boolean outlivesTimer(LaneState here) {
+        return prolongedTimerMs != 0 && here.nowMs() < prolongedTimerMs;
     }
 
     /** Charges what this attempt keeps in memory. If this returns false, it must end with {@link Effort#CROWDED}. */

@@ -1,6 +1,7 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.LeaderMessage.Inquiry;
+import dev.kvorum.core.lane.LeaderMessage.Prolonged;
 import dev.kvorum.core.lane.LeaderMessage.Verdict;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
@@ -155,6 +156,12 @@ public final class Coordinator implements Settling.Requests {
         forwards.onVerdict(from, verdict);
     }
 
+    public void onProlonged(NodeId from, Prolonged news) {
+        if (operations.get(news.id()) instanceof ForwardOperation forward && from.equals(forward.target)) {
+            forward.onProlonged(here, news.totalMs());
+        }
+    }
+
     public void onNotHome(NodeId from, NotHome answer) {
         forwards.onNotHome(from, answer);
     }
@@ -215,7 +222,11 @@ public final class Coordinator implements Settling.Requests {
     // ---- timers
 
     public void onDeadline(long operationId) {
-        switch (operations.get(operationId)) {
+        ClientOperation operation = operations.get(operationId);
+        if (operation != null && operation.outlivesTimer(here)) {
+            return;
+        }
+        switch (operation) {
             case WriteOperation write -> writes.onDeadline(write);
             case ReadOperation read -> reads.onDeadline(read);
             case ForwardOperation forward -> forwards.onDeadline(forward);

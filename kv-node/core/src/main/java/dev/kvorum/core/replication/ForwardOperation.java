@@ -2,6 +2,8 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.lane.LeaderMessage.Ticket;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.Timers;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
@@ -43,6 +45,8 @@ final class ForwardOperation extends ClientOperation {
 
     long inquiresAtMs = NEVER;
 
+    private int prolongedMs;
+
     final int redirections;
     final Detour detour;
 
@@ -59,6 +63,13 @@ final class ForwardOperation extends ClientOperation {
      */
     ForwardOperation redirected(long newId, Way newWay) {
         return new ForwardOperation(newId, origin, request, shard, deadlineMs, newWay);
+    }
+
+    void onProlonged(LaneState here, int totalMs) {
+        if (totalMs > prolongedMs) {
+            prolong(here, totalMs - prolongedMs, Forwards.GRACE_MS, Timers.Cause.GRACE);
+            prolongedMs = totalMs;
+        }
     }
 
     /** Whether the write has a ticket, and its target has failed. */

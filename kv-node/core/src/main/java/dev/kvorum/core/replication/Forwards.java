@@ -47,7 +47,7 @@ final class Forwards {
      * This node waits this long beyond a forwarded request's deadline, so that the coordinator's answer can still
      * arrive.
      */
-    private static final int GRACE_MS = 50;
+    static final int GRACE_MS = 50;
 
     private final LaneState here;
     private final Gathers gathers;

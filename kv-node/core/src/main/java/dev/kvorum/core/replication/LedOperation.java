@@ -11,6 +11,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,30 @@ final class LedOperation extends ClientOperation implements Leading.Forwardable 
     @Override
     public long givesUpAtMs() {
         return givesUpAtMs(here);
+    }
+
+    @Override
+    public void prolong(int leastMs) {
+        int wantedMs = Math.max(leastMs, request.timeoutMs() / 4 * 3);
+        int leftMs = here.remainingMs(deadlineMs);
+        if (!isAnswered() && leftMs < wantedMs && here.table().has(Feature.LONG_PROGRAMS)) {
+            prolong(here, wantedMs / 3 * 4 - leftMs, 0, Timers.Cause.DEADLINE);
+        }
+    }
+
+    @Override
+    public int prolongedMs() {
+        return here.charges.prolongedMs(origin);
+    }
+
+    @Override
+    public void releaseMemory() {
+        here.charges.onUnloaded(origin);
+    }
+
+    @Override
+    public long wantedBytes() {
+        return here.charges.wantedBytes(origin);
     }
 
     @Override

@@ -17,6 +17,8 @@ public final class KvObject {
     /** The state of a key that was never written: no values, and an empty version. */
     public static final KvObject ABSENT = new KvObject(new Sibling[0], Version.EMPTY);
 
+    private static final int SIBLING_BYTES = 72;
+
     private final Sibling[] siblings;
     private final Version version;
     private volatile byte @Nullable [] encoded;
@@ -258,6 +260,16 @@ public final class KvObject {
     public int heapBytes() {
         byte[] bytes = encoded;
         return 2 * (bytes == null ? valueBytes() : bytes.length);
+    }
+
+    /** About the length of the encoded form with its place in a list, without computing it. */
+    public int aboutBytes() {
+        int bytes = 0;
+        for (Sibling sibling : siblings) {
+            bytes +=
+                    SIBLING_BYTES + sibling.contentType().length() + sibling.receipts().length + sibling.value().length;
+        }
+        return bytes;
     }
 
     /** Frees the encoded form until it is needed again. */

@@ -122,7 +122,8 @@ public final class WireWriter {
         LONG.set(bytes, offset, value);
     }
 
-    private void ensure(int more) {
+    /** Makes room for so many further bytes. */
+    public void ensure(int more) {
         if (bytes.length - size < more) {
             bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
         }

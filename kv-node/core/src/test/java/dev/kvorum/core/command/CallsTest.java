@@ -18,7 +18,6 @@ import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
-import dev.kvorum.core.version.KvObject;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
@@ -167,10 +166,10 @@ class CallsTest {
 
     @Test
     void longestTransactionOnOneKeyFitsTheBudget() {
-        led.exec(IntStream.range(0, Programs.MAX_STEPS)
+        led.exec(IntStream.range(0, Bounds.NARROW.steps())
                 .mapToObj(i -> Words.of("HSET", "h", "f" + i, "v"))
                 .toList());
-        assertThat(led.call("HLEN", "h")).isEqualTo(Answer.integer(Programs.MAX_STEPS));
+        assertThat(led.call("HLEN", "h")).isEqualTo(Answer.integer(Bounds.NARROW.steps()));
         assertThat(error(led.exec(Collections.nCopies(100, Words.of("HKEYS", "h")))))
                 .contains("too much work");
     }
@@ -196,17 +195,6 @@ class CallsTest {
         Answer second = MemoryRedis.answer(led.run(MemoryRedis.request(steps, List.of())));
         assertThat(((Answer.Array) second).elements()).containsOnly(Answer.integer(2));
         assertThat(led.runs).isLessThan(10);
-    }
-
-    @Test
-    void tooManyLargeValuesAreNotLoaded() {
-        led.call("SET", "k", "x".repeat(130_000));
-        KvObject large = led.store.values().iterator().next();
-        IntStream.range(0, 900).forEach(i -> led.store.put(led.key("k" + i), large));
-        assertThat(error(led.exec(IntStream.range(0, 900)
-                        .mapToObj(i -> Words.of("TTL", "k" + i))
-                        .toList())))
-                .contains("load at most");
     }
 
     @Test

@@ -188,10 +188,10 @@ class ProgramsTest {
         assertThat(run(program(OnUnmet.GO_ON, new Step(key("elsewhere"), LOCK))))
                 .isEqualTo(Programs.CROSS_SLOT);
         assertThat(((Failed) run(many(0, 1_001, DELETE))).code()).isEqualTo(ErrorCode.BAD_REQUEST);
-        assertThat(run(many(200, 400, LOCK))).isEqualTo(Draft.tooLarge("change", Draft.MAX_BYTES));
+        assertThat(run(many(200, 400, LOCK))).isEqualTo(tooLarge("change"));
         assertThat(run(once("ann", many(0, 200, new Operation.Append(new byte[1])))))
-                .isEqualTo(Draft.tooLarge("change", Draft.MAX_BYTES));
-        assertThat(run(many(0, 200, READ))).isEqualTo(Draft.tooLarge("read", Draft.MAX_BYTES));
+                .isEqualTo(tooLarge("change"));
+        assertThat(run(many(0, 200, READ))).isEqualTo(tooLarge("read"));
         assertThat(((Failed) run(once("ann", many(0, 50, READ)))).code()).isEqualTo(ErrorCode.VALUE_TOO_LARGE);
         assertThat(store).isEqualTo(before);
         assertThat(((Ran) run(once("ann", many(0, 1_000, DELETE)))).steps()).hasSize(1_000);
@@ -261,5 +261,10 @@ class ProgramsTest {
 
     private static Key key(String name) {
         return new Key(3, name.getBytes(UTF_8));
+    }
+
+    private static ClientReply.Failed tooLarge(String verb) {
+        return ClientReply.Failed.notApplied(
+                ErrorCode.VALUE_TOO_LARGE, Draft.tooLarge(verb, 1 << 20).reason());
     }
 }

@@ -73,7 +73,8 @@ class LeadersTest {
             assertThat(disk.objects).containsOnlyKeys(KEY);
             assertThat(disk.notes.values())
                     .hasSize(8)
-                    .allMatch(note -> Promises.journalOf(note).objects().isEmpty());
+                    .allMatch(note ->
+                            KeptJournal.read(List.of(note)).journal().objects().isEmpty());
         }
     }
 
@@ -175,11 +176,11 @@ class LeadersTest {
     void writesWaitWhileTheJournalsAreFullAndReadsGoOn() {
         refuseObjects(true);
         var put = new Operation.Put(Kind.BYTES, "", new byte[10_000], Expiry.NEVER, Condition.NONE);
-        List<Long> writes = IntStream.range(0, 600)
+        List<Long> writes = IntStream.range(0, 800)
                 .mapToObj(i -> nodes.submit(0, key("k" + i), put))
                 .toList();
         nodes.run(50);
-        assertThat(nodes.leaders(0).journalBytes()).isBetween(4L << 20, (4L << 20) + 11_000);
+        assertThat(nodes.leaders(0).journalBytes()).isBetween(6_200_000L, (6L << 20) + 11_000);
         assertThat(nodes.reply(nodes.submit(0, KEY, READ)).failure()).isNull();
         refuseObjects(false);
         assertThat(writes).allMatch(write -> nodes.reply(write) instanceof ClientReply.Written);

@@ -135,7 +135,7 @@ class PagedCollectionsTest {
             writes.add(submit(0, "RPUSH key " + "x".repeat(131_000)));
         }
         nodes.run(50);
-        assertThat(nodes.leaders(0).journalBytes()).isBetween(1L << 20, (1L << 20) + 140_000);
+        assertThat(nodes.leaders(0).journalBytes()).isBetween(3_000_000L, (3L << 20) + 140_000);
         nodes.disks.forEach(disk -> disk.refusesObjects = false);
         assertThat(writes).extracting(this::answer).doesNotHaveDuplicates().contains(Answer.integer(30));
     }

@@ -166,7 +166,7 @@ class RequestMemoryTest {
     void writesBehindASlowJournalAreRefusedBeforeTheyCanTimeOut() {
         var nodes = new ThreeLanes(ThreeLanes.LED);
         nodes.lost = sent -> sent.message() instanceof LeaderMessage.Accepted;
-        List<Long> puts = puts(nodes, 20);
+        List<Long> puts = puts(nodes, 60);
         nodes.sent.clear();
         nodes.run(500);
         assertThat(nodes.count(LeaderMessage.Propose.class))

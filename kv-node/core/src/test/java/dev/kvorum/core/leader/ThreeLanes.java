@@ -2,6 +2,7 @@ package dev.kvorum.core.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.command.Host;
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
@@ -13,7 +14,9 @@ import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.lane.WorkerTask;
 import dev.kvorum.core.node.lane.LaneMachine;
+import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.ClientReply;
@@ -47,6 +50,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -61,12 +65,24 @@ final class ThreeLanes {
 
     private record Input(int node, ReplicationInput input) {}
 
-    static final class Disk {
+    static final class Disk implements WorkerTask.Worker {
         final Map<Key, KvObject> objects = new HashMap<>();
         final HashTree tree = new HashTree();
         final TreeMap<byte[], Note> notes = new TreeMap<>(Arrays::compareUnsigned);
         boolean refusesObjects;
+        boolean refusesNotes;
         int writes;
+        long noteBytes;
+
+        @Override
+        public KvObject read(Key key) {
+            return objects.getOrDefault(key, KvObject.ABSENT);
+        }
+
+        @Override
+        public Scripts scripts(int bucket) {
+            return Host.PLAIN.scripts(bucket);
+        }
     }
 
     final List<Disk> disks = List.of(new Disk(), new Disk(), new Disk());
@@ -76,6 +92,9 @@ final class ThreeLanes {
 
     /** Runs whenever node 0 looks up a key. */
     Runnable beforeLoad = () -> {};
+
+    /** Gets the tasks for worker threads. */
+    Consumer<Runnable> workers = Runnable::run;
 
     BiConsumer<Integer, ReplicationEffect> others = (node, effect) -> {};
 
@@ -131,7 +150,13 @@ final class ThreeLanes {
                 List.of(bucket),
                 entries.stream().map(Row::whole).toList(),
                 new TreeSet<>(),
-                EnumSet.of(Feature.SLOT_AGREEMENT, Feature.LEADERS, Feature.REDIS, Feature.FAILOVER));
+                EnumSet.of(
+                        Feature.SLOT_AGREEMENT,
+                        Feature.LEADERS,
+                        Feature.REDIS,
+                        Feature.FAILOVER,
+                        Feature.PARTIAL_ROUNDS,
+                        Feature.LONG_PROGRAMS));
     }
 
     void renewEpochs(int splits) {
@@ -263,8 +288,19 @@ final class ThreeLanes {
             case Store store -> tell(node, store(disk, store));
             case ReplicationEffect.WriteJournals(long id, List<Note> notes) -> {
                 disk.writes++;
-                notes.forEach(note -> disk.notes.put(note.name(), note));
-                tell(node, new NotesWritten(id));
+                if (!disk.refusesNotes) {
+                    notes.forEach(note ->
+                            disk.notes.compute(note.name(), (_, _) -> note.content().length == 0 ? null : note));
+                    disk.noteBytes += notes.stream().mapToLong(Note::sizeBytes).sum();
+                }
+                tell(node, disk.refusesNotes ? new ReplicationInput.NotesFailed(id) : new NotesWritten(id));
+            }
+            case ReplicationEffect.RunOnWorker(long id, WorkerTask task) -> {
+                Runnable run = () -> {
+                    task.run(disk);
+                    tell(node, new ReplicationInput.Resumed(id));
+                };
+                workers.accept(run);
             }
             default -> others.accept(node, effect);
         }

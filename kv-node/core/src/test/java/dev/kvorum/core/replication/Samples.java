@@ -13,6 +13,8 @@ import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.LeaderMessage.Started;
 import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
 import dev.kvorum.core.lane.Pace;
+import dev.kvorum.core.lane.PartialRound;
+import dev.kvorum.core.lane.Patch;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.CopyHashAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.CopyHashRequest;
@@ -133,15 +135,22 @@ final class Samples {
         var sender = new Journal.Sender(random.nextLong(), random.nextInt(9_999), id, List.of(completion));
         var journal = new Journal(
                 new Term(1, 2, random.nextLong()),
-                random.nextInt(999),
+                1 + random.nextInt(999),
                 random.nextLong(),
                 page(),
                 List.of(),
-                random.nextBoolean() ? List.of() : List.of(sender));
+                random.nextBoolean() ? List.of() : List.of(sender),
+                random.nextBoolean()
+                        ? List.of()
+                        : List.of(new Patch(new Key(1, new byte[12]), id, id + 7, new byte[random.nextInt(9)])));
         var release = new LeaderMessage.Release(id - random.nextInt(2), random.nextLong(), SlotRange.ofSlot(shard));
         var asker = new NodeId(random.nextLong(), id, shard);
         var ticket = new LeaderMessage.Ticket(id, term, random.nextInt(9_999), release);
-        return switch (random.nextInt(13)) {
+        return switch (random.nextInt(16)) {
+            case 13 ->
+                new LeaderMessage.ProposePart(id, shard, PartialRound.of(journal, random.nextLong(journal.round())));
+            case 14 -> new LeaderMessage.Lagging(id, shard, term);
+            case 15 -> new LeaderMessage.Prolonged(id, random.nextInt(99_999));
             case 8 -> new LeaderMessage.Inquiry(id, asker, random.nextLong(), shard, term);
             case 9 -> new LeaderMessage.Verdict(id, asker, term, random.nextBoolean() ? null : reply());
             case 10 -> release;

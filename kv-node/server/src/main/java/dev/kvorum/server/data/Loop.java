@@ -36,6 +36,7 @@ import dev.kvorum.server.memory.LaneMemory;
 import dev.kvorum.server.peer.Outbox;
 import dev.kvorum.server.peer.PeerLink;
 import dev.kvorum.server.peer.PeerLinks;
+import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.stream.Streams;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
@@ -112,6 +113,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         BackgroundShell background();
 
         BrokerShell broker();
+
+        NodeScripts scripts();
     }
 
     private final Vertx vertx;
@@ -132,6 +135,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private volatile @Nullable LaneLoop data;
     private @Nullable ReplicationInput adopted;
     private @Nullable StoreAccess store;
+    private @Nullable ProgramThreads programs;
     private long lastRequestId;
     private long tickTimer = -1;
     private Room room = Room.AMPLE;
@@ -173,8 +177,11 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         machines().forEach(machine -> machine.speakTo(node.broker()));
         machines().forEach(machine -> machine.scheduleBy(new LaneTurns(turn, this::step)));
         machines().forEach(machine -> machine.paceBy(node.background()));
-        machines().forEach(machine -> machine.chargeTo(new LaneMemory(budget, outbox::waitingBytes)));
+        machines()
+                .forEach(machine ->
+                        machine.chargeTo(new LaneMemory(budget, outbox::waitingBytes, key -> store().cached(key))));
         store = new StoreAccess(vertx, storage, cache, this);
+        programs = new ProgramThreads(storage, node.scripts(), this);
         onTick();
     }
 
@@ -187,6 +194,9 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             vertx.cancelTimer(tickTimer);
             if (store != null) {
                 store.close();
+            }
+            if (programs != null) {
+                programs.close();
             }
             return Future.succeededFuture();
         });
@@ -336,7 +346,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
      * Ends the process after a lane has thrown. The exception may have left its state half updated, so going on could
      * corrupt data.
      */
-    private void onBug(Object input, Throwable bug) {
+    void onBug(Object input, Throwable bug) {
         LOG.error("internal error in replication at {}: exiting to restart", input, bug);
         node.onBug(bug);
     }
@@ -413,6 +423,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             case ReplicationEffect.WriteNotes write -> store().notes.write(write);
             case ReplicationEffect.WriteJournals write -> store().notes.write(write);
             case ReplicationEffect.Resume(long id) -> outbox.beforeFlush(() -> step(new ReplicationInput.Resumed(id)));
+            case ReplicationEffect.RunOnWorker(long id, var task) ->
+                Objects.requireNonNull(programs).run(id, task);
             case ReplicationEffect.Drop drop -> store().drop(drop);
             case ReplicationEffect.ReadNotes read -> store().notes.read(read);
             case ReplicationEffect.Scan scan -> store().scan(scan, this::step);

@@ -12,6 +12,7 @@ import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationInput.StoreFailed;
 import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.Explanation.Source;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
@@ -153,6 +154,17 @@ final class StoreAccess {
         deferred.add(new ReplicationEffect.Load(loadId, key));
         if (!isBurstDue) {
             loadDeferredSoon();
+        }
+    }
+
+    /** See {@link NodeMemory#cached}. */
+    @Nullable
+    KvObject cached(Key key) {
+        byte[] value = cache.getIfAtMost(stored(key), NodeMemory.SMALL_BYTES);
+        try {
+            return value == null ? null : KvObject.decode(value);
+        } catch (MalformedException reportedByTheLoad) {
+            return null;
         }
     }
 

@@ -95,7 +95,7 @@ record Batches(Requests requests, RequestMeter meter, DoorSettings config) {
     }
 
     private void refuse(HttpServerRequest request, Refused refused) {
-        meter.refused();
-        Answers.problem(request, refused.problem());
+        meter.refused(refused.problem().code() + " " + refused.problem().detail());
+Answers.problem(request, refused.problem());
     }
 }

@@ -135,8 +135,8 @@ final class KeyRequests {
     }
 
     private void refuse(HttpServerRequest request, Refused refused) {
-        meter.refused();
-        Answers.problem(request, refused.problem());
+        meter.refused(refused.problem().code() + " " + refused.problem().detail());
+Answers.problem(request, refused.problem());
     }
 
     private static byte[] key(String segment) {

@@ -1,5 +1,7 @@
 package dev.kvorum.server.memory;
 
+import java.util.concurrent.atomic.AtomicInteger;
+
 /**
  * The memory that clients and other nodes may take on this node. All event loops share it, so it does not grow with
  * their number. May be used from any thread.
@@ -9,8 +11,17 @@ package dev.kvorum.server.memory;
  * @param replies the direct memory for replies that the clients' sockets have not taken yet
  * @param peers the direct memory for messages that the sockets to other nodes have not taken yet
  * @param work the heap for what requests have loaded, and for their answers until a connection or link has them
+ * @param largeChanges the heap with which this node's leaders publish changes that were too large for a journal
+ * @param patchingLanes how many lanes share the memory for changed pages that are not published yet
  */
-public record Budget(Allowance clients, Allowance replies, Allowance peers, Allowance work, Overdraft overdraft) {
+public record Budget(
+        Allowance clients,
+        Allowance replies,
+        Allowance peers,
+        Allowance work,
+        Allowance largeChanges,
+        AtomicInteger patchingLanes,
+        Overdraft overdraft) {
 
     /** What an open connection of a client is charged, with the objects of Netty and Vert.x. */
     public static final int CONNECTION_BYTES = 4_096;
@@ -28,6 +39,8 @@ public record Budget(Allowance clients, Allowance replies, Allowance peers, Allo
                 new Allowance(Math.min(networkBytes, clientBytes) / 4),
                 new Allowance(networkBytes / 2),
                 new Allowance(clientBytes / 4),
+                new Allowance(clientBytes / 3),
+                new AtomicInteger(),
                 new Overdraft());
     }
 

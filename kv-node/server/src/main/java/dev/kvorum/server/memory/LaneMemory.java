@@ -1,8 +1,11 @@
 package dev.kvorum.server.memory;
 
 import dev.kvorum.core.lane.state.memory.NodeMemory;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.version.KvObject;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +19,16 @@ public final class LaneMemory implements NodeMemory {
     private static final int MAX_UNSENT_BYTES = 8 << 20;
 
     private final Budget budget;
+
+    private final Function<Key, @Nullable KvObject> cache;
     private final ToLongFunction<NodeId> unsentBytes;
     private final AtomicLong urgency;
+    private boolean isPatching;
 
     /** @param unsentBytes what the link to a node has not sent yet */
-    public LaneMemory(Budget budget, ToLongFunction<NodeId> unsentBytes) {
+    public LaneMemory(Budget budget, ToLongFunction<NodeId> unsentBytes, Function<Key, @Nullable KvObject> cache) {
+        this.cache = cache;
+
         this.budget = budget;
         this.unsentBytes = unsentBytes;
         this.urgency = budget.overdraft().addLane();
@@ -60,6 +68,39 @@ public final class LaneMemory implements NodeMemory {
         return unsentBytes.applyAsLong(receiver)
                         > Math.min(MAX_UNSENT_BYTES, budget.peers().mostBytes() / 8)
                 || (bytes > LARGE_ANSWER_BYTES && !budget.peers().hasSpare());
+    }
+
+    @Override
+    public @Nullable KvObject cached(Key key) {
+        return cache.apply(key);
+    }
+
+    @Override
+    public long programBytes() {
+        return budget.commandBytes();
+    }
+
+    @Override
+    public long pageBytes() {
+        return budget.commandBytes() / 8 / (budget.patchingLanes().get() + (isPatching ? 0 : 1));
+    }
+
+    @Override
+    public void onPagesHeld(long bytes) {
+        if (isPatching != bytes > budget.commandBytes() / 128) {
+            isPatching = !isPatching;
+            budget.patchingLanes().addAndGet(isPatching ? 1 : -1);
+        }
+    }
+
+    @Override
+    public boolean takeForLargeChange(long bytes) {
+        return budget.largeChanges().take(Math.min(bytes, budget.largeChanges().mostBytes()));
+    }
+
+    @Override
+    public void releaseLargeChange(long bytes) {
+        budget.largeChanges().add(-Math.min(bytes, budget.largeChanges().mostBytes()));
     }
 
     @Override

@@ -1,4 +1,7 @@
 package dev.kvorum.server.metrics;
+import dev.kvorum.server.thread.Clock;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
@@ -115,6 +118,11 @@ public final class RequestMeter {
     private static final int HITS = 2;
     private static final int MISSES = 3;
     private static final int UNSERVED = 4;
+private static final int TOO_LARGE = 5;
+
+private static final long LOG_EVERY_MS = 60_000;
+private static final int MAX_LOGGED_CHARS = 300;
+private static final Logger LOG = LoggerFactory.getLogger(RequestMeter.class);
 
     private final String protocol;
     private final AtomicLongArray ends = new AtomicLongArray(Verb.values().length * ENDS);
@@ -123,8 +131,10 @@ public final class RequestMeter {
     private final AtomicLongArray refusals = new AtomicLongArray(1);
     private final AtomicLongArray connections = new AtomicLongArray(1);
     private final AtomicLongArray bytes = new AtomicLongArray(2);
-    private final AtomicLongArray counts = new AtomicLongArray(5);
-    private final List<RequestMeter> all;
+    private final AtomicLongArray counts = new AtomicLongArray(6);
+    private long logsAgainAtMs = Long.MIN_VALUE;
+
+private final List<RequestMeter> all;
     private final Supplier<Capacity.Load> loadOfNode;
 
     /**
@@ -163,7 +173,8 @@ public final class RequestMeter {
                 && (failed.code() == ErrorCode.OVERLOADED || failed.code() == ErrorCode.TIMEOUT)) {
             add(counts, UNSERVED, 1);
         }
-        if (operation.plain() instanceof Operation.Put put) {
+        noteIfTooLarge(reply);
+if (operation.plain() instanceof Operation.Put put) {
             add(bytes, WRITTEN, put.value().length);
         } else if (operation instanceof Operation.Append append) {
             add(bytes, WRITTEN, append.tail().length);
@@ -182,6 +193,40 @@ public final class RequestMeter {
      */
     public void refused() {
         add(refusals, 0, 1);
+    }
+
+    /** The same, given the error's code and text. */
+    public void refused(String error) {
+        refused();
+        noteIfTooLarge(error);
+    }
+
+    private void noteIfTooLarge(ClientReply reply) {
+        if (reply instanceof ClientReply.Failed failed && failed.outcome() == Outcome.NOT_APPLIED) {
+            noteIfTooLarge(failed.code().word() + " " + failed.detail());
+        } else if (reply instanceof ClientReply.Answered answered && answered.answer() instanceof Answer.Failure(String line)) {
+            noteIfTooLarge(line);
+        } else if (reply instanceof ClientReply.Ran ran) {
+            ran.steps().forEach(this::noteIfTooLarge);
+        }
+    }
+
+    /** Some libraries swallow errors, so an application may never learn that it has met a limit. */
+    private void noteIfTooLarge(String error) {
+        int code = error.indexOf("_too_large ");
+        if (code < 0 || code > "ERR value".length()) {
+            return;
+        }
+        add(counts, TOO_LARGE, 1);
+        if (Clock.nowMs() >= logsAgainAtMs) {
+            logsAgainAtMs = Clock.nowMs() + LOG_EVERY_MS;
+            String text = error.substring(0, Math.min(error.length(), MAX_LOGGED_CHARS)).replaceAll("[^ -~]", "?");
+            LOG.warn("a {} request passed a limit; see kvorum_requests_too_large_total for further ones: {}", protocol, text);
+        }
+    }
+
+    long tooLarge() {
+        return counts.get(TOO_LARGE);
     }
 
     /** Counts a RESP command that a client has sent, whatever its result. */

@@ -157,6 +157,7 @@ public final class Outbox {
     }
 
     private void write(Waiting waiting) {
-        waiting.link.write(waiting.frame.finish(Clock.nowMs(), Clock.wallMs(), syncedCommit.getAsLong()), allowance);
+        waiting.link.write(
+                waiting.frame.finishInPlace(Clock.nowMs(), Clock.wallMs(), syncedCommit.getAsLong()), allowance);
     }
 }

@@ -12,6 +12,7 @@ import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -222,15 +223,16 @@ public final class PeerLink {
      * Sends a complete frame to the peer. Until the socket has taken its bytes, they count towards this connection's
      * limit for unsent bytes, and towards {@code all}.
      */
-    void write(byte[] frame, Allowance all) {
-        all.add(frame.length);
-        waitingBytes.addAndGet(frame.length);
+    void write(ByteBuffer frame, Allowance all) {
+        int bytes = frame.remaining();
+        all.add(bytes);
+        waitingBytes.addAndGet(bytes);
         var socket = (NetSocketInternal) writing.socket();
         // TLS and the kernel both need direct memory, and would copy a buffer of Vert.x once more.
-        ByteBuf direct = socket.channelHandlerContext().alloc().directBuffer(frame.length);
+        ByteBuf direct = socket.channelHandlerContext().alloc().directBuffer(bytes);
         socket.writeMessage(direct.writeBytes(frame)).onComplete(written -> {
-            waitingBytes.addAndGet(-frame.length);
-            all.add(-frame.length);
+            waitingBytes.addAndGet(-bytes);
+            all.add(-bytes);
         });
     }
 

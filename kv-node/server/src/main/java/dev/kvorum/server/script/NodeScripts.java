@@ -1,5 +1,6 @@
 package dev.kvorum.server.script;
 
+import dev.kvorum.core.lane.WorkerTask;
 import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.resp.CommandError;
@@ -8,18 +9,23 @@ import dev.kvorum.lua.LuaEngine;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives each event loop its script engine, and each bucket its texts. Safe for all threads. */
+/** Gives each thread its script engine, and each bucket its texts. Safe for all threads. */
 public final class NodeScripts {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeScripts.class);
 
+    private static final ThreadLocal<LuaEngine> OF_WORKER = ThreadLocal.withInitial(LuaEngine::new);
+
     private final TextCache texts = new TextCache();
+    private final Map<WorkerTask, Integer> running = new ConcurrentHashMap<>();
     private volatile String refusal = "LOADING the script engine is starting; try again";
     private @Nullable CompletableFuture<Void> started;
 
@@ -54,12 +60,39 @@ public final class NodeScripts {
     /** A new engine for the lanes of one event loop, by the number of the bucket. */
     public IntFunction<Scripts> forLoop() {
         var engine = new LuaEngine();
-        return bucket -> {
-            String why = refusal;
-            if (!why.isEmpty()) {
-                throw new CommandError(why);
-            }
-            return new Scripts(engine, texts(bucket));
-        };
+        return bucket -> with(engine, bucket);
+    }
+
+    /** The engine of the calling worker thread. Until {@link #onEnded}, {@link #kill} applies to the task. */
+    public Scripts forWorker(int bucket, WorkerTask task) {
+        running.put(task, bucket);
+        return with(OF_WORKER.get(), bucket);
+    }
+
+    /** A thread that ends must call this. The garbage collector would free its Lua state only hours later. */
+    public static void onWorkerExit() {
+        OF_WORKER.get().close();
+    }
+
+    public void onEnded(WorkerTask task) {
+        running.remove(task);
+    }
+
+    /** Stops the bucket's scripts that run on this node's worker threads. Returns whether there were any. */
+    public boolean kill(int bucket) {
+        List<WorkerTask> found = running.entrySet().stream()
+                .filter(each -> each.getValue() == bucket)
+                .map(Map.Entry::getKey)
+                .toList();
+        found.forEach(WorkerTask::kill);
+        return !found.isEmpty();
+    }
+
+    private Scripts with(LuaEngine engine, int bucket) {
+        String why = refusal;
+        if (!why.isEmpty()) {
+            throw new CommandError(why);
+        }
+        return new Scripts(engine, texts(bucket), () -> kill(bucket));
     }
 }

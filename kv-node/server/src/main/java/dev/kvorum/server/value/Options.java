@@ -20,6 +20,10 @@ public record Options(
 
     public static final Options NONE = new Options(RequestLevels.NOTHING, null, null, false);
 
+    private static final int BYTES_PER_MS = 2_048;
+    private static final int STEPS_PER_MS = 10;
+    private static final int LEAST_EXTRA_MS = 600;
+
     public Options with(RequestLevels levels) {
         return levels.equals(chosen) ? this : new Options(levels, context, id, explain);
     }
@@ -56,9 +60,18 @@ public record Options(
                 chosen.levels(bucket, operation),
                 context == null ? null : context.version(),
                 context == null ? 0 : context.hlc(),
-                chosen.timeoutMs() == 0 ? defaultTimeoutMs : chosen.timeoutMs(),
+                chosen.timeoutMs() == 0 ? defaultTimeoutMs + extraMs(bucket, operation) : chosen.timeoutMs(),
                 id,
                 explain,
                 0);
+    }
+
+    /** A large request takes seconds to travel and to be replicated, all the more if its leader changes meanwhile. */
+    private static int extraMs(CurrentRing.Bucket bucket, Operation operation) {
+        if (!bucket.isLed()) {
+            return 0;
+        }
+        long extraMs = operation.sizeBytes() / BYTES_PER_MS + operation.weight() / STEPS_PER_MS;
+        return extraMs < LEAST_EXTRA_MS ? 0 : (int) extraMs;
     }
 }

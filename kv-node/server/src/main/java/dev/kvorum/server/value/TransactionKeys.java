@@ -1,7 +1,6 @@
 package dev.kvorum.server.value;
 
-import dev.kvorum.core.command.Draft;
-import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
@@ -20,8 +19,13 @@ import java.util.SequencedSet;
 public final class TransactionKeys {
 
     private static final int WORD_BYTES = 24;
+    private static final int OBJECT_BYTES = 96;
+
+    /** So many fit into the memory of the smallest node. */
+    private static final int MAX_PART_KEYS = 25_000;
 
     private final CurrentRing.Bucket bucket;
+    private final Bounds bounds;
     private final SequencedSet<Key> keys = new LinkedHashSet<>();
     private int steps;
     private int words;
@@ -29,6 +33,16 @@ public final class TransactionKeys {
 
     public TransactionKeys(CurrentRing.Bucket bucket) {
         this.bucket = bucket;
+        this.bounds = boundsOf(bucket);
+    }
+
+    /** The leader's own limits may be lower, with little memory or below feature level 13. */
+    private static Bounds boundsOf(CurrentRing.Bucket bucket) {
+        return bucket.isLed() ? Bounds.WIDEST : Bounds.NARROW;
+    }
+
+    public Bounds bounds() {
+        return bounds;
     }
 
     /** Whether two keys can change atomically, given the bucket of the first. */
@@ -92,9 +106,12 @@ public final class TransactionKeys {
         return new Refused(Problem.of(400, ErrorCode.CROSS_SLOT.word(), remedy));
     }
 
-    /** Whether a step on one key is sure to stay within the limits. */
-    public boolean hasRoomFor(Step step) {
-        return steps < Programs.MAX_KEYS && sizeBytes + bytesOf(step) <= Draft.MAX_BYTES;
+    /** Whether a step on one key is sure to stay within these limits, or is the first. */
+    public boolean hasRoomFor(Step step, Bounds limits) {
+        long overheadBytes = limits.isWide() ? (steps + 1L) * OBJECT_BYTES : 0;
+        return steps == 0
+                || (steps < Math.min(limits.keys(), MAX_PART_KEYS)
+                        && sizeBytes + bytesOf(step) + overheadBytes <= limits.changeBytes());
     }
 
     private static int bytesOf(Step step) {
@@ -108,19 +125,19 @@ public final class TransactionKeys {
     private void count(Step step) {
         int bytes = bytesOf(step);
         keys.addAll(keysOf(step));
-        if (keys.size() > Programs.MAX_KEYS || steps == Programs.MAX_STEPS || sizeBytes + bytes > Draft.MAX_BYTES) {
-            throw tooLarge();
+        if (keys.size() > bounds.keys() || steps == bounds.steps() || sizeBytes + bytes > bounds.changeBytes()) {
+            throw tooLarge(bounds);
         }
         words += step.operation() instanceof Operation.Call call ? call.words().size() : 0;
         steps++;
         sizeBytes += bytes;
     }
 
-    public static Refused tooLarge() {
+    public static Refused tooLarge(Bounds bounds) {
         return Refused.tooLarge(
                 ErrorCode.VALUE_TOO_LARGE,
-                "a command or transaction has at most " + Programs.MAX_KEYS + " keys, " + Programs.MAX_STEPS
-                        + " operations and " + Draft.MAX_BYTES + " bytes; split it");
+                "a command or transaction has at most " + bounds.keys() + " keys, " + bounds.steps()
+                        + " operations and " + bounds.changeBytes() + " bytes; split it");
     }
 
     private String remedy(String what) {

@@ -8,7 +8,7 @@ import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Receipts;
 import dev.kvorum.core.lane.Note;
-import dev.kvorum.core.leader.Promises;
+import dev.kvorum.core.leader.KeptJournal;
 import dev.kvorum.core.request.Change;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -92,7 +92,9 @@ class FifthFormatIT {
     void journalHoldsTheObjectAndItsReceipt() throws IOException {
         List<Note> notes = new StoreNotes(storage).read(Note.Range.of(Note.JOURNAL), new PageLimits(64, 100_000));
 
-        assertThat(notes.stream().map(Promises::journalOf).flatMap(journal -> journal.objects().stream()))
+        assertThat(notes.stream()
+                        .map(note -> KeptJournal.read(List.of(note)).journal())
+                        .flatMap(journal -> journal.objects().stream()))
                 .hasSize(2)
                 .allMatch(stored -> stored.object().equals(object(stored.key())));
     }

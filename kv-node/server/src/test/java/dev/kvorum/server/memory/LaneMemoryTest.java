@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 class LaneMemoryTest {
 
     private final Budget budget = Budget.of(16 << 20, 16 << 20);
-    private final LaneMemory one = new LaneMemory(budget, _ -> 0);
-    private final LaneMemory other = new LaneMemory(budget, _ -> 0);
+    private final LaneMemory one = new LaneMemory(budget, _ -> 0, _ -> null);
+    private final LaneMemory other = new LaneMemory(budget, _ -> 0, _ -> null);
 
     @Test
     void lanesShareOneSumWhoseLastQuarterIsForSmallRequests() {

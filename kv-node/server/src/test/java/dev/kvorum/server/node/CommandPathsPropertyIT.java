@@ -393,7 +393,7 @@ class CommandPathsPropertyIT {
 
         @Override
         public Scripts scripts(int number) {
-            return new Scripts(engine, fixture.node.scripts().texts(number));
+            return new Scripts(engine, fixture.node.scripts().texts(number), () -> false);
         }
 
         @Override

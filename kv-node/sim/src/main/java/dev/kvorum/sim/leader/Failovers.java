@@ -49,6 +49,8 @@ final class Failovers {
             case ReplicationMessage.Forward forward
             when forward.ticket() != null -> world.nodes().get(to);
             case LeaderMessage.Propose propose when !propose.journal().senders().isEmpty() -> node;
+            case LeaderMessage.ProposePart propose
+            when !propose.part().decode().senders().isEmpty() -> node;
             default -> null;
         };
         if (leader != null && isArmed && dice.chance(200)) {

@@ -7,20 +7,18 @@ import dev.kvorum.core.lane.LeaderMessage.Confirmed;
 import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
-import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.Term;
-import dev.kvorum.core.leader.Promises;
+import dev.kvorum.core.leader.KeptJournal;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
-import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.watch.Histories;
 import dev.kvorum.sim.world.Node;
@@ -62,6 +60,7 @@ final class JournalChecker {
     private final Ledgers ledgers;
     private final Histories histories;
     private final int majority;
+    private final Proposals proposals = new Proposals();
     private final Map<Epoch, Group> groups = new HashMap<>();
     private final Map<ShardTerm, Reign> reigns = new HashMap<>();
     private final Map<Place, Term> promised = new HashMap<>();
@@ -82,11 +81,10 @@ final class JournalChecker {
         this.majority = world.settings().factor() / 2 + 1;
     }
 
-    void onSynced(Node node, Note note) {
-        int shard = Promises.shardOf(note);
-        WireReader in = new WireReader(note.content());
-        Journal journal = Journal.read(in);
-        promised.put(new Place(node.index(), shard), Term.read(in));
+    void onSynced(Node node, KeptJournal kept) {
+        int shard = kept.shard;
+        Journal journal = proposals.withPages(kept.journal());
+        promised.put(new Place(node.index(), shard), kept.promised());
         journalEpochs.put(new Place(node.index(), shard), journal.term().epoch());
         learnGroup(node, shard);
         Group group = groups.get(new Epoch(shard, journal.term().epoch()));
@@ -109,7 +107,7 @@ final class JournalChecker {
     private Reign learn(int shard, Journal journal) {
         Reign reign = reign(shard, journal.term());
         if (journal.round() > reign.decided) {
-            reign.undecided.put(journal.round(), journal);
+            reign.undecided.putIfAbsent(journal.round(), journal);
         }
         return reign;
     }
@@ -146,7 +144,10 @@ final class JournalChecker {
     void onSent(Node node, int to, ReplicationMessage message) {
         switch (message) {
             case Promised promise -> onPromised(node, promise);
-            case Propose propose -> onPropose(node, propose);
+            case Propose propose ->
+                onPropose(node, propose.shard(), proposals.onWhole(propose.shard(), propose.journal()));
+            case LeaderMessage.ProposePart propose ->
+                onPropose(node, propose.shard(), proposals.onPart(propose.shard(), propose.part()));
             case Accepted accepted -> onAccepted(node, accepted);
             case LeaderMessage.Confirm confirm -> firstAskedUs(node.index(), confirm.id());
             case LeaderMessage.Unconfirmed reply -> onUnconfirmed(to, reply);
@@ -197,10 +198,10 @@ final class JournalChecker {
         reign(promise.shard(), promise.term()).promisers.add(node.id());
     }
 
-    private void onPropose(Node node, Propose propose) {
-        Row row = learnGroup(node, propose.shard());
-        Term term = propose.journal().term();
-        Reign reign = learn(propose.shard(), propose.journal());
+    private void onPropose(Node node, int shard, Journal journal) {
+        Row row = learnGroup(node, shard);
+        Term term = journal.term();
+        Reign reign = learn(shard, journal);
         Violation.unless(term.epoch() == row.epoch(), "rule 4: %s leads in %s at epoch %d", node, term, row.epoch());
         if (reign.decided == 0) {
             long votes = row.voters().stream()
@@ -257,6 +258,7 @@ final class JournalChecker {
 
     void onStore(Node node, Key key, KvObject object) {
         Violation.unless(object.siblingCount() == 1, "L2: %s stores %s with siblings: %s", node, key, object);
+        proposals.remember(key, object);
         requireDecided(key, object);
         histories.onDecided(key, object, Long.MAX_VALUE);
         tell(

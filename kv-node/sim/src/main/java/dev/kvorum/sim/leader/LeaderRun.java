@@ -2,6 +2,7 @@ package dev.kvorum.sim.leader;
 
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.leader.KeptJournal;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Dice;
@@ -107,10 +108,8 @@ public final class LeaderRun {
         return clients.succeeded() + (queue == null ? 0 : queue.succeeded());
     }
 
-    public void onSynced(Node node, Note note) {
-        if (note.name()[0] == Note.JOURNAL && note.content().length > 0) {
-            journals.onSynced(node, note);
-        }
+    public void onSynced(Node node, List<Note> journal) {
+        journals.onSynced(node, KeptJournal.read(journal));
     }
 
     public void onSent(Node node, int to, ReplicationMessage message) {

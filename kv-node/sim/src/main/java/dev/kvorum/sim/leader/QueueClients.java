@@ -3,18 +3,9 @@ package dev.kvorum.sim.leader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.core.command.Orphans;
-import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.redis.tree.PageId;
-import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Grant;
-import dev.kvorum.core.request.Levels;
-import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.Kind;
@@ -30,13 +21,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Producers and consumers of a paged list, which repeat each command under its id until it is answered (L6). Other
@@ -44,26 +33,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueueClients {
     private static final String QUEUE = "{q}jobs";
-    private static final int TIMEOUT_MS = 1_000;
+
     private static final long STEP_US = 100_000;
 
     private final World world;
-    private final ToLongFunction<Key> excusedUntilUs;
+    private final Exchanges exchanges;
+    private final BoardClients board;
     private final Dice dice;
     private final BitSet taken = new BitSet();
     private int jobs;
-    private int asked;
-    private int answered;
+
     private boolean isStopped;
     private boolean isEmpty;
 
     QueueClients(World world, ToLongFunction<Key> excusedUntilUs, Dice dice) {
         this.world = world;
-        this.excusedUntilUs = excusedUntilUs;
+        this.exchanges = new Exchanges(world, excusedUntilUs, dice);
+        this.board = new BoardClients(world, exchanges, dice.split());
         this.dice = dice;
     }
 
     void begin() {
+        board.begin();
         for (int pair = 0; pair < 2; pair++) {
             repeat(this::push, _ -> {});
             repeat(() -> Words.of(dice.chance(800) ? "LPOP" : "RPOP", QUEUE, "4"), this::onPopped);
@@ -73,16 +64,17 @@ final class QueueClients {
 
     void stop() {
         isStopped = true;
+        board.stop();
     }
 
     int succeeded() {
-        return answered;
+        return exchanges.answered();
     }
 
     private void repeat(Supplier<Words> commands, Consumer<Answer> check) {
         world.schedule().after(dice.between(0L, 150_000L), () -> {
             if (!isStopped) {
-                new Exchange(commands.get(), check.andThen(_ -> repeat(commands, check))).attempt();
+                send(commands.get(), check.andThen(_ -> repeat(commands, check)));
             }
         });
     }
@@ -97,7 +89,7 @@ final class QueueClients {
 
     private Words churn() {
         String key = "{q}" + dice.below(3);
-        String large = asked + " ".repeat(4_500);
+        String large = exchanges.asked() + " ".repeat(4_500);
         return switch (dice.below(14)) {
             case 0 -> Words.of("DEL", key);
             case 1 -> Words.of("SET", key, "text", "PX", "200");
@@ -105,8 +97,8 @@ final class QueueClients {
             case 3 -> Words.of("RENAME", key, "{q}" + dice.below(3));
             case 4 -> Words.of("COPY", key, "{q}" + dice.below(3), "REPLACE");
             case 5, 6 -> Words.of("PEXPIRE", key, Integer.toString(dice.between(1, 3_000)));
-            case 7 -> Words.of("RENAME", key, "{q}never-read-" + asked);
-            case 8 -> Words.of("HSET", key, "a" + asked, large, "b", large);
+            case 7 -> Words.of("RENAME", key, "{q}never-read-" + exchanges.asked());
+            case 8 -> Words.of("HSET", key, "a" + exchanges.asked(), large, "b", large);
             case 9 -> Words.of("LPOS", QUEUE, "no job");
             default -> Words.of("RPUSH", key, large, large, large);
         };
@@ -117,7 +109,7 @@ final class QueueClients {
         if (answer instanceof Answer.Array(List<Answer> popped)) {
             for (Answer one : popped) {
                 int job = Integer.parseInt(new String(((Answer.Bulk) one).bytes(), UTF_8).strip());
-                Violation.unless(!taken.get(job) || isExcused(), "L6: job %d is taken twice", job);
+                Violation.unless(!taken.get(job) || exchanges.isExcused(), "L6: job %d is taken twice", job);
                 taken.set(job);
             }
         }
@@ -125,15 +117,15 @@ final class QueueClients {
 
     /** Checks the pages, then takes the remaining jobs. */
     void finish(Decided newest) {
-        Row row = newest.rows().get(newest.ring().shardOf(key().slot()));
+        Row row = newest.rows().get(newest.ring().shardOf(exchanges.key().slot()));
         List<Node> replicas = world.nodes().stream()
                 .filter(node -> node.answers() && row.isComplete(node.id()))
                 .toList();
-        if (isExcused() || replicas.size() < row.majority()) {
+        if (exchanges.isExcused() || replicas.size() < row.majority()) {
             return;
         }
         Patience patience = new Patience(world.schedule(), 120_000_000, () -> {});
-        patience.until("all commands are answered (L6)", STEP_US, () -> answered == asked);
+        patience.until("all commands are answered (L6)", STEP_US, this::isAllAnswered);
         // After restarts only a sweep finds the orphan lists, and that needs all replicas.
         if (replicas.size() == row.replicas().size()) {
             patience.until(
@@ -141,9 +133,10 @@ final class QueueClients {
                     STEP_US,
                     () -> replicas.stream().allMatch(this::hasExactPages));
         }
+        board.audit(() -> {});
         do {
-            new Exchange(Words.of("LPOP", QUEUE, "40"), this::onPopped).attempt();
-            patience.until("the queue is emptied (L6)", STEP_US / 10, () -> answered == asked);
+            send(Words.of("LPOP", QUEUE, "40"), this::onPopped);
+            patience.until("the queue is emptied (L6)", STEP_US / 10, this::isAllAnswered);
         } while (!isEmpty);
         Violation.unless(taken.nextClearBit(0) == jobs, "L6: job %d is lost", taken.nextClearBit(0));
     }
@@ -165,55 +158,16 @@ final class QueueClients {
         }
         while (!named.isEmpty() && pages.remove(named.element())) {
             named.addAll(Orphans.linksOf(
-                    node.disk().newest(key().hidden(named.remove().name()))));
+                    node.disk().newest(exchanges.key().hidden(named.remove().name()))));
         }
         return named.isEmpty() && pages.isEmpty();
     }
 
-    private Key key() {
-        return new Key(world.leaderBucket(), QUEUE.getBytes(UTF_8));
+    private void send(Words command, Consumer<Answer> then) {
+        exchanges.send(List.of(command), answers -> then.accept(answers.getFirst()));
     }
 
-    /** Nothing is promised across an accepted loss. */
-    private boolean isExcused() {
-        return excusedUntilUs.applyAsLong(key()) > 0;
-    }
-
-    /** One command with all its attempts, which may overtake each other. */
-    private final class Exchange {
-        private final String id = "queue-" + asked++;
-        private final ClientRequest request;
-        private final Consumer<Answer> then;
-        private boolean isOver;
-
-        Exchange(Words words, Consumer<Answer> then) {
-            Spec spec = Objects.requireNonNull(Specs.named(words.name()));
-            List<Key> keys = spec.keys(words).stream().map(key()::beside).toList();
-            int majority = world.settings().factor() / 2 + 1;
-            var call = new Operation.Call(words, keys, spec.onlyReads(), Grant.ALL);
-            var levels = new Levels(majority, majority, Durability.FSYNC, 1);
-            this.request = new ClientRequest(keys.getFirst(), call, levels, null, 0, TIMEOUT_MS)
-                    .withId(RequestId.parse("", id.getBytes(UTF_8)));
-            this.then = then;
-        }
-
-        void attempt() {
-            if (!isOver) {
-                Node node = dice.pick(world.nodes());
-                world.tellClient(() -> id + " " + request.operation() + " to " + node);
-                node.submit(request, this::onReply);
-                world.schedule().after(dice.of(2_000, 100_000, 300_000, 600_000), this::attempt);
-            }
-        }
-
-        private void onReply(@Nullable ClientReply reply) {
-            if (!isOver && reply instanceof ClientReply.Answered done) {
-                boolean isDamaged = done.answer() instanceof Answer.Failure(String line) && line.contains("damaged");
-                Violation.unless(!isDamaged || isExcused(), "L6: %s misses a page", id);
-                isOver = true;
-                answered++;
-                then.accept(done.answer());
-            }
-        }
+    private boolean isAllAnswered() {
+        return exchanges.answered() == exchanges.asked();
     }
 }

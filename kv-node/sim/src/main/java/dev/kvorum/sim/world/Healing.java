@@ -4,6 +4,7 @@ import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.sim.engine.Dice;
 import java.util.EnumSet;
+import java.util.List;
 
 /**
  * The mechanisms that repair replicas in a run, besides read repair. Some runs have only hinted handoff or only
@@ -39,6 +40,8 @@ public record Healing(
      * node keeps hints, and there is no anti-entropy and no sweep. A cluster runs like this after an upgrade from an
      * old build, until these features are switched on.
      */
+    static final List<Feature> OF_LEADERS = List.of(Feature.FAILOVER, Feature.PARTIAL_ROUNDS, Feature.LONG_PROGRAMS);
+
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false, 0);
 
     private Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy, int streamsFrom) {
@@ -120,7 +123,7 @@ public record Healing(
         EnumSet<Feature> more = features.clone();
         if (bucket != LeaderBucket.NONE) {
             more.add(Feature.LEADERS);
-            more.add(Feature.FAILOVER);
+            more.addAll(OF_LEADERS);
         }
         return new Healing(more, limits, sloppy, streamsFrom, agreementFromMs, bucket, leastLevel);
     }
@@ -128,7 +131,7 @@ public record Healing(
     /** As in a cluster that still has a node of 0.2.0. */
     public Healing withoutFailover() {
         EnumSet<Feature> fewer = features.clone();
-        fewer.remove(Feature.FAILOVER);
+        OF_LEADERS.forEach(fewer::remove);
         return new Healing(fewer, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, leastLevel);
     }
 

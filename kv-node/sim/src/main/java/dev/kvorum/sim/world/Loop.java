@@ -48,6 +48,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     final Pins pins;
 
     private final Node node;
+    private final Workers workers;
     private final World world;
     private final int number;
     private final Lanes lanes;
@@ -71,8 +72,10 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         this.lanes = lanes;
         this.pins = new Pins(node, this);
         this.begunMs = node.nowMs();
+        this.workers = new Workers(node, new SplittableRandom(begunMs + number));
         this.data = new LaneLoop(number, lanes, machines, this);
         data.machines().forEach(machine -> machine.paceBy(background));
+        data.machines().forEach(machine -> machine.chargeTo(workers));
         if (world.settings().flaws().equals(WorldSettings.Flaws.NONE)) { // no planted bug needs spent turns
             var turns = new SpentTurns(node, new SplittableRandom(begunMs + number), this::step);
             data.machines().forEach(machine -> machine.scheduleBy(turns));
@@ -257,6 +260,8 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));
             case ReplicationEffect.OfNotes access -> accessNotes(access);
             case ReplicationEffect.Resume(long id) -> node.later(50, () -> step(new ReplicationInput.Resumed(id)));
+            case ReplicationEffect.RunOnWorker(long id, var task) ->
+                workers.run(task, () -> step(new ReplicationInput.Resumed(id)));
             case ReplicationEffect.Drop drop -> drop(drop);
             case ReplicationEffect.ReadHashes read -> readHashes(read);
             case ReplicationEffect.Rehash rehash -> node.later(node.disk().readUs() + 20, () -> rehash(rehash));

@@ -8,6 +8,7 @@ import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.lane.state.Horizons;
+import dev.kvorum.core.leader.KeptJournal;
 import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,12 +53,23 @@ final class Notes {
             }
             disk.sync();
             written.addAll(write.notes());
-            write.notes().forEach(note -> node.world().witness().onSynced(node, note));
+
             write.notes()
                     .forEach(note -> kept.compute(
                             note.name(), (name, former) -> note.content().length == 0 ? null : note.content()));
+            if (isJournal) {
+                write.notes().stream().map(KeptJournal::shardOf).distinct().forEach(this::showJournal);
+            }
             node.later(200, () -> out.accept(new NotesWritten(write.id())));
         });
+    }
+
+    private void showJournal(int shard) {
+        List<Note> notes = in(Note.Range.of(Note.JOURNAL, (byte) (shard >> Byte.SIZE), (byte) shard))
+                .toList();
+        if (!notes.isEmpty()) {
+            node.world().witness().onSynced(node, notes);
+        }
     }
 
     void read(ReplicationEffect.ReadNotes read, Consumer<OfNotes> out) {

@@ -7,6 +7,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
+import java.util.List;
 
 /**
  * An observer of everything that the nodes of a simulated cluster do. The checkers need this complete view, which no
@@ -24,8 +25,8 @@ public interface Witness {
      */
     default void onStore(Node node, Key key, KvObject object, long homeSinceUs) {}
 
-    /** Called when a note has become durable, before its lane hears of that. */
-    default void onSynced(Node node, Note note) {}
+    /** Called with all notes of a shard's journal when a change of them has become durable, before its lane hears. */
+    default void onSynced(Node node, List<Note> journal) {}
 
     /** Called when a lane removes a key, which had this object. */
     void onRemove(Node node, Key key, KvObject object);

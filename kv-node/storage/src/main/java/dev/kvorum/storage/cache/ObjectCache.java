@@ -67,14 +67,20 @@ public final class ObjectCache {
 
     /** The newest value of this key, as a copy; null when it is not cached. */
     public byte @Nullable [] get(byte[] key) {
+        byte[] value = getIfAtMost(key, Integer.MAX_VALUE);
+        misses += value == null ? 1 : 0;
+        return value;
+    }
+
+    /** The same for a value of at most this size. It counts no miss, because a {@link #get} follows. */
+    public byte @Nullable [] getIfAtMost(byte[] key, int maxBytes) {
         long hash = hash(key);
         int at = find(hash, key);
-        if (at < 0) {
-            misses++;
+        long position = at < 0 ? 0 : words[at] & POSITION_MASK;
+        if (at < 0 || log.valueLength(position) > maxBytes) {
             return null;
         }
         hits++;
-        long position = words[at] & POSITION_MASK;
         byte[] value = log.value(position);
         if (log.isAging(position)) {
             words[at] = word(hash, log.append(key, value));

@@ -114,9 +114,13 @@ final class RecordLog {
     byte[] value(long position) {
         ByteBuffer chunk = chunk(position);
         int at = at(position);
-        byte[] value = new byte[chunk.getInt(at + Integer.BYTES)];
+        byte[] value = new byte[valueLength(position)];
         chunk.get(at + HEAD_BYTES + chunk.getInt(at), value);
         return value;
+    }
+
+    int valueLength(long position) {
+        return chunk(position).getInt(at(position) + Integer.BYTES);
     }
 
     /**

@@ -144,12 +144,12 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
                 strays.restore(note);
             } else if (note.name()[0] == Note.OPEN) {
                 repair.staging().restore(note);
-            } else if (note.name()[0] == Note.JOURNAL) {
-                leaders.restore(note);
-            } else {
+            } else if (note.name()[0] == Note.HORIZON) {
                 here.horizons.restore(note);
             }
         }
+        leaders.restore(
+                notes.stream().filter(note -> note.name()[0] == Note.JOURNAL).toList());
     }
 
     /** Sets who hears of the lane's messages and changes. Must be called before the first {@link #step}. */
@@ -284,7 +284,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     }
 
     private void onResumed(long id) {
-        if (!here.deferrals.onResumed(here.nowMs(), id)) {
+        if (!here.deferrals.onResumed(here.nowMs(), id) && !leaders.onWorkerEnded(id)) {
             leaders.onResumed();
         }
     }

@@ -209,6 +209,7 @@ final class MessageRouting {
         switch (message) {
             case LeaderMessage.Inquiry inquiry -> coordinator.onInquiry(from, inquiry);
             case LeaderMessage.Verdict verdict -> coordinator.onVerdict(from, verdict);
+            case LeaderMessage.Prolonged news -> coordinator.onProlonged(from, news);
             case Unconfirmed answer -> onUnconfirmed(from, answer);
             default -> leaders.onMessage(from, message);
         }

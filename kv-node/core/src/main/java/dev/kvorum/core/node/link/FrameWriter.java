@@ -2,7 +2,10 @@ package dev.kvorum.core.node.link;
 
 import dev.kvorum.core.lane.ReplicationCodec;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.wire.WireWriter;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
@@ -13,24 +16,31 @@ import java.util.zip.CRC32C;
 public final class FrameWriter {
 
     private static final int HEAD_BYTES = Frames.PREFIX_BYTES + 3 * Long.BYTES;
+    private static final int MANY_STEPS = 1_000;
+    private static final int STEP_BYTES = 64;
 
     private final WireWriter out = new WireWriter(4_096);
     private final CRC32C checksum = new CRC32C();
 
-    public FrameWriter() {
-        begin();
-    }
+    private boolean isFinished = true;
 
     public boolean isEmpty() {
-        return out.size() == HEAD_BYTES;
+        return sizeBytes() == HEAD_BYTES;
     }
 
     /** The size in bytes of the batch of messages collected so far for the other node, including its header. */
     public int sizeBytes() {
-        return out.size();
+        return isFinished ? HEAD_BYTES : out.size();
     }
 
     public void add(ReplicationMessage message) {
+        beginIfFinished();
+        if (message instanceof ReplicationMessage.Forward forward
+                && forward.request().operation().weight() > MANY_STEPS) {
+            // Growing step by step would leave three times a large transaction as garbage.
+            Operation program = forward.request().operation();
+            out.ensure((int) Math.min(Frames.MAX_BYTES, program.sizeBytes() + (long) STEP_BYTES * program.weight()));
+        }
         ReplicationCodec.write(message, out);
     }
 
@@ -44,18 +54,27 @@ public final class FrameWriter {
      * @return the bytes to send; the caller may keep them
      */
     public byte[] finish(long sentMs, long wallMs, long syncedCommit) {
+        ByteBuffer frame = finishInPlace(sentMs, wallMs, syncedCommit);
+        return Arrays.copyOf(out.array(), frame.limit());
+    }
+
+    /** The same without a copy. The bytes are valid until the next message is added. */
+    public ByteBuffer finishInPlace(long sentMs, long wallMs, long syncedCommit) {
+        beginIfFinished();
         out.setLong(Frames.PREFIX_BYTES, sentMs);
         out.setLong(Frames.PREFIX_BYTES + Long.BYTES, wallMs);
         out.setLong(Frames.PREFIX_BYTES + 2 * Long.BYTES, syncedCommit);
         Frames.seal(out, checksum);
-        byte[] frame = out.toBytes();
-        begin();
-        return frame;
+        isFinished = true;
+        return ByteBuffer.wrap(out.array(), 0, out.size());
     }
 
-    private void begin() {
-        out.reset();
-        out.putLong(0).putLong(0).putLong(0).putLong(0);
+    private void beginIfFinished() {
+        if (isFinished) {
+            isFinished = false;
+            out.reset();
+            out.putLong(0).putLong(0).putLong(0).putLong(0);
+        }
     }
 
     /** Makes the empty frame, which says that all further ones come on the connection's successor. */

@@ -19,7 +19,7 @@ public final class Frames {
      * The longest frame accepted, in bytes. This is far more than one iteration of an event loop produces, and far less
      * than would exhaust memory.
      */
-    public static final int MAX_BYTES = 16 << 20;
+    public static final int MAX_BYTES = 40 << 20;
 
     /** The size of the length and the checksum before the content of a frame. */
     static final int PREFIX_BYTES = 8;
@@ -95,6 +95,11 @@ public final class Frames {
         if (bytes.length - end < more) {
             int held = end - start;
             int capacity = held + more + Math.min(held + more, MAX_KEPT_BYTES);
+            if (held >= MAX_KEPT_BYTES) {
+                // Growing in steps would copy a large frame many times.
+                int announced = new WireReader(bytes, start, Integer.BYTES).getInt();
+                capacity = Math.max(capacity, Math.min(announced, MAX_BYTES) + MAX_KEPT_BYTES / 2);
+            }
             moveTo(capacity <= bytes.length ? bytes : new byte[capacity]);
         }
     }

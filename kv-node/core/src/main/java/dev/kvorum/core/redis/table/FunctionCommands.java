@@ -76,7 +76,7 @@ final class FunctionCommands {
             case "DELETE" -> delete(keyspace, words);
             case "FLUSH" -> flush(keyspace, words);
             case "LIST" -> list(keyspace, words);
-            case "KILL" -> ScriptCommands.NOT_BUSY;
+            case "KILL" -> keyspace.scripts().kill();
             default -> throw CommandError.syntax();
         };
     }

@@ -17,8 +17,6 @@ import java.util.List;
 /** The commands that run and load scripts, as the home runs them. */
 final class ScriptCommands {
 
-    static final Answer NOT_BUSY = Answer.error("NOTBUSY No scripts in execution right now.");
-
     private static final int MAX_SHEBANG_BYTES = 256;
 
     private ScriptCommands() {}
@@ -71,7 +69,7 @@ final class ScriptCommands {
             case "EXISTS" -> scripts.texts().exists(words);
             case "FLUSH" -> scripts.texts().flush(words);
             case "SHOW" -> scripts.texts().show(words);
-            case "KILL" -> NOT_BUSY;
+            case "KILL" -> scripts.kill();
             default -> Answer.error("ERR unknown subcommand '" + words.text(1) + "'. Try LOAD, EXISTS, SHOW or FLUSH.");
         };
     }

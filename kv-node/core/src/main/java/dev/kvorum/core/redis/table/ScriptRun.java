@@ -2,11 +2,13 @@ package dev.kvorum.core.redis.table;
 
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
+import dev.kvorum.core.redis.ScriptLimits;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Words;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One run of a script or function on a keyspace, with its flags. */
 record ScriptRun(Keyspace keyspace, List<String> flags) implements Caller {
@@ -60,5 +62,15 @@ record ScriptRun(Keyspace keyspace, List<String> flags) implements Caller {
     @Override
     public long instructions(long more) {
         return keyspace.instructions(more);
+    }
+
+    @Override
+    public ScriptLimits limits() {
+        return keyspace.scriptLimits();
+    }
+
+    @Override
+    public @Nullable RuntimeException interruption() {
+        return keyspace.interruption();
     }
 }

@@ -17,10 +17,14 @@ record Link(PageId id, long elements, long bytes) {
         PageId id = new PageId(revision, (int) in.getVar());
         long elements = in.getVar();
         long bytes = in.getVar();
+        check(elements, bytes);
+        return new Link(id, elements, bytes);
+    }
+
+    static void check(long elements, long bytes) {
         if (elements < 1 || bytes < elements || bytes > MAX_BYTES) {
             throw new MalformedException("a link to " + elements + " elements of " + bytes + " bytes");
         }
-        return new Link(id, elements, bytes);
     }
 
     byte[] toBytes() {

@@ -55,6 +55,10 @@ final class OpenPages {
         return page;
     }
 
+    void expectCopies(long bytes) {
+        pages.expectCopies(bytes);
+    }
+
     /** Keeps the entries in new pages, and returns the links to them. */
     Page add(Page page) {
         PageId id = pages.newId();
@@ -66,11 +70,17 @@ final class OpenPages {
     Page put(PageId id, Page page) {
         pages.spend(page.steps());
         if (!page.fits()) {
-            return put(id, page.slice(0, page.count / 2)).plus(add(page.slice(page.count / 2, page.count)));
+            return split(id, page);
         }
         open.put(id, page);
-        changed.add(id);
+        if (changed.add(id) && !unstored.contains(id)) {
+            pages.keep(page.bytes.length);
+        }
         return linkTo(id, page);
+    }
+
+    Page split(PageId id, Page page) {
+        return put(id, page.slice(0, page.count / 2)).plus(add(page.slice(page.count / 2, page.count)));
     }
 
     static Page linkTo(PageId id, Page page) {

@@ -27,10 +27,12 @@ final class Page {
     static final Page NO_ELEMENTS = new Page(new byte[] {LEAF}, new int[] {1}, 0);
     static final Page NO_LINKS = new Page(new byte[] {INNER}, new int[] {1}, 0);
 
-    /** Changes by name hit a leaf each, so a program can make more of them in smaller leaves. */
+    /** A read by name loads a whole leaf for one element. */
     private static final int MAX_NAMED_BYTES = 4 << 10;
 
+    private static final int MAX_CHANGED_BYTES = 2 << 10;
     private static final int MAX_LINKS = 128;
+    private static final int MAX_NUMBER_BYTES = 8;
 
     final byte[] bytes;
     final int count;
@@ -48,13 +50,55 @@ final class Page {
         this.offsets = offsets;
         this.count = count;
         ranks = new long[links() + 1];
+        elementBytes = isLeaf() ? bytes.length - 1 : countLinks();
+    }
+
+    /** Fills {@link #ranks} and returns the bytes below. It reads in place, because each command parses inner pages. */
+    private long countLinks() {
         long below = 0;
-        for (int at = 0; at < links(); at++) {
-            Link link = link(at);
-            ranks[at + 1] = ranks[at] + link.elements();
-            below += link.bytes();
+        for (int link = 0; link < ranks.length - 1; link++) {
+            int end = offsets[link + 1];
+            int at = afterNumber(start(bytes, after(bytes, offsets[link])) + Long.BYTES, end);
+            int bytesAt = afterNumber(at, end);
+            long elements = number(at, bytesAt);
+            long linkBytes = number(bytesAt, afterNumber(bytesAt, end));
+            Link.check(elements, linkBytes);
+            ranks[link + 1] = ranks[link] + elements;
+            below += linkBytes;
         }
-        elementBytes = isLeaf() ? bytes.length - 1 : below;
+        return below;
+    }
+
+    private int afterNumber(int from, int end) {
+        int at = from;
+        while (at < end && bytes[at] < 0) {
+            at++;
+        }
+        if (at >= end || at - from > MAX_NUMBER_BYTES) {
+            throw new MalformedException("a link with a broken number");
+        }
+        return at + 1;
+    }
+
+    private long number(int from, int to) {
+        long value = 0;
+        for (int at = to - 1; at >= from; at--) {
+            value = value << 7 | (bytes[at] & 0x7F);
+        }
+        return value;
+    }
+
+    /** Whether both pages name the same pages in the same order. */
+    boolean hasLinksOf(Page other) {
+        boolean same = links() == other.links();
+        for (int link = 0; same && link < links(); link++) {
+            int from = start(bytes, after(bytes, offsets[link]));
+            int to = afterNumber(from + Long.BYTES, bytes.length);
+            int otherFrom = start(other.bytes, after(other.bytes, other.offsets[link]));
+            int otherTo = other.afterNumber(otherFrom + Long.BYTES, other.bytes.length);
+            same = Arrays.equals(bytes, from, to, other.bytes, otherFrom, otherTo);
+        }
+        return same;
     }
 
     static Page of(byte form, byte[] name, byte[] value) {
@@ -72,7 +116,7 @@ final class Page {
             throw damaged();
         }
         try {
-            int[] offsets = new int[32];
+            int[] offsets = new int[bytes[0] == ROOT ? 4 : Math.min(bytes.length / 16, MAX_LINKS) + 4];
             int count = 0;
             for (int at = 1; at < bytes.length; at = after(bytes, after(bytes, at))) {
                 offsets[count++] = at;
@@ -93,7 +137,7 @@ final class Page {
     }
 
     /** The end of the name or value whose length stands at this offset. */
-    private static int after(byte[] bytes, int offset) {
+    static int after(byte[] bytes, int offset) {
         if (offset < bytes.length && bytes[offset] >= 0 && offset + bytes[offset] < bytes.length) {
             return offset + 1 + bytes[offset];
         }
@@ -103,7 +147,7 @@ final class Page {
     }
 
     /** The start of the name or value whose length stands at this offset. */
-    private int start(int offset) {
+    static int start(byte[] bytes, int offset) {
         int at = offset;
         while (bytes[at] < 0) {
             at++;
@@ -131,6 +175,11 @@ final class Page {
         return offsets[to] - offsets[from];
     }
 
+    /** Whether a leaf that is changed by name should be split, so that further changes publish fewer bytes. */
+    boolean isLargeForChanges() {
+        return isLeaf() && count > 1 && nameBytes(count - 1) > 0 && bytes.length > MAX_CHANGED_BYTES;
+    }
+
     boolean fits() {
         if (!isLeaf()) {
             return count <= MAX_LINKS && bytes.length <= MAX_BYTES;
@@ -139,20 +188,20 @@ final class Page {
     }
 
     private int nameBytes(int at) {
-        return after(bytes, offsets[at]) - start(offsets[at]);
+        return after(bytes, offsets[at]) - start(bytes, offsets[at]);
     }
 
     byte[] name(int at, int mostBytes) {
-        int start = start(offsets[at]);
+        int start = start(bytes, offsets[at]);
         return Arrays.copyOfRange(bytes, start, start + Math.min(mostBytes, nameBytes(at)));
     }
 
     byte[] value(int at) {
-        return Arrays.copyOfRange(bytes, start(after(bytes, offsets[at])), offsets[at + 1]);
+        return Arrays.copyOfRange(bytes, start(bytes, after(bytes, offsets[at])), offsets[at + 1]);
     }
 
     Link link(int at) {
-        int start = start(after(bytes, offsets[at]));
+        int start = start(bytes, after(bytes, offsets[at]));
         return Link.read(new WireReader(bytes, start, offsets[at + 1] - start));
     }
 
@@ -176,7 +225,7 @@ final class Page {
 
     /** Compares an entry's name with the first bytes of another name. */
     int compare(int at, byte[] name, int length) {
-        return Arrays.compareUnsigned(bytes, start(offsets[at]), after(bytes, offsets[at]), name, 0, length);
+        return Arrays.compareUnsigned(bytes, start(bytes, offsets[at]), after(bytes, offsets[at]), name, 0, length);
     }
 
     /** The name's place in a leaf; if it is absent, the complement of the place that it would get. */

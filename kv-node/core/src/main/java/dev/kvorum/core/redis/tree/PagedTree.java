@@ -70,6 +70,17 @@ public final class PagedTree implements Tree {
         }
     }
 
+    /** Whether two versions of a value or page are sure to have the same {@link #linksOf links}. */
+    public static boolean haveSameLinks(byte[] one, byte[] other) {
+        try {
+            return one.length > 0
+                    && one[0] != Page.LEAF
+                    && Page.parse(one, Page.ROOT).hasLinksOf(Page.parse(other, Page.ROOT));
+        } catch (CommandError _) {
+            return false;
+        }
+    }
+
     /** The value of a collection in one piece, given its entries in their order. */
     public static byte[] valueOf(List<Tree.Entry> entries) {
         WireWriter out = new WireWriter().putByte(Page.LEAF);
@@ -105,6 +116,7 @@ public final class PagedTree implements Tree {
     /** A tree with the same elements in pages of its own. */
     public PagedTree copy() {
         pages.spend(sizeBytes());
+        pages.keep(2 * sizeBytes());
         // Asks for the pages level by level, not one by one.
         trunk.addTo(new ArrayList<>(), 0, trunk.size());
         PagedTree copy = new PagedTree(pages, head, Page.NO_LINKS, tail);

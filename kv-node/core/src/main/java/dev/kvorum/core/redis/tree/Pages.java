@@ -47,6 +47,12 @@ public interface Pages {
     /** Says about how large the page is whose load was just asked for, so that too much is refused unloaded. */
     default void expect(long bytes) {}
 
+    /** Asks for the memory to copy so many bytes out of pages. */
+    default void expectCopies(long bytes) {}
+
+    /** Charges the memory of a page that is changed for the first time. */
+    default void keep(long bytes) {}
+
     /** Stores a page that was read or is new. */
     void write(PageId id, byte[] page);
 

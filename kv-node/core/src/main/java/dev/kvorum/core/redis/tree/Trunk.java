@@ -2,12 +2,13 @@ package dev.kvorum.core.redis.tree;
 
 import dev.kvorum.core.redis.Tree.Entry;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** The elements of a collection that lie in pages. All changes go by rank, so names only serve to find one. */
 final class Trunk {
     /** Two neighbours become one page when they have no more than this together. */
-    private static final int MERGED_BYTES = 3 << 10;
+    private static final int MERGED_BYTES = 3 << 9;
 
     /** A page that a range needs, and the rank of its first element. */
     private record Part(Link link, long rank) {}
@@ -94,6 +95,7 @@ final class Trunk {
             return;
         }
         List<Part> level = from < to ? List.of(new Part(top.link(0), 0)) : List.of();
+        long copiedBytes = 0;
         for (int depth = 0; !level.isEmpty(); depth++) {
             for (Part part : level) {
                 pages.ask(part.link, depth);
@@ -102,6 +104,8 @@ final class Trunk {
             for (Part part : level) {
                 Page page = pages.get(part.link, depth);
                 if (page.isLeaf()) {
+                    copiedBytes += page.bytes.length;
+                    pages.expectCopies(copiedBytes);
                     page.addTo(entries, from - part.rank, to - part.rank);
                     continue;
                 }
@@ -162,14 +166,19 @@ final class Trunk {
                 pages.drop(link.id());
                 return next;
             }
-            return pages.put(link.id(), next);
+            return Arrays.equals(next.bytes, page.bytes)
+                    ? OpenPages.linkTo(link.id(), page)
+                    : pages.put(link.id(), next);
         }
 
         /** A full leaf at either end is not split, or the leaves of a queue would stay half empty. */
         private Page inLeaf(PageId id, Page leaf, long rank) {
             Page next =
                     leaf.splice(Math.clamp(from - rank, 0, leaf.count), Math.clamp(to - rank, 0, leaf.count), added);
-            if (next.fits() || (to > 0 && from < size())) {
+            boolean isInside = to > 0 && from < size();
+            if (isInside && added.count > 0 && next.isLargeForChanges()) {
+                return pages.split(id, next);
+            } else if (isInside || next.fits()) {
                 return pages.put(id, next);
             }
             int at = to == 0 ? 0 : 1;

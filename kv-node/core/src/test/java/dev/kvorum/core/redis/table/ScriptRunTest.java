@@ -118,7 +118,7 @@ class ScriptRunTest implements Host, ScriptEngine, ScriptTexts {
 
     @Override
     public Scripts scripts(int bucket) {
-        return new Scripts(this, this);
+        return new Scripts(this, this, () -> false);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
@@ -155,6 +156,12 @@ public final class Commands implements Interpreter {
         Handler handler = handlers.getOrDefault(name, calls.handler(spec));
         Needs needs = name.equals("function") ? ScriptCommands.FUNCTION : Needs.of(need);
         return new Command(name, spec.arity(), flags, spec.places(), needs, group, spec.summary(), handler);
+    }
+
+    @Override
+    public boolean has(Feature feature) {
+        CurrentRing founded = node.founded();
+        return founded != null && founded.has(feature);
     }
 
     @Override

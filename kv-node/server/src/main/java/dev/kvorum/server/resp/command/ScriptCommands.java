@@ -8,6 +8,7 @@ import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
@@ -48,8 +49,12 @@ final class ScriptCommands {
         if (!bucket.scripts()) {
             connection.refuse(Scripts.forbiddenIn(bucket.name()).line());
         } else if (!hasAnyRight(
-                connection, bucket, words.is(0, "SCRIPT") && words.is(1, "FLUSH") ? Access.WRITE : Access.READ)) {
+                connection,
+                bucket,
+                (words.is(0, "SCRIPT") && words.is(1, "FLUSH")) || isKill(words) ? Access.WRITE : Access.READ)) {
             connection.refuse("NOPERM this user has no permissions to run this command in bucket " + bucket.name());
+        } else if (isKill(words) && !connection.session().isQueueing() && scripts.kill(bucket.number())) {
+            connection.session().reply(Reply.of(Answer.OK));
         } else if (words.is(0, "SCRIPT")) {
             script(connection, bucket, words);
         } else if (words.is(0, "FUNCTION")) {
@@ -62,6 +67,10 @@ final class ScriptCommands {
             scripts.texts(bucket.number()).add(words.get(1));
             forward(connection, bucket, words);
         }
+    }
+
+    private static boolean isKill(Words words) {
+        return (words.is(0, "SCRIPT") || words.is(0, "FUNCTION")) && words.is(1, "KILL");
     }
 
     /** A command without keys passes the check of keys, but takes time in the bucket and changes its texts. */

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.redis.strings.Total;
 import dev.kvorum.core.request.ClientReply;
@@ -9,6 +10,7 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.CurrentRing;
@@ -119,11 +121,14 @@ public final class ManyKeysReply extends PendingReply {
 
     private int endOfProgram(List<Step> steps, int from) {
         TransactionKeys unit = new TransactionKeys(bucket);
+        // The values of a read are sent part by part, so that they are never in memory together.
+        boolean isWide = !operations[0].isRead() && connection.loop().commands().has(Feature.LONG_PROGRAMS);
+        Bounds ofPart = isWide ? Bounds.wide(connection.loop().budget().commandBytes()) : Bounds.NARROW;
         int end = from;
         while (end < steps.size()
                 && TransactionKeys.isShared(
                         bucket, steps.get(from).key(), steps.get(end).key())
-                && (!maySplitUnit() || unit.hasRoomFor(steps.get(end)))) {
+                && (!maySplitUnit() || unit.hasRoomFor(steps.get(end), ofPart))) {
             unit.add(steps.get(end++));
         }
         return end;

@@ -364,8 +364,8 @@ public final class RespConnection {
 
     /** Replies to the present command with an error, and counts it as refused. */
     public void refuse(String line) {
-        loop.meter().refused();
-        session.onRefusal();
+        loop.meter().refused(line);
+session.onRefusal();
         reply(Reply.error(line));
     }
 

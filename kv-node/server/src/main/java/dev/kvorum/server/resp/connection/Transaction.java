@@ -2,8 +2,7 @@ package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.access.User;
-import dev.kvorum.core.command.Draft;
-import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.redis.strings.Total;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -140,8 +139,9 @@ public final class Transaction {
     }
 
     private void takeMemory(int moreSteps) {
-        if (commands.size() == Programs.MAX_STEPS || replyBytes > Draft.MAX_BYTES) {
-            throw TransactionKeys.tooLarge();
+        Bounds bounds = unit == null ? Bounds.NARROW : unit.bounds();
+        if (commands.size() >= bounds.steps() || replyBytes > bounds.changeBytes()) {
+            throw TransactionKeys.tooLarge(bounds);
         }
         long ofKeys = unit == null ? 0 : EarlyArguments.chargeOf(unit.keys().size(), unit.heapBytes());
         if (!holding.tryResize(

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.pubsub;
 
+import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.pubsub.BlockedCommand;
 import dev.kvorum.core.pubsub.Topic;
@@ -71,8 +72,8 @@ public final class BlockedCall {
             throw new Refusal("ERR bad_request a blocking command takes neither KV.ONCE nor KV.EXPLAIN");
         }
         Step whole = connection.session().step(bucket, spec, words);
-        if (spec.keys(words).size() > Programs.MAX_KEYS) {
-            throw new Refusal("ERR bad_request a blocking command may have at most " + Programs.MAX_KEYS + " keys");
+        if (spec.keys(words).size() > Bounds.NARROW.keys()) {
+            throw new Refusal("ERR bad_request a blocking command may have at most " + Bounds.NARROW.keys() + " keys");
         }
         Words first = Objects.requireNonNull(spec.blocking()).alone(words, 0);
         // Refuses a move between two units before it waits.

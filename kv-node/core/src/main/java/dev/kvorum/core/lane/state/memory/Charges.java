@@ -34,6 +34,7 @@ public final class Charges {
         long receivedBytes;
         long wantedBytes;
         long givesUpAtMs = Long.MAX_VALUE;
+        int prolongedMs;
 
         /** Where the request wants to send its bytes next. */
         @Nullable
@@ -66,6 +67,10 @@ public final class Charges {
     public void limitTo(NodeMemory shared, Predicate<NodeId> lags) {
         isBehind = lags;
         memory = shared;
+    }
+
+    public NodeMemory memory() {
+        return memory;
     }
 
     /** How many requests wait for memory. */
@@ -114,6 +119,24 @@ public final class Charges {
         Charge charge = chargeOf(payer);
         charge.givesUpAtMs = Math.min(charge.givesUpAtMs, deadlineMs - timeoutMs / 2);
         return charge.givesUpAtMs;
+    }
+
+    /** Notes that the request's deadline has moved, and returns by how much it has in all its attempts here. */
+    public int prolong(Payer payer, int moreMs) {
+        Charge charge = chargeOf(payer);
+        charge.givesUpAtMs += charge.givesUpAtMs == Long.MAX_VALUE ? 0 : moreMs;
+        charge.prolongedMs += moreMs;
+        return charge.prolongedMs;
+    }
+
+    public int prolongedMs(Payer payer) {
+        Charge charge = charges.isEmpty() ? null : charges.get(payer);
+        return charge == null ? 0 : charge.prolongedMs;
+    }
+
+    public long wantedBytes(Payer payer) {
+        Charge charge = charges.get(payer);
+        return charge == null ? 0 : charge.wantedBytes;
     }
 
     /** Queues a request that has dropped all that it had loaded. {@link #resume} runs one of the two callbacks. */

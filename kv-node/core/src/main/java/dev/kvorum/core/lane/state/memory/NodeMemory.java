@@ -1,6 +1,8 @@
 package dev.kvorum.core.lane.state.memory;
 
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.version.KvObject;
 import org.jspecify.annotations.Nullable;
 
 /** One lane's access to the memory that all lanes of the node share. No call blocks. The defaults have no limit. */
@@ -35,6 +37,31 @@ public interface NodeMemory {
     default boolean isBackedUp(@Nullable NodeId receiver, long bytes) {
         return false;
     }
+
+    /** The key's newest object in the store, if it is in the object cache and {@linkplain #SMALL_BYTES small}. */
+    default @Nullable KvObject cached(Key key) {
+        return null;
+    }
+
+    /** The most heap that one program may take. */
+    default long programBytes() {
+        return 64 << 20;
+    }
+
+    /** How many bytes of changed pages the lane's leaders may keep before they publish them. */
+    default long pageBytes() {
+        return 8 << 20;
+    }
+
+    /** Says at each tick how much of {@link #pageBytes} the lane uses, so that busy lanes get what idle ones leave. */
+    default void onPagesHeld(long bytes) {}
+
+    /** Asks for the memory to publish a large change. The node's first is always granted. */
+    default boolean takeForLargeChange(long bytes) {
+        return true;
+    }
+
+    default void releaseLargeChange(long bytes) {}
 
     /** Asks for memory for the keys and values that another node has sent. */
     default boolean takeReceived(long bytes) {

@@ -1,0 +1,41 @@
+package dev.kvorum.core.lane;
+
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+
+/**
+ * A round that adds to the journal of the round before it. Replicas only keep it, so it stays encoded.
+ *
+ * @param published the journal no longer needs the rounds up to this one, because all their changes are published
+ * @param changes an encoded {@link Journal} with what is new in this round, and with all completion records
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record PartialRound(Term term, long round, long published, byte[] changes) {
+
+    public static PartialRound of(Journal changes, long published) {
+        WireWriter out = changes.write(new WireWriter(changes.sizeBytes()));
+        return new PartialRound(
+                changes.term(),
+                changes.round(),
+                published,
+                changes.writeRest(out).putLong(published).toBytes());
+    }
+
+    /** Takes the bytes of {@link #changes}, which begin with the term and the round, and end with {@link #published}. */
+    public static PartialRound read(byte[] changes) {
+        WireReader in = new WireReader(changes);
+        Term term = Term.read(in);
+        long round = in.getVar();
+        long published = new WireReader(changes, changes.length - Long.BYTES, Long.BYTES).getLong();
+        if (published < 0 || published >= round) {
+            throw new MalformedException("round " + round + " says that round " + published + " is published");
+        }
+        return new PartialRound(term, round, published, changes);
+    }
+
+    public Journal decode() {
+        WireReader in = new WireReader(changes, 0, changes.length - Long.BYTES);
+        return Journal.read(in).readRest(in);
+    }
+}

@@ -1,0 +1,26 @@
+package dev.kvorum.core.lane;
+
+import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import org.jspecify.annotations.Nullable;
+
+/** A program that takes too long for an event loop. It touches no state of its lane. */
+public interface WorkerTask {
+
+    /** What the worker thread offers. */
+    interface Worker {
+        /** Reads the store, and may block. The result reflects each write that the lane had emitted before the task. Null if that fails. */
+        @Nullable
+        KvObject read(Key key);
+
+        /** The script engine of this thread. From the first call on, {@code SCRIPT KILL} applies to the task. */
+        Scripts scripts(int bucket);
+    }
+
+    /** Never throws an exception. */
+    void run(Worker worker);
+
+    /** Ends the task soon, without an effect. May be called from any thread. */
+    void kill();
+}

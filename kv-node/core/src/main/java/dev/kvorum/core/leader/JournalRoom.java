@@ -1,0 +1,76 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.ring.Feature;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts what the unpublished changes of one shard take, or those of all shards of a lane, and decides when writes must
+ * wait. A patch takes few bytes in the journals, but its whole page in the leader's memory.
+ */
+final class JournalRoom {
+
+    /** Writes wait beyond these sizes, to which the budget for patches is added. */
+    private static final int SHARD_BYTES = 1 << 20;
+
+    private static final int LANE_BYTES = 4 << 20;
+
+    /** A new leader must load each page that has patches, so more of them would prolong a failover. */
+    private static final int MAX_PATCH_BYTES = 2 << 20;
+
+    private static final int MAX_REPEATED_BYTES = 2 << 10;
+
+    private final LaneState here;
+    private final @Nullable JournalRoom lane;
+    private long heldBytes;
+    private long journalBytes;
+
+    /** @param lane null for the room of the lane itself */
+    JournalRoom(LaneState here, @Nullable JournalRoom lane) {
+        this.here = here;
+        this.lane = lane;
+    }
+
+    /** The size of the newest unpublished object of each key. */
+    long heldBytes() {
+        return heldBytes;
+    }
+
+    long journalBytes() {
+        return journalBytes;
+    }
+
+    void count(long moreHeld, long moreInJournal) {
+        heldBytes += moreHeld;
+        journalBytes += moreInJournal;
+        if (lane != null) {
+            lane.count(moreHeld, moreInJournal);
+        }
+    }
+
+    boolean hasRoom() {
+        int leastBytes = lane == null ? LANE_BYTES : SHARD_BYTES;
+        boolean fits = here.table().has(Feature.PARTIAL_ROUNDS)
+                ? heldBytes <= leastBytes + pageBytes() && journalBytes <= leastBytes + patchBytes()
+                : heldBytes <= leastBytes;
+        return fits && (lane == null || lane.hasRoom());
+    }
+
+    /** Whether patched pages must be published before their time. */
+    boolean isTight() {
+        return lane != null ? lane.isTight() : heldBytes > pageBytes() || journalBytes > patchBytes();
+    }
+
+    /** A round repeats this many bytes of earlier rounds rather than cost each replica a further note. */
+    long repeatedBytes() {
+        return Math.min(MAX_REPEATED_BYTES, patchBytes());
+    }
+
+    private long pageBytes() {
+        return here.charges.memory().pageBytes();
+    }
+
+    private long patchBytes() {
+        return Math.min(MAX_PATCH_BYTES, pageBytes() / 4);
+    }
+}

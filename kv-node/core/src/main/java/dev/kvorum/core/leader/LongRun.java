@@ -1,0 +1,174 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.command.Audience;
+import dev.kvorum.core.command.Bounds;
+import dev.kvorum.core.command.Effort;
+import dev.kvorum.core.command.Host;
+import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.command.Shrinking;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.WorkerTask;
+import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a program on a worker thread. It sees the leader's objects of its slot as they were at its start, and
+ * reads all others from the store. The slot's lock keeps both valid. The lane reads the results only after the run.
+ */
+final class LongRun implements WorkerTask, Host {
+
+    /** About the heap for a key and its object, without their bytes. */
+    private static final int KEY_BYTES = 256;
+
+    /** A larger string is read again when it is needed, because most programs only replace or delete it. */
+    private static final int MAX_KEPT_STRING_BYTES = 512;
+
+    private static final int READ_STEPS = 512;
+
+    private static final Failed KILLED =
+            Failed.notApplied(ErrorCode.BAD_REQUEST, "Script killed by user with SCRIPT KILL; it has had no effect");
+
+    /** What the run is to do besides running its request. */
+    enum Need {
+        /** The leader has caught up in the slot, so its store has all that is not in its memory. */
+        READ_STORE,
+        FIND_EXPIRED,
+        JUDGE_SHRINKING
+    }
+
+    final Programs.Times times;
+    final Effort effort;
+    final long memoryBytes;
+
+    private final ClientRequest request;
+    private final BucketSettings bucket;
+    private final Audience audience;
+    private final Map<Key, KvObject> objects;
+    private final EnumSet<Need> needs;
+
+    private @Nullable Worker worker;
+    private @Nullable StoredObject lastString;
+    private long loadedBytes;
+
+    Programs.@Nullable Run result;
+    List<Notice> expired = List.of();
+    boolean shrinks;
+    long journalBytes;
+    long heldBytes;
+    long wantedBytes;
+    long highestRevision;
+
+    LongRun(Leader leader, ClientRequest request, Bounds bounds, Map<Key, KvObject> objects, EnumSet<Need> needs) {
+        this.request = request;
+        this.objects = objects;
+        this.needs = needs;
+        this.times = leader.nextTimes();
+        this.bucket = leader.here.settings(request.key());
+        this.audience = leader.here.audience;
+        this.memoryBytes = bounds.memoryBytes();
+        this.effort = new Effort(this::fits, bounds);
+    }
+
+    boolean has(Need need) {
+        return needs.contains(need);
+    }
+
+    @Override
+    public void run(Worker on) {
+        worker = on;
+        try {
+            result = Programs.run(request, this::load, times, this, effort);
+            if (result instanceof Programs.Done done) {
+                measure(done);
+            }
+        } catch (RuntimeException failure) {
+            result = new Programs.Done(Collections.emptyMap(), effort.replyTo(failure));
+        }
+        worker = null;
+    }
+
+    private void measure(Programs.Done done) {
+        journalBytes = Programs.journalBytes(done.changed(), this::before);
+        heldBytes = Programs.journalBytes(done.changed(), _ -> KvObject.ABSENT);
+        shrinks = has(Need.JUDGE_SHRINKING) && Shrinking.holds(request, done.changed(), this::load);
+        if (has(Need.FIND_EXPIRED)) {
+            expired = Leader.expired(done, this::load, times.revision());
+        }
+    }
+
+    /** The object before the run, if it is a page that the run has read. */
+    KvObject before(Key key) {
+        return objects.getOrDefault(key, KvObject.ABSENT);
+    }
+
+    private @Nullable KvObject load(Key key) {
+        KvObject object = objects.get(key);
+        if (object != null || !has(Need.READ_STORE)) {
+            return object;
+        }
+        if (lastString != null && lastString.key().equals(key)) {
+            return lastString.object();
+        }
+        object = Objects.requireNonNull(worker).read(key);
+        if (object != null) {
+            onRead(key, object);
+        }
+        return object;
+    }
+
+    private void onRead(Key key, KvObject object) {
+        object.forgetEncoded();
+        highestRevision = Math.max(highestRevision, object.highestHlc());
+        effort.spend(effort.isWide() ? READ_STEPS + object.valueBytes() / 4L : 0);
+        if (key.isHidden() || object.valueBytes() <= MAX_KEPT_STRING_BYTES) {
+            objects.put(key, object);
+            // The program charges the bytes of the pages that it reads.
+            loadedBytes += KEY_BYTES + key.bytes().length + (key.isHidden() ? 0 : object.valueBytes());
+            effort.checkMemory();
+        } else {
+            lastString = new StoredObject(key, object);
+        }
+    }
+
+    private boolean fits(long bytes, long expectedBytes) {
+        wantedBytes = loadedBytes + expectedBytes;
+        return loadedBytes + bytes <= memoryBytes || (!effort.isWide() && memoryBytes >= LongRuns.LEAST_NODE_BYTES);
+    }
+
+    @Override
+    public void kill() {
+        effort.interrupt(KILLED);
+    }
+
+    @Override
+    public BucketSettings settings(Key key) {
+        return bucket;
+    }
+
+    @Override
+    public long patternSteps(int number) {
+        return audience.patternSteps(number);
+    }
+
+    @Override
+    public long receivers(int number, byte[] channel) {
+        return audience.receivers(number, channel);
+    }
+
+    @Override
+    public Scripts scripts(int number) {
+        return Objects.requireNonNull(worker).scripts(number);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.redis.tree.PageId;
+import dev.kvorum.core.redis.tree.PagedTree;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.Hlc;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the chunks of one {@link StagedChange} as ordinary changes, a few at a time, and then its commit record. */
+final class Staging {
+
+    /** Other slots of the shard keep most of the journal. */
+    private static final int MAX_UNPUBLISHED = 6;
+
+    /** While this leader stages, the slot's lock keeps an expired anchor from being deleted. */
+    private static final int ANCHOR_MS = 5_000;
+
+    private final Leader leader;
+    private final Key anchor;
+    private final long name;
+    private final StagedChange.Writer writer;
+    private final List<PageId> chunks = new ArrayList<>();
+
+    /** @param later the key, if any, whose object goes into the round of the commit record instead */
+    Staging(Leader leader, Key inSlot, Map<Key, KvObject> changed, @Nullable Key later) {
+        this.leader = leader;
+        this.name = leader.rounds.nextTime();
+        this.anchor = Orphans.anchor(inSlot, name);
+        this.writer = new StagedChange.Writer(changed.entrySet().stream()
+                .filter(entry -> !entry.getKey().equals(later))
+                .iterator());
+    }
+
+    /** Writes what has room, and returns whether the commit record can follow. */
+    boolean goOn() {
+        while (writer.hasNext() && leader.rounds.room.hasRoom() && isPublished(chunks.size() - MAX_UNPUBLISHED)) {
+            long revision = leader.rounds.nextTime();
+            chunks.add(new PageId(name, chunks.size()));
+            change(anchor.hidden(chunks.getLast().name()), object(revision, "", 0, writer.next()));
+            change(anchor, object(revision, "", Hlc.millis(revision) + ANCHOR_MS, PagedTree.linking(chunks)));
+        }
+        return !writer.hasNext();
+    }
+
+    private boolean isPublished(int chunk) {
+        return chunk < 0 || leader.keys.get(anchor.hidden(chunks.get(chunk).name())) == null;
+    }
+
+    StoredObject commitAt(long revision) {
+        return new StoredObject(anchor, object(revision, StagedChange.COMMITTED, 0, PagedTree.linking(chunks)));
+    }
+
+    void abandon() {
+        if (!chunks.isEmpty()) {
+            delete(leader, commitAt(name));
+        }
+    }
+
+    /** Deletes an anchor or a commit record with its chunks. */
+    static void delete(Leader leader, StoredObject anchor) {
+        long revision = leader.rounds.nextTime();
+        KvObject tombstone =
+                KvObject.ABSENT.overwriteAll(Sibling.tombstone(new Dot(0, revision), revision, new byte[0]));
+        Stream.concat(StagedChange.chunksOf(anchor).stream(), Stream.of(anchor.key()))
+                .forEach(key -> leader.keys.change(new StoredObject(key, tombstone), KvObject.ABSENT));
+    }
+
+    private void change(Key key, KvObject object) {
+        leader.keys.change(new StoredObject(key, object), KvObject.ABSENT);
+    }
+
+    private static KvObject object(long revision, String type, long expiresAtMs, byte[] value) {
+        return KvObject.ABSENT.overwriteAll(
+                new Sibling(new Dot(0, revision), Kind.LIST, type, expiresAtMs, revision, new byte[0], value));
+    }
+}
