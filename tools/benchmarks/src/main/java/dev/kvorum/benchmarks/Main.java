@@ -49,6 +49,7 @@ public final class Main implements Callable<Integer> {
     static final int MAX_VALUE_BYTES = 10_240 - Requests.KEY_BYTES;
 
     private static final int DEFAULT_KEYS = 1_000_000;
+    private static final int DEFAULT_ELEMENTS = 100_000;
     private static final int DEFAULT_COLD_KEYS = 2_000_000;
     private static final int MAX_DEFAULT_KEYS_BYTES = 1 << 30;
 
@@ -62,7 +63,8 @@ public final class Main implements Callable<Integer> {
             names = "--ops",
             split = ",",
             defaultValue = "put,get,mixed",
-            description = "put, get, mixed, or hot: reads, half of them of one key")
+            description = "put, get, mixed, hot (reads, half of them of one key); on one large collection"
+                    + " hset, hget, zadd, zrange, rpush; or script")
     private List<String> operations = List.of();
 
     @Option(names = "--outstanding", split = ",", defaultValue = "256", description = "requests in flight")
@@ -89,6 +91,9 @@ public final class Main implements Callable<Integer> {
             description =
                     "keys written first, then drawn uniformly (default: 1000000, or as many as make 1 GiB of values)")
     private @Nullable Integer keys;
+
+    @Option(names = "--elements", description = "elements written first into each collection (default: 100000)")
+    private @Nullable Integer elements;
 
     @Option(
             names = "--rate",
@@ -155,6 +160,7 @@ public final class Main implements Callable<Integer> {
             subject.checkOpenLoop();
         }
         checkComparison();
+        checkOperations();
         if (overload != null) {
             checkOverload(overload);
         }
@@ -164,6 +170,18 @@ public final class Main implements Callable<Integer> {
                 "--copy takes one --value, and no --overload, --json or --pairs");
         Subject.require(!subject.isCold() || values.size() == 1, "--cold takes one --value");
         values.forEach(value -> outstanding.forEach(width -> requireSensible(width, value)));
+    }
+
+    private void checkOperations() {
+        List<Operation.Target> targets =
+                operations.stream().map(word -> Operation.parse(word).target()).toList();
+        if (targets.stream().anyMatch(target -> target != Operation.Target.STRINGS)) {
+            subject.checkCollectionsAndScripts();
+            Subject.require(overload == null, "--overload takes no collections or scripts");
+        }
+        Subject.require(
+                elements == null || (elements >= 1 && targets.stream().anyMatch(Operation.Target::isCollection)),
+                "--elements starts at 1, and needs --ops on a collection");
     }
 
     private void checkComparison() {
@@ -250,9 +268,13 @@ public final class Main implements Callable<Integer> {
     List<Workload> workloads() {
         List<Workload> workloads = new ArrayList<>();
         for (int value : values) {
-            for (String operation : operations) {
+            for (String word : operations) {
+                Operation operation = Operation.parse(word);
+                int count = operation.target().isCollection()
+                        ? Objects.requireNonNullElse(elements, DEFAULT_ELEMENTS)
+                        : keysOf(value);
                 for (int width : outstanding) {
-                    workloads.add(new Workload(Operation.parse(operation), width, value, keysOf(value), rate, seconds));
+                    workloads.add(new Workload(operation, width, value, count, rate, seconds));
                 }
             }
         }

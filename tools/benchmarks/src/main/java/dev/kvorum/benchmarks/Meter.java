@@ -2,6 +2,7 @@ package dev.kvorum.benchmarks;
 
 import dev.kvorum.benchmarks.load.Client;
 import dev.kvorum.benchmarks.load.Load;
+import dev.kvorum.benchmarks.load.Operation;
 import dev.kvorum.benchmarks.load.Recorder;
 import dev.kvorum.benchmarks.load.Workload;
 import dev.kvorum.benchmarks.servers.KvorumAdmin;
@@ -9,7 +10,9 @@ import dev.kvorum.benchmarks.servers.ProcessUsage;
 import dev.kvorum.benchmarks.servers.Servers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 
@@ -30,7 +33,7 @@ final class Meter implements Gauge {
     private final Servers servers;
     private final Client client;
     private final Load load;
-    private int filledValueBytes = -1;
+    private final Map<Operation.Target, Integer> filledValueBytes = new EnumMap<>(Operation.Target.class);
 
     /**
      * @param name for the column "target" of the result table
@@ -71,9 +74,10 @@ final class Meter implements Gauge {
 
     @Override
     public void fill(Workload workload) throws InterruptedException, ExecutionException {
-        if (workload.valueBytes() != filledValueBytes) {
+        Operation.Target target = workload.operation().target();
+        if (workload.valueBytes() != filledValueBytes.getOrDefault(target, -1)) {
             await(client.fill(workload));
-            filledValueBytes = workload.valueBytes();
+            filledValueBytes.put(target, workload.valueBytes());
         }
     }
 

@@ -184,6 +184,16 @@ final class Subject {
         require(isClosed && against == null, "--failing-logins needs --closed, and takes no --against");
     }
 
+    void checkCollectionsAndScripts() {
+        require(isLeader || !startsKvorum(), "collections and scripts need --leader");
+        require(
+                speaksResp() && !isAgainst(ETCD) && !isAgainst(QUORUM),
+                "collections and scripts take neither etcd, cassandra nor --against quorum");
+        require(
+                client == null && library == null && !isHttp,
+                "collections and scripts use plain RESP connections: they take no --client, --library or --http");
+    }
+
     void checkOpenLoop() {
         require(library == null || !library.startsWith("jedis"), "--rate cannot be kept with Jedis, which blocks");
     }

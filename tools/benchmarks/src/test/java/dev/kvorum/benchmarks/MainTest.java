@@ -34,6 +34,10 @@ class MainTest {
             --nodes 2                                   | --nodes is 3 to 30
             --loops 0                                   | --loops is 1 to 64
             --value 10225                               | --value is 1 to 10224
+            --ops zadd                                  | collections and scripts need --leader
+            --ops script --leader --client              | collections and scripts use plain RESP
+            --ops hget --target etcd                    | collections and scripts take neither etcd
+            --elements 5                                | needs --ops on a collection
             --keys 0                                    | --keys and --seconds start at 1
             --target etcd --against old.jar             | --against is only for Kvorum nodes
             --against old.jar --overload 2              | it takes no --against
@@ -95,6 +99,13 @@ class MainTest {
         assertThat(parse("--ops get --value 10224 --keys 500000").workloads())
                 .extracting(Workload::keys)
                 .containsExactly(500_000);
+    }
+
+    @Test
+    void collectionsAreDrawnByElementAndScriptsByKey() {
+        assertThat(parse("--leader --ops hset,script --elements 7 --keys 9").workloads())
+                .extracting(Workload::keys)
+                .containsExactly(7, 9);
     }
 
     @Test

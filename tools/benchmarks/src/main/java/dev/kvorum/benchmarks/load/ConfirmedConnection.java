@@ -13,9 +13,6 @@ final class ConfirmedConnection extends LoadConnection {
     private static final byte[] WAITAOF =
             "*4\r\n$7\r\nWAITAOF\r\n$1\r\n1\r\n$1\r\n1\r\n$1\r\n0\r\n".getBytes(StandardCharsets.US_ASCII);
 
-    /** The reply of {@code WAITAOF} is an array of two numbers. */
-    private static final int WAITAOF_VALUES = 2;
-
     private int inPipeline;
     private int valuesLeft;
 
@@ -29,7 +26,7 @@ final class ConfirmedConnection extends LoadConnection {
             return;
         }
         inPipeline = waiting();
-        valuesLeft = inPipeline + (hasUnsentWrite ? WAITAOF_VALUES : 0);
+        valuesLeft = inPipeline + (hasUnsentWrite ? 1 : 0);
         Buffer pipeline = Buffer.buffer(requests.take());
         wire.write().accept(hasUnsentWrite ? pipeline.appendBytes(WAITAOF) : pipeline);
         hasUnsentWrite = false;

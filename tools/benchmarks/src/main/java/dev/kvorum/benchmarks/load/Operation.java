@@ -1,24 +1,58 @@
 package dev.kvorum.benchmarks.load;
 
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Which requests the load consists of. */
 public enum Operation {
-    PUT,
-    GET,
+    PUT(Target.STRINGS),
+    GET(Target.STRINGS),
     /** Half writes and half reads, drawn at random. */
-    MIXED,
+    MIXED(Target.STRINGS),
     /** Reads, half of them of one key. */
-    HOT;
+    HOT(Target.STRINGS),
+    HSET(Target.HASH),
+    HGET(Target.HASH),
+    /** Gives a member a new, random score. */
+    ZADD(Target.ZSET),
+    /** Reads ten members from a random rank. */
+    ZRANGE(Target.ZSET),
+    RPUSH(Target.LIST),
+    /** The Lua script of a rate limiter. */
+    SCRIPT(Target.COUNTERS);
+
+    /** The data on which an operation works. */
+    public enum Target {
+        STRINGS,
+        /** The script creates them, so they need no filling. */
+        COUNTERS,
+        HASH,
+        ZSET,
+        LIST;
+
+        /** Whether this is one key, whose elements the requests draw. */
+        public boolean isCollection() {
+            return this != STRINGS && this != COUNTERS;
+        }
+    }
+
+    private final Target target;
+
+    Operation(Target target) {
+        this.target = target;
+    }
 
     public static Operation parse(String word) {
-        return switch (word) {
-            case "put" -> PUT;
-            case "get" -> GET;
-            case "mixed" -> MIXED;
-            case "hot" -> HOT;
-            default -> throw new IllegalArgumentException("--ops takes get, put, mixed and hot, not \"" + word + '"');
-        };
+        return Stream.of(values())
+                .filter(operation -> operation.word().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("--ops takes "
+                        + String.join(
+                                ", ", Stream.of(values()).map(Operation::word).toList()) + ", not \"" + word + '"'));
+    }
+
+    public Target target() {
+        return target;
     }
 
     public String word() {

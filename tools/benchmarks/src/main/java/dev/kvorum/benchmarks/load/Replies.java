@@ -3,8 +3,8 @@ package dev.kvorum.benchmarks.load;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Splits a stream of RESP into replies, each of which is a value, a miss or an error. The bytes of an incomplete reply
- * are kept until the rest arrives.
+ * Splits a stream of RESP into replies, each of which is a value, a miss or an error. An array of strings or numbers
+ * is one value. The bytes of an incomplete reply are kept until the rest arrives.
  */
 final class Replies {
 
@@ -19,6 +19,7 @@ final class Replies {
 
     private byte[] bytes = new byte[64 << 10];
     private int end;
+    private int elementsLeft;
 
     void feed(byte[] piece, Listener listener) {
         if (bytes.length - end < piece.length) {
@@ -41,9 +42,12 @@ final class Replies {
             return -1;
         }
         switch (bytes[from]) {
-            case '+', ':', '#' -> listener.onValue();
+            case '+', ':', '#' -> value(listener);
             case '*' -> {
-                // The elements of an array follow as replies of their own.
+                elementsLeft = number(from + 1, lineEnd);
+                if (elementsLeft <= 0) {
+                    listener.onMiss();
+                }
             }
             case '_' -> listener.onMiss();
             case '-' -> listener.onError(new String(bytes, from, lineEnd - from, StandardCharsets.UTF_8));
@@ -64,8 +68,15 @@ final class Replies {
         if (valueEnd > end) {
             return -1;
         }
-        listener.onValue();
+        value(listener);
         return valueEnd;
+    }
+
+    private void value(Listener listener) {
+        elementsLeft = Math.max(0, elementsLeft - 1);
+        if (elementsLeft == 0) {
+            listener.onValue();
+        }
     }
 
     private int lineEnd(int from) {

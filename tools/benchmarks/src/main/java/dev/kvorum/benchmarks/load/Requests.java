@@ -1,11 +1,13 @@
 package dev.kvorum.benchmarks.load;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Writes the RESP commands of one workload into a buffer that grows as needed. It creates no garbage, which would
- * disturb the measurement.
+ * Writes the RESP commands of one workload into a buffer that grows as needed. {@code GET} and {@code SET}
+ * create no garbage, which would disturb their measurement.
  */
 public final class Requests {
 
@@ -16,7 +18,12 @@ public final class Requests {
     private static final byte[] KEY_HEAD = ascii("$" + KEY_BYTES + "\r\n");
     private static final byte[] END = ascii("\r\n");
 
+    private static final int RANGE_MEMBERS = 10;
+    private static final byte[] RATE_LIMITER = ascii(
+            "local n = redis.call('INCR', KEYS[1]) if n == 1 then redis.call('EXPIRE', KEYS[1], 60) end return n");
+
     private final Workload workload;
+    private final byte[] collection;
     private final SplittableRandom random;
     private final byte[] value;
     private final byte[] valueHead;
@@ -25,6 +32,7 @@ public final class Requests {
 
     public Requests(Workload workload, SplittableRandom random) {
         this.workload = workload;
+        this.collection = ascii(workload.operation().target() + ":" + workload.valueBytes());
         this.random = random;
         this.value = new byte[workload.valueBytes()];
         this.valueHead = ascii("\r\n$" + workload.valueBytes() + "\r\n");
@@ -37,18 +45,64 @@ public final class Requests {
     boolean next() {
         boolean read = drawIsRead();
         int key = drawNumber();
-        if (read) {
-            get(key);
-        } else {
-            set(key);
+        switch (workload.operation()) {
+            case PUT, GET, MIXED, HOT -> {
+                if (read) {
+                    get(key);
+                } else {
+                    set(key);
+                }
+            }
+            case HSET -> command("HSET", collection, key(key), changedValue());
+            case HGET -> command("HGET", collection, key(key));
+            case ZADD -> command("ZADD", collection, decimal(drawNumber()), key(key));
+            case ZRANGE -> command("ZRANGE", collection, decimal(key), decimal(key + RANGE_MEMBERS - 1));
+            case RPUSH -> command("RPUSH", collection, value);
+            case SCRIPT -> command("EVAL", RATE_LIMITER, decimal(1), ascii("count:" + key));
         }
         return read;
     }
 
+    /** A store may skip the write of a value that a field has already. */
+    private byte[] changedValue() {
+        value[random.nextInt(value.length)] = (byte) ('a' + random.nextInt(26));
+        return value;
+    }
+
+    /** The command that adds the elements with these numbers to the workload's collection. */
+    byte[][] fillWords(int from, int end) {
+        Operation.Target target = workload.operation().target();
+        String name = target == Operation.Target.HASH ? "HSET" : target == Operation.Target.ZSET ? "ZADD" : "RPUSH";
+        List<byte[]> words = new ArrayList<>(List.of(ascii(name), collection));
+        for (int number = from; number < end; number++) {
+            words.addAll(
+                    switch (target) {
+                        case HASH -> List.of(key(number), value);
+                        case ZSET -> List.of(decimal(number), key(number));
+                        case LIST -> List.of(value);
+                        case STRINGS, COUNTERS -> throw new IllegalStateException(target + " are no collection");
+                    });
+        }
+        return words.toArray(byte[][]::new);
+    }
+
+    private void command(String name, byte[]... arguments) {
+        append(ascii("*" + (1 + arguments.length) + "\r\n$" + name.length() + "\r\n" + name + "\r\n"));
+        for (byte[] argument : arguments) {
+            append(ascii("$" + argument.length + "\r\n"));
+            append(argument);
+            append(END);
+        }
+    }
+
+    private static byte[] decimal(int number) {
+        return ascii(Integer.toString(number));
+    }
+
     public boolean drawIsRead() {
         return switch (workload.operation()) {
-            case GET, HOT -> true;
-            case PUT -> false;
+            case GET, HOT, HGET, ZRANGE -> true;
+            case PUT, HSET, ZADD, RPUSH, SCRIPT -> false;
             case MIXED -> random.nextBoolean();
         };
     }

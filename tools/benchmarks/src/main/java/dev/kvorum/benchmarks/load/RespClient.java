@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -44,19 +45,30 @@ public final class RespClient implements Client {
 
     @Override
     public Future<Void> fill(Workload workload) {
-        byte[] value = new Requests(workload, new SplittableRandom(1)).value();
-        int depth = Math.clamp(MAX_FILL_PIPELINE_BYTES / value.length, 1, MAX_FILL_PIPELINE);
+        Requests requests = new Requests(workload, new SplittableRandom(1));
+        int depth = Math.clamp(MAX_FILL_PIPELINE_BYTES / workload.valueBytes(), 1, MAX_FILL_PIPELINE);
+        int count = workload.keys();
+        Operation.Target target = workload.operation().target();
+        if (target.isCollection()) {
+            fill(
+                    Math.ceilDiv(count, depth),
+                    1,
+                    at -> requests.fillWords(at * depth, Math.min(count, (at + 1) * depth)));
+        } else if (target == Operation.Target.STRINGS) {
+            fill(count, depth, key -> Requests.setWords(key, requests.value()));
+        }
+        return Future.succeededFuture();
+    }
+
+    private void fill(int commands, int depth, IntFunction<byte[][]> command) {
         var sweep = new Sweep(
-                "writing",
-                key -> Requests.setWords(key, value),
-                (_, reply) -> Objects.requireNonNull(reply, "a write was answered by null"));
+                "writing", command, (_, reply) -> Objects.requireNonNull(reply, "a write was answered by null"));
         var shape =
                 new Sweep.Shape(FILL_CONNECTIONS, 1, depth, Sweep.Retry.SAME_CONNECTION, 30, Duration.ofMillis(200));
         sweep.run(
                 shape,
                 List.of(number -> entrance.connect(servers.get(number % servers.size()), database)),
-                List.of(IntStream.range(0, workload.keys()).toArray()));
-        return Future.succeededFuture();
+                List.of(IntStream.range(0, commands).toArray()));
     }
 
     @Override

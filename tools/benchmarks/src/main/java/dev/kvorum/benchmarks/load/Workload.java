@@ -5,7 +5,7 @@ package dev.kvorum.benchmarks.load;
  *
  * @param outstanding requests in flight at any time, spread over the connections
  * @param valueBytes of each value
- * @param keys how many keys there are; requests draw them uniformly
+ * @param keys how many keys there are, or elements of a collection; requests draw them uniformly
  * @param perSecond requests started per second, whether or not earlier ones were answered (open loop); 0 starts one per
  *     answer (closed loop)
  */

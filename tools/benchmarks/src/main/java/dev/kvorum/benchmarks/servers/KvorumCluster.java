@@ -110,7 +110,8 @@ public final class KvorumCluster implements Servers {
     }
 
     private KvorumCluster foundIn(String mode) {
-        return foundWith(List.of(KvorumAdmin.bucket(shape.read()).put("mode", mode)));
+        JsonObject bucket = KvorumAdmin.bucket(shape.read()).put("mode", mode);
+        return foundWith(List.of(mode.equals("leader") ? bucket.put("scripts", true) : bucket));
     }
 
     private KvorumCluster foundMixed() {

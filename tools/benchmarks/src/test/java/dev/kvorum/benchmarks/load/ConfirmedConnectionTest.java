@@ -34,6 +34,17 @@ class ConfirmedConnectionTest {
         assertThat(sent).hasSize(2).noneMatch(pipeline -> pipeline.contains("WAITAOF"));
     }
 
+    @Test
+    void rangeIsOneReply() {
+        ConfirmedConnection connection = begin(Operation.ZRANGE);
+
+        connection.onBytes(Buffer.buffer("*2\r\n$1\r\na\r\n$1\r\nb\r\n*2\r\n$1\r\nc\r\n"));
+        assertThat(recorder.latencies().getTotalCount()).isZero();
+
+        connection.onBytes(Buffer.buffer("$1\r\nd\r\n"));
+        assertThat(recorder.latencies().getTotalCount()).isEqualTo(2);
+    }
+
     private ConfirmedConnection begin(Operation operation) {
         Requests requests = new Requests(new Workload(operation, 2, 1, 10, 0, 1), new SplittableRandom(1));
         var wire = new LoadConnection.Wire(pipeline -> sent.add(pipeline.toString()), () -> {});
