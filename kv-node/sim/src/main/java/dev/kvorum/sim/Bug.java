@@ -46,6 +46,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             "discard",
             "agreement",
             "watch",
+            "expiry",
             "pages",
             "backup",
             "leader");
@@ -103,7 +104,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         return switch (scenario == Scenario.LEADER && flaws.area() == Area.NONE ? Area.LEADER : flaws.area()) {
             case NONE -> Healing.any(dice);
             case RECEIPTS, REMOVAL, CLOCK -> Healing.all(dice);
-            case LEADER, WATCH -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
+            case LEADER, WATCH, EXPIRY -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
             case HINTS -> Healing.hintsAlone(dice);
             case TREES -> Healing.antiEntropyAlone(dice);
             case GATE, AGREEMENT, BUSY, OTHER -> Healing.LEAST;

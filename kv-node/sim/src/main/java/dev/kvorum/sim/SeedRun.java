@@ -1,5 +1,6 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage;
@@ -238,6 +239,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     @Override
     public void onReplacedInRound(Key key, KvObject object) {
         led.histories().onReplacedInRound(key, object);
+    }
+
+    @Override
+    public Audience audience() {
+        return led.audience();
     }
 
     @Override

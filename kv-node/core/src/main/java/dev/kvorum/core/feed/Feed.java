@@ -231,8 +231,8 @@ final class Feed {
         }
         for (KeyState state : due) {
             if (!isOver()) {
-                reads.add(new OwnRead(here, state.key(), read -> read.ifPresent(object -> onRead(state, object))));
-                leading.take(shard, reads.getLast());
+                var call = new OwnRead(here, state.key(), read -> read.ifPresent(object -> onRead(state, object)));
+                leading.take(shard, call.among(reads));
             }
         }
     }

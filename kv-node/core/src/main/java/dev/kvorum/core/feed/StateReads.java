@@ -11,6 +11,7 @@ import dev.kvorum.core.lane.WatchMessage.ReadStates;
 import dev.kvorum.core.lane.WatchMessage.States;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.watch.Bookmark;
+import dev.kvorum.core.lane.watch.Selection;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayDeque;
@@ -53,7 +54,8 @@ final class StateReads {
     private void readNext() {
         Waiting next = line.peek();
         if (next != null) {
-            here.emit(new ReplicationEffect.Scan(next.scanId, next.read.poll().slots(), next.after));
+            Selection keys = next.read.poll().selection();
+            here.emit(new ReplicationEffect.Scan(next.scanId, keys.slots(), next.after, null, keys.bucket()));
         }
     }
 
@@ -91,11 +93,6 @@ final class StateReads {
                 }
             }
         }
-        // In a bucket with one slot, the pages of its collections follow its keys, and may be most of the slot.
-        Key reached = page.cursor();
-        boolean isPast = reached != null
-                && poll.slots().size() == 1
-                && reached.bucket() > poll.selection().bucket();
-        return new States(read.id(), keys, isPast ? null : reached, horizonMs);
+        return new States(read.id(), keys, page.cursor(), horizonMs);
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** The earliest expiries among the keys of one feed. Later ones may be forgotten, and found again by a scan. */
+/** The earliest expiries among some keys. Later ones may be forgotten, and found again by a scan. */
 final class UpcomingExpiries {
     private final Map<Key, KeyState> byKey = new HashMap<>();
     private final TreeSet<KeyState> byTime = new TreeSet<>(
@@ -24,6 +24,16 @@ final class UpcomingExpiries {
 
     int bytes() {
         return bytes;
+    }
+
+    /** The earliest expiry that was forgotten; {@link Long#MAX_VALUE} if there is none. */
+    long forgottenMs() {
+        return forgottenMs;
+    }
+
+    /** Called before a scan that will note the forgotten keys again. */
+    void expectForgotten() {
+        forgottenMs = Long.MAX_VALUE;
     }
 
     long firstMs() {

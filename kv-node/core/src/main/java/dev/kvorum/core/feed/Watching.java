@@ -14,9 +14,12 @@ import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 
-/** Serves watches and scans in one lane: as the door's node, as a leader, and as a replica. */
+/** Serves watches, scans and expiry events in one lane: as the door's node, as a leader, and as a replica. */
 public final class Watching {
     private static final int LOOK_EVERY_MS = 100;
+
+    /** The pace while a subscriber is behind. It is not 0, or one that has stalled would hold up the others. */
+    private static final int SLOW_EXPIRIES_PER_SECOND = 500;
 
     private final LaneState here;
     private final Questions questions;
@@ -25,18 +28,16 @@ public final class Watching {
     private final Feeds feeds;
     private final Polls polls;
     private final DueKeys dueKeys;
-    private final Leading leading;
     private long nextLookMs = Long.MIN_VALUE;
 
     public Watching(LaneState here, Leading leading) {
         this.here = here;
-        this.leading = leading;
         questions = new Questions(here, this::send);
         reads = new StateReads(here, this::send);
         scans = new MajorityScans(here, leading, this::send);
         feeds = new Feeds(here, leading);
         polls = new Polls(here, leading, feeds, scans);
-        dueKeys = new DueKeys(here);
+        dueKeys = new DueKeys(here, leading, scans);
         leading.listen(feeds);
         leading.listen(dueKeys);
     }
@@ -80,8 +81,14 @@ public final class Watching {
             questions.look();
             scans.look();
             feeds.look();
-            dueKeys.look(leading);
+            dueKeys.look(SLOW_EXPIRIES_PER_SECOND * LOOK_EVERY_MS / 1_000);
         }
+        dueKeys.onTick();
+    }
+
+    /** Called after each input to the lane. */
+    public void goOn() {
+        dueKeys.goOn();
     }
 
     private void send(NodeId to, WatchMessage message) {

@@ -54,14 +54,17 @@ public sealed interface ReplicationEffect {
      * key {@code after}, or at the first slot if that is null.
      *
      * @param deletedBuckets if not null, the objects of all other buckets may be skipped
+     * @param onlyBucket if not null, the objects with another {@link Key#bucket} may be skipped
      */
     record Scan(
             long scanId,
             SlotRange slots,
             @Nullable Key after,
-            @Nullable BitSet deletedBuckets) implements ReplicationEffect {
+            @Nullable BitSet deletedBuckets,
+            @Nullable Integer onlyBucket)
+            implements ReplicationEffect {
         public Scan(long scanId, SlotRange slots, @Nullable Key after) {
-            this(scanId, slots, after, null);
+            this(scanId, slots, after, null, null);
         }
     }
 

@@ -363,8 +363,9 @@ final class Leader {
         adopted.onTick();
         publishing.onTick();
         confirms.onTick();
-        longRuns.onTick();
-        undecided.removeIf(LeaderRequest::isAnswered);
+longRuns.onTick();
+        // A request that has timed out still owes the events of the expired values that it deletes.
+        undecided.removeIf(job -> job.isAnswered() && job.expired.isEmpty());
         if (!queued.isEmpty()) {
             queued.stream().filter(LeaderRequest::isAnswered).forEach(keys::release);
             queued.removeIf(LeaderRequest::isAnswered);

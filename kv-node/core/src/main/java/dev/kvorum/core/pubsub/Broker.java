@@ -23,10 +23,14 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     /** A wake-up is lost if the home dies right after a write, so each line is also woken this often. */
     static final int RETRY_MS = 1_000;
 
+    /** For how long a report of a subscriber that is behind holds. It is repeated after half of that. */
+    static final int BEHIND_MS = 1_000;
+
     private final List<BrokerEffect> effects = new ArrayList<>();
     private final Directory directory = new Directory();
     private final Announcements others = new Announcements(effects::add);
     private final TreeMap<Integer, Setting> settings = new TreeMap<>();
+    private final TreeMap<Integer, Long> behindUntilMs = new TreeMap<>();
     private boolean isEnabled;
     private boolean hasEvents;
     private long retryAtMs = Long.MIN_VALUE;
@@ -48,6 +52,17 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
         return setting(bucket).flags();
     }
 
+    /** Whether the bucket publishes the event {@code expired}, and a client of any node may listen to it. */
+    public boolean wantsExpiries(int bucket) {
+        EventFlags flags = flags(bucket);
+        return flags.has('x') && (flags.has('K') || flags.has('E')) && directory.mayHearEvents(bucket);
+    }
+
+    /** Whether a subscriber on any node is behind with the bucket's keyspace notifications. */
+    public boolean isBehind(int bucket, long nowMs) {
+        return nowMs < behindUntilMs.getOrDefault(bucket, Long.MIN_VALUE);
+    }
+
     @Override
     public void step(long nowMs, BrokerInput input, Consumer<? super BrokerEffect> out) {
         switch (input) {
@@ -56,7 +71,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
             case BrokerInput.LinkOpened(NodeId node) -> onLinkOpened(node);
             case BrokerInput.LinkClosed(NodeId node) -> onLinkClosed(node);
             case BrokerInput.Dropped(NodeId to, var message) -> onDropped(to, message);
-            case BrokerInput.Received(NodeId from, var message) -> onMessage(from, message);
+            case BrokerInput.Received(NodeId from, var message) -> onMessage(nowMs, from, message);
             case BrokerInput.Join(long client, var topics) -> onJoin(nowMs, client, topics);
             case BrokerInput.Leave(long client, var topics) -> topics.forEach(topic -> leave(client, topic));
             case BrokerInput.Configure(int bucket, var flags, long wallMs) ->
@@ -64,6 +79,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
             case BrokerInput.Sync(long client) ->
                 others.whenKnown(nowMs, () -> effects.add(new BrokerEffect.Synced(client)));
             case BrokerInput.Publish(Published message) -> publish(message);
+            case BrokerInput.Behind(int bucket) -> onBehind(nowMs, bucket);
             case BrokerInput.Noticed(int bucket, int database, var notices) ->
                 notices.forEach(notice -> onNotice(bucket, database, notice));
         }
@@ -97,12 +113,14 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     }
 
     private void onDropped(NodeId to, BrokerMessage message) {
-        if (!(message instanceof Published || message instanceof BrokerMessage.Filled)) {
+        if (!(message instanceof Published
+                || message instanceof BrokerMessage.Filled
+                || message instanceof BrokerMessage.Behind)) {
             others.onDropped(to);
         }
     }
 
-    private void onMessage(NodeId from, BrokerMessage message) {
+    private void onMessage(long nowMs, NodeId from, BrokerMessage message) {
         if (!others.isLinked(from)) {
             return;
         }
@@ -115,6 +133,14 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
             case BrokerMessage.Seen(long number) -> others.onSeen(from, number);
             case Published published -> directory.matching(published.channel()).forEach(to -> deliver(to, published));
             case BrokerMessage.Filled(Topic key) -> directory.matching(key).forEach(this::wake);
+            case BrokerMessage.Behind(int bucket) -> behindUntilMs.put(bucket, nowMs + BEHIND_MS);
+        }
+    }
+
+    private void onBehind(long nowMs, int bucket) {
+        if (!isBehind(bucket, nowMs + BEHIND_MS / 2)) {
+            behindUntilMs.put(bucket, nowMs + BEHIND_MS);
+            others.tell(new BrokerMessage.Behind(bucket));
         }
     }
 

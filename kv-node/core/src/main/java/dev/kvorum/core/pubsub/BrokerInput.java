@@ -33,6 +33,9 @@ public sealed interface BrokerInput {
 
     record Publish(BrokerMessage.Published message) implements BrokerInput {}
 
+    /** A subscriber has left many of the bucket's keyspace notifications unread. */
+    record Behind(int bucket) implements BrokerInput {}
+
     /** This node, as the home, has acknowledged a request with these notices. */
     record Noticed(int bucket, int database, List<Notice> notices) implements BrokerInput {}
 }

@@ -44,6 +44,9 @@ public sealed interface BrokerMessage {
     /** The key has got elements. */
     record Filled(Topic key) implements BrokerMessage {}
 
+    /** A subscriber of the sender is behind with the bucket's keyspace notifications. */
+    record Behind(int bucket) implements BrokerMessage {}
+
     default byte[] encode() {
         WireWriter out = new WireWriter();
         switch (this) {
@@ -61,6 +64,7 @@ public sealed interface BrokerMessage {
                 out.putBytes(subject).putBytes(content);
             }
             case Filled(Topic key) -> key.write(out.putByte(6));
+            case Behind(int bucket) -> out.putByte(7).putVar(bucket);
         }
         return out.toBytes();
     }
@@ -76,6 +80,7 @@ public sealed interface BrokerMessage {
             case 4 -> new Seen(in.getVar());
             case 5 -> new Published(Topic.read(in), in.getBytes(), in.getBytes());
             case 6 -> new Filled(Topic.read(in));
+            case 7 -> new Behind((int) in.getVar());
             default -> throw new MalformedException("unknown kind of pub/sub message " + bytes[0]);
         };
         in.end();

@@ -11,6 +11,7 @@ import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Who listens to each topic: this node's clients in the order of their coming, and a count for each other node. */
@@ -77,6 +78,17 @@ public final class Directory {
 
     public List<Topic> topics(int bucket, Topic.Kind kind) {
         return List.copyOf(range(bucket, kind).keySet());
+    }
+
+    /** Whether a topic of the bucket may match keyspace notifications. A pattern is judged by its first character. */
+    boolean mayHearEvents(int bucket) {
+        return hasPrefix(bucket, Topic.Kind.CHANNEL, Topic.OF_EVENTS)
+                || Stream.of("_", "*", "?", "[", "\\").anyMatch(first -> hasPrefix(bucket, Topic.Kind.PATTERN, first));
+    }
+
+    private boolean hasPrefix(int bucket, Topic.Kind kind, String prefix) {
+        return !topics.subMap(new Topic(bucket, kind, prefix), new Topic(bucket, kind, prefix + Character.MAX_VALUE))
+                .isEmpty();
     }
 
     Collection<Listeners> all() {

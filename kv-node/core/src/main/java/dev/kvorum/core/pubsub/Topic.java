@@ -16,6 +16,9 @@ public record Topic(int bucket, Kind kind, String name) implements Comparable<To
     /** The longest name. It leaves room for the prefix of a key's notifications. */
     public static final int MAX_BYTES = Key.MAX_BYTES + 32;
 
+    /** How the channels of keyspace notifications begin. */
+    static final String OF_EVENTS = "__key";
+
     private static final Comparator<Topic> ORDER =
             Comparator.comparingInt(Topic::bucket).thenComparing(Topic::kind).thenComparing(Topic::name);
 
@@ -45,6 +48,11 @@ public record Topic(int bucket, Kind kind, String name) implements Comparable<To
 
     void write(WireWriter out) {
         out.putVar(bucket).putEnum(kind).putBytes(bytes());
+    }
+
+    /** Whether this is a channel of keyspace notifications. */
+    public boolean carriesEvents() {
+        return kind == Kind.CHANNEL && name.startsWith(OF_EVENTS);
     }
 
     public byte[] bytes() {

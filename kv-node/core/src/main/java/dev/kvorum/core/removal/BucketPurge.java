@@ -70,7 +70,8 @@ public final class BucketPurge {
                     scanId,
                     SlotRange.of(here.ring(), shard),
                     after,
-                    here.table().deletedBuckets()));
+                    here.table().deletedBuckets(),
+                    null));
         }
     }
 

@@ -125,7 +125,7 @@ final class Sweep {
         int bytes = stored.key().bytes().length + stored.object().sizeBytes();
         // Without the value, nothing would lead to its pages any more.
         boolean namesPages = pages.note(stored.key(), stored.object());
-        if (deadSinceMs <= horizonMs && !namesPages) {
+        if (deadSinceMs <= horizonMs && !namesPages && !owesEvent(stored)) {
             batch.add(new DeadKey(stored.key(), stored.object().digest()));
             batchBytes += bytes;
             batchDeathMs = Math.min(batchDeathMs, deadSinceMs);
@@ -135,6 +135,16 @@ final class Sweep {
         if (deadSinceMs != Long.MAX_VALUE) {
             plan.onLeft(deadSinceMs, bytes, horizonMs);
         }
+    }
+
+    /** Only the leader's deletion of an expired value makes its event. A later sweep removes the tombstone. */
+    private boolean owesEvent(StoredObject stored) {
+        Key key = stored.key();
+        return here.audience.wantsEvents()
+                && here.table().isLed(key)
+                && !key.isHidden()
+                && stored.object().newest(0) != null
+                && here.audience.wantsExpiries(key.baseBucket());
     }
 
     private void ask(SweepStep.Stage next) {

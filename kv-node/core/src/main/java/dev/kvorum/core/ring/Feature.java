@@ -53,6 +53,8 @@ public enum Feature {
     LONG_PROGRAMS(13),
     /** Keys may be empty or have up to 8 KiB, and a leader bucket may allow values of several megabytes. */
     LARGE_VALUES(13),
+    /** A node tells its peers when a subscriber is behind with its events, so that they expire keys more slowly. */
+    PACED_EXPIRIES(13),
     /** A bucket may have a size above which its keys are evicted. */
     EVICTION(13);
 

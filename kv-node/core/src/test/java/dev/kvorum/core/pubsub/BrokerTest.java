@@ -58,6 +58,33 @@ class BrokerTest {
     }
 
     @Test
+    void expiriesAreWantedOnlyWithTheSettingAndASubscriberOnAnyNode() {
+        Topic pattern = new Topic(0, Kind.PATTERN, "__keyevent@*__:expired");
+        join(1, 1, pattern);
+        join(1, 2, NEWS);
+        pass();
+        assertThat(brokers).noneMatch(broker -> broker.wantsExpiries(0));
+
+        step(2, new BrokerInput.Configure(0, Objects.requireNonNull(EventFlags.parse("Ex")), 1));
+        pass();
+        assertThat(brokers).allMatch(broker -> broker.wantsExpiries(0) && !broker.wantsExpiries(1));
+
+        step(1, new BrokerInput.Leave(1, List.of(pattern)));
+        pass();
+        assertThat(brokers).noneMatch(broker -> broker.wantsExpiries(0));
+    }
+
+    @Test
+    void subscriberThatIsBehindIsReportedOnceToEachNodeForAWhile() {
+        step(0, new BrokerInput.Behind(0));
+        step(0, new BrokerInput.Behind(0));
+        assertThat(wire).hasSize(2);
+        pass();
+        assertThat(brokers).allMatch(broker -> broker.isBehind(0, nowMs) && !broker.isBehind(1, nowMs));
+        assertThat(brokers).noneMatch(broker -> broker.isBehind(0, nowMs + Broker.BEHIND_MS));
+    }
+
+    @Test
     void silentNodeDelaysOnlyOneSubscription() {
         join(0, 1, NEWS);
         step(0, new BrokerInput.Sync(1));

@@ -271,12 +271,13 @@ final class StoreAccess {
 
     private ReplicationInput page(ReplicationEffect.Scan scan) {
         BitSet deleted = scan.deletedBuckets();
+        Integer only = scan.onlyBucket();
         Scan page = storage.scan(
                 scan.slots().first(),
                 scan.slots().end(),
                 cursor(scan.after()),
                 PAGE,
-                bucket -> deleted == null || deleted.get(Key.baseOf(bucket)));
+                bucket -> (deleted == null || deleted.get(Key.baseOf(bucket))) && (only == null || only == bucket));
         if (deleted != null && page instanceof Scan.Page found) {
             found.entries().forEach(entry -> storage.upkeep().onPurged(entry.key().length + entry.value().length));
         }

@@ -183,6 +183,14 @@ public final class BrokerShell implements Audience {
         return blockedUsers.size();
     }
 
+    /** A subscriber has left many of the bucket's keyspace notifications unread. */
+    public void onBehind(int bucket) {
+        CurrentRing current = ring.get();
+        if (current != null && current.has(Feature.PACED_EXPIRIES)) {
+            step(new BrokerInput.Behind(bucket));
+        }
+    }
+
     public synchronized void onTooSlow() {
         disconnected++;
     }
@@ -218,7 +226,12 @@ public final class BrokerShell implements Audience {
 
     @Override
     public synchronized boolean wantsExpiries(int bucket) {
-        return broker.flags(bucket).has('x');
+        return broker.wantsExpiries(bucket);
+    }
+
+    @Override
+    public synchronized boolean isBehind(int bucket) {
+        return broker.isBehind(bucket, Clock.nowMs()) || queued.usedBytes() + unmatched.usedBytes() > BUSY_BYTES;
     }
 
     @Override

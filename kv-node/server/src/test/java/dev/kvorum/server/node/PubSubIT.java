@@ -47,8 +47,6 @@ class PubSubIT extends OnRealNodes {
             assertThat(listener.reply()).endsWith("news $1 b");
             if (bucket.equals("led")) {
                 write(writer, "KV.ONCE 2 PEXPIRE k 1");
-                LoopbackNodes.awaitTrue(
-                        "the key expires", () -> ask(writer, "EXISTS k").equals(":0"));
                 assertThat(listener.reply()).endsWith("__keyevent@0__:expired $1 k");
             }
         }

@@ -1,5 +1,6 @@
 package dev.kvorum.sim.leader;
 
+import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.leader.KeptJournal;
@@ -8,6 +9,7 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.load.LoadSettings;
 import dev.kvorum.sim.swarm.Scenario;
+import dev.kvorum.sim.watch.ExpirySubscriber;
 import dev.kvorum.sim.watch.Histories;
 import dev.kvorum.sim.watch.Watcher;
 import dev.kvorum.sim.world.Decided;
@@ -32,6 +34,7 @@ public final class LeaderRun {
     private final @Nullable Failovers failovers;
     private final @Nullable QueueClients queue;
     private final Histories histories;
+    private final ExpirySubscriber subscriber;
     private final List<Watcher> watchers = new ArrayList<>();
     private boolean hasBegun;
 
@@ -45,6 +48,7 @@ public final class LeaderRun {
                 () -> ledgers.open().stream()
                         .flatMap(slot -> slot.keys.stream())
                         .toList());
+        subscriber = new ExpirySubscriber(world, histories);
         journals = new JournalChecker(world, ledgers, histories);
         clients = new LeaderClients(world, load, ledgers, journals, dice.split());
         queue = scenario == Scenario.QUEUE ? new QueueClients(world, excusedUntilUs, dice.split()) : null;
@@ -62,6 +66,21 @@ public final class LeaderRun {
             clients.begin(REQUESTS_PER_SECOND * (ambushes == null ? 1 : dice.of(1, 3, 6)));
             beginWatchers();
         }
+        if (hasBegun) {
+            beginSubscriber();
+        }
+    }
+
+    /** It often comes when keys have their expiries already. Like watchers, it could hide other bugs. */
+    private void beginSubscriber() {
+        WorldSettings.Area area = world.settings().flaws().area();
+        if (area == WorldSettings.Area.EXPIRY || (area == WorldSettings.Area.NONE && dice.chance(400))) {
+            world.schedule().after(dice.between(0L, dice.of(1, 3_000_000, 20_000_000)), subscriber::subscribe);
+        }
+    }
+
+    public Audience audience() {
+        return subscriber;
     }
 
     /** Their flushes and reads could hide other bugs, so some runs have none. */
@@ -99,7 +118,8 @@ public final class LeaderRun {
             queue.finish(newest);
         }
         if (hasBegun) {
-            new Aftermath(world, newest, ledgers, clients, dice).run(watchers);
+            new Aftermath(world, newest, ledgers, clients, dice).run(watchers, subscriber);
+            subscriber.checkEvents();
             ledgers.open().forEach(Ledger::close);
         }
     }
@@ -140,5 +160,6 @@ public final class LeaderRun {
 
     public void onRemove(Key key, KvObject object) {
         journals.onRemove(key, object);
+        subscriber.onRemove(key, object);
     }
 }

@@ -3,6 +3,7 @@ package dev.kvorum.sim.watch;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The decided states of each key of the leader bucket. */
 public final class Histories {
@@ -78,6 +80,26 @@ public final class Histories {
             }
         }
         return states;
+    }
+
+    /** How many values of the key have expired before their next state, or have no next state yet. */
+    long expiries(Key key) {
+        NavigableMap<Long, State> states = of(key);
+        Stream<KvObject> unproposed =
+                replaced.stream().filter(one -> one.key().equals(key)).map(StoredObject::object);
+        return Stream.concat(states.values().stream().map(State::object), unproposed)
+                .filter(object -> {
+                    Long next = states.higherKey(object.highestHlc());
+                    return object.newest(0) != null
+                            && object.newest(next == null ? Long.MAX_VALUE : Hlc.millis(next)) == null;
+                })
+                .count();
+    }
+
+    /** Whether the key has got this state after that virtual time. */
+    boolean isDecidedAfter(Key key, KvObject object, long us) {
+        State state = of(key).get(object.highestHlc());
+        return state != null && state.decidedUs > us;
     }
 
     /** A single replica may show a round that its disk has skipped, before it has stored the objects. */

@@ -1,5 +1,6 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.request.ClientReply;
@@ -54,6 +55,11 @@ public interface Witness {
 
     /** Called when a leader replaces an object before it has proposed it, so that no journal will show it. */
     default void onReplacedInRound(Key key, KvObject object) {}
+
+    /** The subscribers of the cluster, for a lane that starts. */
+    default Audience audience() {
+        return Audience.NOBODY;
+    }
 
     /** Called when a node asks another for a stream of these slots. */
     default void onPull(Node node, NodeId source, SlotRange slots) {}

@@ -52,6 +52,7 @@ public record WorldSettings(
         AGREEMENT,
         LEADER,
         WATCH,
+        EXPIRY,
         BUSY,
         OTHER
     }

@@ -99,6 +99,11 @@ public final class Table {
                 : List.of();
     }
 
+    /** All buckets by their numbers, deleted ones included. */
+    public List<BucketSettings> buckets() {
+        return buckets;
+    }
+
     /** Whether the cluster has a leader bucket. Without one, it holds no elections. */
     public boolean hasLeaderBucket() {
         return hasLeaderBucket;

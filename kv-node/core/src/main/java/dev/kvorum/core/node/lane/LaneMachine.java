@@ -240,6 +240,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
                 leaders.reconsider();
                 coordinator.retryWaiting();
             }
+            watching.goOn();
             leaders.takeOwnMessages();
             objects.runReady();
             if (here.charges.resume(nowMs)) {

@@ -82,13 +82,21 @@ public final class Listening {
 
     /** Sends a message behind the replies that are due. Returns false if the client has left too much unread. */
     public boolean push(Reply message) {
-        RespLoop loop = connection.loop();
-        int mostBytes = loop.budget().isTight() ? loop.config().outputBufferBytes() : MAX_UNREAD_BYTES;
-        boolean hasRoom = connection.output().keptBytes() <= mostBytes;
+        boolean hasRoom = connection.output().keptBytes() <= mostUnreadBytes();
         if (hasRoom) {
             connection.answered(connection.replyLater(), audible(message));
         }
         return hasRoom;
+    }
+
+    /** Whether the client has left an eighth as much unread as it may. */
+    public boolean isBehind() {
+        return connection.output().keptBytes() > mostUnreadBytes() / 8;
+    }
+
+    private int mostUnreadBytes() {
+        RespLoop loop = connection.loop();
+        return loop.budget().isTight() ? loop.config().outputBufferBytes() : MAX_UNREAD_BYTES;
     }
 
     /** This reply, but written even after {@code CLIENT REPLY OFF}. */

@@ -177,6 +177,8 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         };
         if (!connection.listening().push(new Reply.Sized(message.sizeBytes(), push))) {
             onMissed();
+        } else if (connection.listening().isBehind() && message.channel().carriesEvents()) {
+            broker.onBehind(subscribed.bucket());
         }
     }
 
