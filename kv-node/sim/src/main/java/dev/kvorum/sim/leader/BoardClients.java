@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Clients that raise scores in a paged sorted set and count each raise in a string, in one transaction (L8). Their
+ * Clients that raise scores in a paged sorted set and count each raise in a string, in one transaction (L9). Their
  * changes are small, so the journals get patches. Some transactions name so many keys that they run on a worker, and some change so much that they are staged.
  */
 final class BoardClients {
@@ -78,7 +78,7 @@ final class BoardClients {
         raises++;
         send(Words.of("ZINCRBY", BOARD, "1", dice.below(MEMBERS) + PADDING), Words.of("INCR", SUM), answers -> {
             int sum = (int) ((Answer.Int) answers.get(1)).value();
-            Violation.unless(!sums.get(sum) || exchanges.isExcused(), "L8: two raises have made the sum %d", sum);
+            Violation.unless(!sums.get(sum) || exchanges.isExcused(), "L9: two raises have made the sum %d", sum);
             sums.set(sum);
             goOn();
         });
@@ -94,10 +94,10 @@ final class BoardClients {
                 long scores = IntStream.range(0, board.size() / 2)
                         .mapToLong(at -> number(board.get(2 * at + 1)))
                         .sum();
-                Violation.unless(board.size() == 2 * MEMBERS, "L8: the board has %d members", board.size() / 2);
-                Violation.unless(scores == sum, "L8: the scores add up to %d, but the sum is %d", scores, sum);
+                Violation.unless(board.size() == 2 * MEMBERS, "L9: the board has %d members", board.size() / 2);
+                Violation.unless(scores == sum, "L9: the scores add up to %d, but the sum is %d", scores, sum);
                 Violation.unless(
-                        sum >= least && sum <= raises, "L8: the sum is %d after %d to %d raises", sum, least, raises);
+                        sum >= least && sum <= raises, "L9: the sum is %d after %d to %d raises", sum, least, raises);
             }
             then.run();
         });

@@ -53,15 +53,23 @@ final class Page {
         elementBytes = isLeaf() ? bytes.length - 1 : countLinks();
     }
 
+    private Page(byte[] bytes, int[] offsets, long[] ranks, long elementBytes) {
+        this.bytes = bytes;
+        this.offsets = offsets;
+        this.count = ranks.length - 1;
+        this.ranks = ranks;
+        this.elementBytes = elementBytes;
+    }
+
     /** Fills {@link #ranks} and returns the bytes below. It reads in place, because each command parses inner pages. */
     private long countLinks() {
         long below = 0;
         for (int link = 0; link < ranks.length - 1; link++) {
             int end = offsets[link + 1];
-            int at = afterNumber(start(bytes, after(bytes, offsets[link])) + Long.BYTES, end);
-            int bytesAt = afterNumber(at, end);
+            int at = afterNumber(bytes, start(bytes, after(bytes, offsets[link])) + Long.BYTES, end);
+            int bytesAt = afterNumber(bytes, at, end);
             long elements = number(at, bytesAt);
-            long linkBytes = number(bytesAt, afterNumber(bytesAt, end));
+            long linkBytes = number(bytesAt, afterNumber(bytes, bytesAt, end));
             Link.check(elements, linkBytes);
             ranks[link + 1] = ranks[link] + elements;
             below += linkBytes;
@@ -69,7 +77,7 @@ final class Page {
         return below;
     }
 
-    private int afterNumber(int from, int end) {
+    private static int afterNumber(byte[] bytes, int from, int end) {
         int at = from;
         while (at < end && bytes[at] < 0) {
             at++;
@@ -88,17 +96,30 @@ final class Page {
         return value;
     }
 
-    /** Whether both pages name the same pages in the same order. */
-    boolean hasLinksOf(Page other) {
-        boolean same = links() == other.links();
-        for (int link = 0; same && link < links(); link++) {
-            int from = start(bytes, after(bytes, offsets[link]));
-            int to = afterNumber(from + Long.BYTES, bytes.length);
-            int otherFrom = start(other.bytes, after(other.bytes, other.offsets[link]));
-            int otherTo = other.afterNumber(otherFrom + Long.BYTES, other.bytes.length);
-            same = Arrays.equals(bytes, from, to, other.bytes, otherFrom, otherTo);
+    /** Whether two inner pages of equal length differ only in the names and counts of their links. */
+    static boolean haveSameLinks(byte[] one, byte[] other) {
+        int at = 1;
+        int differs = mismatch(one, other, at);
+        while (differs >= 0) {
+            int link = after(one, at);
+            int end = after(one, link);
+            if (differs < end) {
+                int id = start(one, link);
+                int idEnd = afterNumber(one, id + Long.BYTES, end);
+                if (after(other, at) != link || !Arrays.equals(one, link, idEnd, other, link, idEnd)) {
+                    return false;
+                }
+                differs = mismatch(one, other, end);
+            }
+            at = end;
         }
-        return same;
+        return true;
+    }
+
+    /** The first offset from this one on at which two arrays of equal length differ; -1 if there is none. */
+    static int mismatch(byte[] one, byte[] other, int from) {
+        int found = Arrays.mismatch(one, from, one.length, other, from, other.length);
+        return found < 0 ? -1 : from + found;
     }
 
     static Page of(byte form, byte[] name, byte[] value) {
@@ -277,7 +298,23 @@ final class Page {
         for (int at = to; at <= count; at++) {
             starts[at + more] = offsets[at] + growth;
         }
-        return new Page(next, starts, count + more);
+        return bytes[0] == INNER ? withLinks(from, to, added, next, starts) : new Page(next, starts, count + more);
+    }
+
+    /** Reads only the links that are replaced, because most changes replace one link on each level. */
+    private Page withLinks(int from, int to, Page added, byte[] next, int[] starts) {
+        long[] sums = Arrays.copyOf(ranks, starts.length);
+        long below = elementBytes + added.elementBytes;
+        for (int at = from; at < to; at++) {
+            below -= link(at).bytes();
+        }
+        for (int at = 1; at <= added.count; at++) {
+            sums[from + at] = ranks[from] + added.ranks[at];
+        }
+        for (int at = to + 1; at <= count; at++) {
+            sums[from + added.count + at - to] = sums[from + added.count] + ranks[at] - ranks[to];
+        }
+        return new Page(next, starts, sums, below);
     }
 
     /** About the steps of work that a changed copy takes. */

@@ -79,19 +79,38 @@ public final class PageDiff {
         int there = 1;
         int here = 1;
         while (there < former.length && here < page.length) {
-            int formerNext = Page.after(former, Page.after(former, there));
-            int next = Page.after(page, Page.after(page, here));
-            int order = 0;
-            if (!Arrays.equals(former, there, formerNext, page, here, next)) {
-                order = order(there, here);
-                edit(there, order <= 0 ? formerNext : there, here, order >= 0 ? next : here);
+            int same = Arrays.mismatch(former, there, former.length, page, here, page.length);
+            if (same < 0) {
+                return;
             }
-            there = order <= 0 ? formerNext : there;
-            here = order >= 0 ? next : here;
+            int firstDifferent = entryAt(there, there + same);
+            here += firstDifferent - there;
+            there = firstDifferent;
+            if (there < former.length && here < page.length) {
+                int order = order(there, here);
+                int formerNext = order <= 0 ? Page.after(former, Page.after(former, there)) : there;
+                int next = order >= 0 ? Page.after(page, Page.after(page, here)) : here;
+                edit(there, formerNext, here, next);
+                there = formerNext;
+                here = next;
+            }
         }
         if (there < former.length || here < page.length) {
             edit(there, former.length, here, page.length);
         }
+    }
+
+    /** Where the former version's entry begins that holds this offset, or its end. */
+    private int entryAt(int from, int offset) {
+        int at = from;
+        while (at < offset) {
+            int next = Page.after(former, Page.after(former, at));
+            if (next > offset) {
+                break;
+            }
+            at = next;
+        }
+        return at;
     }
 
     /** The elements of a list have no names, so the version with more bytes left is taken to have a further one. */

@@ -3,6 +3,7 @@ package dev.kvorum.core.redis.tree;
 import dev.kvorum.core.consensus.log.Entry;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -70,13 +71,15 @@ public final class PagedTree implements Tree {
         }
     }
 
-    /** Whether two versions of a value or page are sure to have the same {@link #linksOf links}. */
+    /** Whether two versions of an inner page are sure to have the same {@link #linksOf links}. */
     public static boolean haveSameLinks(byte[] one, byte[] other) {
         try {
             return one.length > 0
-                    && one[0] != Page.LEAF
-                    && Page.parse(one, Page.ROOT).hasLinksOf(Page.parse(other, Page.ROOT));
-        } catch (CommandError _) {
+                    && one.length == other.length
+                    && one[0] == Page.INNER
+                    && other[0] == Page.INNER
+                    && Page.haveSameLinks(one, other);
+        } catch (MalformedException _) {
             return false;
         }
     }
