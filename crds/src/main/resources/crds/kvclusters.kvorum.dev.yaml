@@ -323,8 +323,9 @@ spec:
                       type: "integer"
                     maxPairBytes:
                       description: "Maximum size of a key plus its value, in bytes.\
-                        \ Defaults to 10240. Raising it cannot be undone."
-                      maximum: 131072
+                        \ Defaults to 10240. More than 131072 requires mode: leader.\
+                        \ Raising it cannot be undone."
+                      maximum: 4202496
                       minimum: 10240
                       type: "integer"
                     mode:
@@ -419,6 +420,12 @@ spec:
                       \ ' + self.name + '; add mode: leader'"
                     rule: "!has(self.oneSlot) || !self.oneSlot || (has(self.mode)\
                       \ && self.mode == 'leader')"
+                  - fieldPath: ".maxPairBytes"
+                    messageExpression: "'spec.buckets has maxPairBytes above 131072\
+                      \ for bucket ' + self.name + '; lower it, or use a bucket with\
+                      \ mode: leader'"
+                    rule: "!has(self.maxPairBytes) || self.maxPairBytes <= 131072\
+                      \ || (has(self.mode) && self.mode == 'leader')"
                 maxItems: 30
                 minItems: 1
                 type: "array"

@@ -307,7 +307,7 @@ components:
         oneSlot: {type: boolean}
         splitTransactions: {type: boolean}
         scripts: {type: boolean}
-        maxPairBytes: {type: integer, format: int64, minimum: 10240, maximum: 131072}
+        maxPairBytes: {type: integer, format: int64, minimum: 10240, maximum: 4202496}
     RingNode:
       type: object
       required: [id, name, zone, weight, host, ports]

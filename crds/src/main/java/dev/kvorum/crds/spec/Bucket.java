@@ -37,6 +37,11 @@ import org.jspecify.annotations.Nullable;
         value = "!has(self.oneSlot) || !self.oneSlot || (has(self.mode) && self.mode == 'leader')",
         fieldPath = ".oneSlot",
         messageExpression = "'spec.buckets has oneSlot: true for bucket ' + self.name + '; add mode: leader'")
+@ValidationRule(
+        value = "!has(self.maxPairBytes) || self.maxPairBytes <= 131072 || (has(self.mode) && self.mode == 'leader')",
+        fieldPath = ".maxPairBytes",
+        messageExpression = "'spec.buckets has maxPairBytes above 131072 for bucket ' + self.name + '; lower it, or"
+                + " use a bucket with mode: leader'")
 public record Bucket(
         @JsonPropertyDescription("The name used in requests: lower-case letters, digits and hyphens.")
         @Required
@@ -86,10 +91,10 @@ public record Bucket(
         @Nullable
         Boolean splitTransactions,
 
-        @JsonPropertyDescription(
-                "Maximum size of a key plus its value, in bytes. Defaults to 10240. Raising it cannot be undone.")
+        @JsonPropertyDescription("Maximum size of a key plus its value, in bytes. Defaults to 10240."
+                + " More than 131072 requires mode: leader. Raising it cannot be undone.")
         @Min(Bucket.PAIR_STANDARD_BYTES)
-        @Max(131_072)
+        @Max(4_202_496)
         @Nullable
         Integer maxPairBytes,
 
@@ -97,6 +102,8 @@ public record Bucket(
         Boolean scripts) {
 
     public static final int PAIR_STANDARD_BYTES = 10_240;
+
+    static final int MAX_QUORUM_PAIR_BYTES = 131_072;
 
     /** In CEL: whether the bucket {@code o} can become {@code b}. */
     public static final String KEEPS_FINAL_FIELDS =

@@ -102,16 +102,21 @@ public final class SpecRules {
                         .toList()),
                 "spec.buckets has a database number twice; give every bucket a number of its own, or none");
         spec.buckets().forEach(this::judgeBucket);
-        spec.buckets().forEach(this::judgeOneSlot);
+        spec.buckets().forEach(this::judgeNeedOfLeader);
         spec.buckets().stream()
                 .filter(bucket -> bucket.mode() == Bucket.Mode.LEADER)
                 .forEach(this::judgeLeaderBucket);
     }
 
-    private void judgeOneSlot(Bucket bucket) {
+    private void judgeNeedOfLeader(Bucket bucket) {
         unless(
                 bucket.mode() == Bucket.Mode.LEADER || !Boolean.TRUE.equals(bucket.oneSlot()),
                 "bucket " + bucket.name() + " has oneSlot: true; add mode: leader");
+        unless(
+                bucket.mode() == Bucket.Mode.LEADER
+                        || Objects.requireNonNullElse(bucket.maxPairBytes(), 0) <= Bucket.MAX_QUORUM_PAIR_BYTES,
+                "bucket " + bucket.name() + " has maxPairBytes above " + Bucket.MAX_QUORUM_PAIR_BYTES
+                        + "; lower it, or use a bucket with mode: leader");
     }
 
     private void judgeLeaderBucket(Bucket bucket) {

@@ -141,9 +141,12 @@ public final class LeaderDuties {
     private static @Nullable String tooNew(Command command, int level) {
         Feature needed = command.neededFeature();
         if (needed != null && level < needed.level()) {
-            return needed == Feature.LEADERS
-                    ? "mode leader, database and moving a shard's coordinator (home) need feature level 9"
-                    : "onlyIfSafe, oneSlot, splitTransactions, maxPairBytes and scripts need feature level 10";
+            if (needed == Feature.LEADERS) {
+                return "mode leader, database and moving a shard's coordinator (home) need feature level 9";
+            }
+            return needed == Feature.REDIS
+                    ? "onlyIfSafe, oneSlot, splitTransactions, maxPairBytes and scripts need feature level 10"
+                    : "this change of a bucket needs feature level " + needed.level();
         }
         boolean changesRing = command instanceof Command.ChangeRing || command instanceof Command.SplitShards;
         return changesRing && level < Feature.RING_CHANGES.level() ? "ring changes need feature level 5" : null;

@@ -182,14 +182,10 @@ public record Bootstrap(
 
     /** The feature level that a build must know to read this document; 0 if every build can. */
     public int neededLevel() {
-        if (origin != null) {
-            return Feature.BACKUPS.level();
-        }
         return buckets.stream()
                 .map(BucketSettings::neededFeature)
                 .mapToInt(needed -> needed == null ? 0 : needed.level())
-                .max()
-                .orElse(0);
+                .reduce(origin == null ? 0 : Feature.BACKUPS.level(), Math::max);
     }
 
     /** The first 64 bits of SHA-256 over the binary form: equal for equal documents, in every process. */

@@ -109,6 +109,11 @@ public record BucketSettings(
             Checks.requireRange("database of bucket " + name, database, 0, DATABASES - 1);
         }
         Checks.require(mode == Mode.LEADER || !traits.oneSlot(), "oneSlot of bucket " + name, true, "use mode leader");
+        Checks.require(
+                mode == Mode.LEADER || traits.maxPairBytes() <= BucketTraits.MAX_PAIR_BYTES,
+                "maxPairBytes of bucket " + name,
+                traits.maxPairBytes(),
+                "use at most " + BucketTraits.MAX_PAIR_BYTES + ", or mode leader");
         if (mode == Mode.LEADER) {
             String of = " of leader bucket " + name;
             Checks.require(
@@ -201,6 +206,9 @@ public record BucketSettings(
 
     /** The feature that a build must know to read the binary form; null if every build can. */
     public @Nullable Feature neededFeature() {
+        if (maxPairBytes() > BucketTraits.MAX_PAIR_BYTES) {
+            return Feature.LARGE_VALUES;
+        }
         if (hasTraits()) {
             return Feature.REDIS;
         }

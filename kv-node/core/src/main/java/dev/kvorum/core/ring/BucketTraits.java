@@ -15,11 +15,17 @@ import dev.kvorum.core.wire.WireWriter;
 public record BucketTraits(boolean oneSlot, boolean splitTransactions, int maxPairBytes, boolean scripts) {
 
     public static final int PAIR_STANDARD_BYTES = 10_240;
+
+    /** The highest {@code maxPairBytes} of a quorum bucket, and of any bucket below {@link Feature#LARGE_VALUES}. */
     public static final int MAX_PAIR_BYTES = 131_072;
+
+    /** The highest {@code maxPairBytes} of a leader bucket: a value of 4 MiB fits beside a key of 8 KiB. */
+    public static final int MAX_LEADER_PAIR_BYTES = 4_202_496;
+
     public static final BucketTraits STANDARD = new BucketTraits(false, false, PAIR_STANDARD_BYTES, false);
 
     public BucketTraits {
-        Checks.requireRange("maxPairBytes", maxPairBytes, PAIR_STANDARD_BYTES, MAX_PAIR_BYTES);
+        Checks.requireRange("maxPairBytes", maxPairBytes, PAIR_STANDARD_BYTES, MAX_LEADER_PAIR_BYTES);
     }
 
     static BucketTraits read(WireReader in) {

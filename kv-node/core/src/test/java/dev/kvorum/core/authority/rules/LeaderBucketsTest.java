@@ -95,6 +95,18 @@ class LeaderBucketsTest {
         assertThatThrownBy(() -> DEFAULT.with(altered.traits())).hasMessageStartingWith("oneSlot of bucket default");
     }
 
+    @Test
+    void onlyALeaderBucketAtLevelThirteenTakesPairsOfMegabytes() {
+        var large = new BucketTraits(false, false, BucketTraits.MAX_LEADER_PAIR_BYTES, false);
+        cluster.enable(Feature.BUCKET_DELETION);
+        cluster.apply(new DeclareBucket(LOCKS.with(new BucketTraits(false, false, 131_072, false))));
+        assertThat(cluster.refusal(new AlterBucket(LOCKS.with(large)))).isEqualTo(RefusalCode.BUILD_TOO_OLD);
+        cluster.enable(Feature.LARGE_VALUES);
+        cluster.apply(new AlterBucket(LOCKS.with(large)));
+        assertThat(cluster.stored().buckets()).containsExactly(DEFAULT, LOCKS.with(large));
+        assertThatThrownBy(() -> DEFAULT.with(large)).hasMessageStartingWith("maxPairBytes of bucket default");
+    }
+
     private static void assertExcluded(String field, Conflict conflict, Level read, Level write, boolean sloppy) {
         assertThatThrownBy(() -> new BucketSettings("a", Mode.LEADER, conflict, read, write, sloppy))
                 .hasMessageStartingWith(field + " of leader bucket a");
