@@ -490,6 +490,25 @@ spec:
                       maximum: 15
                       minimum: 0
                       type: "integer"
+                    evictionPolicy:
+                      description: "Which keys maxBytes evicts, the least recently\
+                        \ used first: allkeys-lru (the default) takes any, volatile-lru\
+                        \ only those with an expiry."
+                      enum:
+                      - "allkeys-lru"
+                      - "volatile-lru"
+                      type: "string"
+                    maxBytes:
+                      description: "Makes the bucket a cache: above this size of all\
+                        \ keys and values, such as 200Mi, keys are evicted. Evicting\
+                        \ them cannot be undone."
+                      maxLength: 16
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "spec.buckets[].maxBytes must be bytes with a unit,\
+                          \ from 1Mi to 256Ti"
+                        rule: "self.matches('^([0-9]{1,7}([.][0-9]{1,6})?([KMGT]i|[kMGT])|[0-9]{1,15})$')\
+                          \ && !quantity(self).isLessThan(quantity('1Mi')) && !quantity('256Ti').isLessThan(quantity(self))"
                     maxPairBytes:
                       description: "Maximum size of a key plus its value, in bytes.\
                         \ Defaults to 10240. More than 131072 requires mode: leader.\
@@ -595,6 +614,10 @@ spec:
                       \ mode: leader'"
                     rule: "!has(self.maxPairBytes) || self.maxPairBytes <= 131072\
                       \ || (has(self.mode) && self.mode == 'leader')"
+                  - fieldPath: ".evictionPolicy"
+                    messageExpression: "'spec.buckets has an evictionPolicy for bucket\
+                      \ ' + self.name + '; add maxBytes'"
+                    rule: "!has(self.evictionPolicy) || has(self.maxBytes)"
                 maxItems: 30
                 minItems: 1
                 type: "array"

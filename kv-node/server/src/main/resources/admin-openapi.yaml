@@ -491,6 +491,8 @@ components:
         splitTransactions: {type: boolean}
         scripts: {type: boolean}
         maxPairBytes: {type: integer, format: int64, minimum: 10240, maximum: 4202496}
+        maxBytes: {type: integer, format: int64, minimum: 1048576, maximum: 281474976710656}
+        evictionPolicy: {type: string, enum: [allkeys-lru, volatile-lru]}
     RingNode:
       type: object
       required: [id, name, zone, weight, host, ports]

@@ -277,7 +277,7 @@ components:
         - 413: key_too_large, value_too_large
         - 422: idempotency_mismatch
         - 429: rate_limited
-        - 503: quorum_unavailable, session_behind, possible_loss, overloaded, starting, fenced, storage_full
+        - 503: quorum_unavailable, session_behind, possible_loss, overloaded, starting, fenced, storage_full, bucket_full
         - 504: timeout
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
   schemas:
@@ -308,6 +308,8 @@ components:
         splitTransactions: {type: boolean}
         scripts: {type: boolean}
         maxPairBytes: {type: integer, format: int64, minimum: 10240, maximum: 4202496}
+        maxBytes: {type: integer, format: int64, minimum: 1048576, maximum: 281474976710656}
+        evictionPolicy: {type: string, enum: [allkeys-lru, volatile-lru]}
     RingNode:
       type: object
       required: [id, name, zone, weight, host, ports]

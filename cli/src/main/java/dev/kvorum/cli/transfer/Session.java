@@ -19,7 +19,7 @@ public final class Session implements AutoCloseable {
     private static final Pattern PASSING = Pattern.compile(
             "(BUSY|LOADING|CLUSTERDOWN|NOQUORUM|TIMEOUT|TRYAGAIN|MASTERDOWN|ERR (overloaded|starting|fenced)) ");
     private static final Pattern HOPELESS =
-            Pattern.compile("(NOAUTH|READONLY|ERR (storage_full|bucket_unknown|tls_required)) ");
+            Pattern.compile("(NOAUTH|READONLY|OOM|ERR (storage_full|bucket_unknown|tls_required)) ");
 
     private final String name;
     private final Dialer dialer;

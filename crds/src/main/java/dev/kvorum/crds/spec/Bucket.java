@@ -42,6 +42,10 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".maxPairBytes",
         messageExpression = "'spec.buckets has maxPairBytes above 131072 for bucket ' + self.name + '; lower it, or"
                 + " use a bucket with mode: leader'")
+@ValidationRule(
+        value = "!has(self.evictionPolicy) || has(self.maxBytes)",
+        fieldPath = ".evictionPolicy",
+        messageExpression = "'spec.buckets has an evictionPolicy for bucket ' + self.name + '; add maxBytes'")
 public record Bucket(
         @JsonPropertyDescription("The name used in requests: lower-case letters, digits and hyphens.")
         @Required
@@ -99,11 +103,29 @@ public record Bucket(
         Integer maxPairBytes,
 
         @JsonPropertyDescription("Allows Lua scripts, which run in native code inside the nodes.") @Nullable
-        Boolean scripts) {
+        Boolean scripts,
+
+        @JsonPropertyDescription("Makes the bucket a cache: above this size of all keys and values, such as 200Mi,"
+                + " keys are evicted. Evicting them cannot be undone.")
+        @Size(max = 16)
+        @ValidationRule(
+                value = "self.matches('" + Storage.SIZE + "') && !quantity(self).isLessThan(quantity('"
+                        + LEAST_MAX_BYTES + "')) && !quantity('" + HIGHEST_MAX_BYTES + "').isLessThan(quantity(self))",
+                message = "spec.buckets[].maxBytes must be bytes with a unit, from " + LEAST_MAX_BYTES + " to "
+                        + HIGHEST_MAX_BYTES)
+        @Nullable
+        String maxBytes,
+
+        @JsonPropertyDescription("Which keys maxBytes evicts, the least recently used first: allkeys-lru (the default)"
+                + " takes any, volatile-lru only those with an expiry.")
+        @Nullable
+        EvictionPolicy evictionPolicy) {
 
     public static final int PAIR_STANDARD_BYTES = 10_240;
 
     static final int MAX_QUORUM_PAIR_BYTES = 131_072;
+    static final String LEAST_MAX_BYTES = "1Mi";
+    static final String HIGHEST_MAX_BYTES = "256Ti";
 
     /** In CEL: whether the bucket {@code o} can become {@code b}. */
     public static final String KEEPS_FINAL_FIELDS =
@@ -130,7 +152,7 @@ public record Bucket(
             @Nullable IntOrString write,
             Boolean sloppy,
             @Nullable Integer database) {
-        this(name, mode, conflict, read, write, sloppy, database, null, null, null, null);
+        this(name, mode, conflict, read, write, sloppy, database, null, null, null, null, null, null);
     }
 
     /** A bucket without a database number. */
@@ -150,6 +172,14 @@ public record Bucket(
         QUORUM,
         @JsonProperty("leader")
         LEADER
+    }
+
+    /** Which keys a cache may evict, named as in Redis. */
+    public enum EvictionPolicy {
+        @JsonProperty("allkeys-lru")
+        ALLKEYS_LRU,
+        @JsonProperty("volatile-lru")
+        VOLATILE_LRU
     }
 
     /** Whether concurrent writes are all kept, as siblings, or the last one wins. */

@@ -103,6 +103,7 @@ public final class SpecRules {
                 "spec.buckets has a database number twice; give every bucket a number of its own, or none");
         spec.buckets().forEach(this::judgeBucket);
         spec.buckets().forEach(this::judgeNeedOfLeader);
+        spec.buckets().forEach(this::judgeCache);
         spec.buckets().stream()
                 .filter(bucket -> bucket.mode() == Bucket.Mode.LEADER)
                 .forEach(this::judgeLeaderBucket);
@@ -117,6 +118,24 @@ public final class SpecRules {
                         || Objects.requireNonNullElse(bucket.maxPairBytes(), 0) <= Bucket.MAX_QUORUM_PAIR_BYTES,
                 "bucket " + bucket.name() + " has maxPairBytes above " + Bucket.MAX_QUORUM_PAIR_BYTES
                         + "; lower it, or use a bucket with mode: leader");
+    }
+
+    private void judgeCache(Bucket bucket) {
+        String size = bucket.maxBytes();
+        unless(
+                size != null || bucket.evictionPolicy() == null,
+                "bucket " + bucket.name() + " has an evictionPolicy; add maxBytes");
+        unless(
+                size == null
+                        || (size.matches(Storage.SIZE)
+                                && isAtMost(Bucket.LEAST_MAX_BYTES, size)
+                                && isAtMost(size, Bucket.HIGHEST_MAX_BYTES)),
+                "bucket " + bucket.name() + " has maxBytes " + size + "; use bytes with a unit, from "
+                        + Bucket.LEAST_MAX_BYTES + " to " + Bucket.HIGHEST_MAX_BYTES);
+    }
+
+    private static boolean isAtMost(String size, String most) {
+        return amount(new IntOrString(size)).compareTo(amount(new IntOrString(most))) <= 0;
     }
 
     private void judgeLeaderBucket(Bucket bucket) {
@@ -174,9 +193,7 @@ public final class SpecRules {
 
     private void judgeBytes(String path, @Nullable String size, String least) {
         unless(
-                size != null
-                        && size.matches(Storage.SIZE)
-                        && amount(new IntOrString(size)).compareTo(amount(new IntOrString(least))) >= 0,
+                size != null && size.matches(Storage.SIZE) && isAtMost(least, size),
                 path + " is " + size + "; use bytes with a unit, at least " + least);
     }
 

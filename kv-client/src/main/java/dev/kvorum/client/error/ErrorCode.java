@@ -16,6 +16,7 @@ public enum ErrorCode {
     POSSIBLE_LOSS,
     OVERLOADED,
     STORAGE_FULL,
+    BUCKET_FULL,
     FENCED,
     STARTING,
     /** The deadline of the node or of the client has passed. */

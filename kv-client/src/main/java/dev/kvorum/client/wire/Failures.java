@@ -22,6 +22,7 @@ final class Failures {
             ErrorCode.KEY_TOO_LARGE,
             ErrorCode.VALUE_TOO_LARGE,
             ErrorCode.BUCKET_UNKNOWN,
+            ErrorCode.BUCKET_FULL,
             ErrorCode.SIBLING_LIMIT,
             ErrorCode.PRECONDITION_FAILED,
             ErrorCode.IDEMPOTENCY_MISMATCH,
@@ -49,6 +50,7 @@ final class Failures {
             ErrorCode.OVERLOADED, 200,
             ErrorCode.STARTING, 200,
             ErrorCode.STORAGE_FULL, 1_000,
+            ErrorCode.BUCKET_FULL, 1_000,
             ErrorCode.FENCED, 1_000,
             ErrorCode.POSSIBLE_LOSS, 1_000);
 

@@ -48,6 +48,7 @@ class RepliesTest {
         "CLUSTERDOWN quorum_unavailable why, QUORUM_UNAVAILABLE, NOT_APPLIED",
         "NOQUORUM quorum_unavailable why, QUORUM_UNAVAILABLE, UNKNOWN",
         "READONLY storage_full why, STORAGE_FULL, NOT_APPLIED",
+        "OOM bucket_full why, BUCKET_FULL, NOT_APPLIED",
         "ERR storage_full why, STORAGE_FULL, UNKNOWN",
         "BUSY overloaded why, OVERLOADED, NOT_APPLIED",
         "TIMEOUT timeout why, TIMEOUT, UNKNOWN",

@@ -9,12 +9,15 @@ import dev.kvorum.core.backup.catalogue.StoredFile;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CacheLimit;
+import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.SlotRange;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The stored form of a manifest, and of the note of one range. Every later release must read it. */
 final class ManifestJson {
@@ -84,6 +87,11 @@ final class ManifestJson {
         out.writeBooleanField("splitTransactions", bucket.splitTransactions());
         out.writeNumberField("maxPairBytes", bucket.maxPairBytes());
         out.writeBooleanField("scripts", bucket.scripts());
+        CacheLimit limit = bucket.cacheLimit();
+        if (limit != null) {
+            out.writeStringField("evictionPolicy", limit.policy().toString());
+            out.writeNumberField("maxBytes", limit.maxBytes());
+        }
     }
 
     private static BucketSettings readBucket(SealedJson in) throws IOException {
@@ -99,7 +107,13 @@ final class ManifestJson {
                         in.at("oneSlot").getBooleanValue(),
                         in.at("splitTransactions").getBooleanValue(),
                         in.at("maxPairBytes").getIntValue(),
-                        in.at("scripts").getBooleanValue()));
+                        in.at("scripts").getBooleanValue(),
+                        readCacheLimit(in)));
+    }
+
+    private static @Nullable CacheLimit readCacheLimit(SealedJson in) throws IOException {
+        String policy = in.lastText("evictionPolicy");
+        return policy.isEmpty() ? null : new CacheLimit(in.number("maxBytes"), EvictionPolicy.parse(policy));
     }
 
     private static void writeRange(StoredRange range, JsonGenerator out) throws IOException {

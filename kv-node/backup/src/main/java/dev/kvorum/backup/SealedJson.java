@@ -122,7 +122,7 @@ final class SealedJson {
         return parser;
     }
 
-    /** The document's last known field; empty if an older writer has left it out. */
+    /** A field after which its object may end; empty if the writer has left it out. */
     String lastText(String field) throws IOException {
         return seek(field) ? parser.getText() : "";
     }
@@ -152,7 +152,8 @@ final class SealedJson {
         JsonParser array = at(field);
         while (array.nextToken() == JsonToken.START_OBJECT) {
             elements.add(element.read(this));
-            while (array.nextFieldName() != null) {
+            // An element that has looked for an absent field has already passed its own end.
+            while (!array.getParsingContext().inArray() && array.nextFieldName() != null) {
                 array.nextToken();
                 array.skipChildren();
             }

@@ -7,7 +7,9 @@ import dev.kvorum.core.backup.catalogue.Heading;
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
@@ -43,7 +45,10 @@ final class Replica implements AutoCloseable {
     static final Pacing FREELY = _ -> true;
     static final List<BucketSettings> BUCKETS = List.of(
             BucketSettings.named("default"),
-            BucketSettings.led("led").withDatabase(3).with(new BucketTraits(true, false, 20_000, true)));
+            BucketSettings.led("led")
+                    .withDatabase(3)
+                    .with(new BucketTraits(
+                            true, false, 20_000, true, new CacheLimit(1L << 40, EvictionPolicy.VOLATILE_LRU))));
 
     final NodeStorage storage;
     final SortedMap<Key, KvObject> held = new TreeMap<>(Key.STORE_ORDER);

@@ -48,6 +48,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             "watch",
             "expiry",
             "pages",
+            "eviction",
             "backup",
             "leader");
 
@@ -98,7 +99,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
      * bug gets only the mechanisms that the bug needs, because others would repair its damage and hide it.
      */
     static Healing healing(Scenario scenario, Flaws flaws, Dice dice) {
-        if (scenario == Scenario.QUEUE) {
+        if (scenario == Scenario.QUEUE || scenario == Scenario.CACHE) {
             return Healing.all(dice);
         }
         return switch (scenario == Scenario.LEADER && flaws.area() == Area.NONE ? Area.LEADER : flaws.area()) {
@@ -115,6 +116,9 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
     static Healing.LeaderBucket leaderBucket(Scenario scenario, Flaws flaws, Dice dice) {
         if (scenario == Scenario.QUEUE) {
             return Healing.LeaderBucket.PAGED;
+        }
+        if (scenario == Scenario.CACHE) {
+            return Healing.LeaderBucket.BESIDE_CACHES;
         }
         boolean isWanted = scenario == Scenario.LEADER
                 || scenario == Scenario.FAILOVER
@@ -160,7 +164,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             case AUTHORITY -> new AuthorityRun(seed, trail);
             case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM, BACKUP, FAILOVER ->
                 new SeedRun(seed, scenario, flaws, trail);
-            case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL, SCAN, DISCARD, LEADER, QUEUE ->
+            case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL, SCAN, DISCARD, LEADER, QUEUE, CACHE ->
                 new SeedRun(seed, scenario, flaws, trail);
         };
     }

@@ -12,6 +12,8 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.backup.Backups;
+import dev.kvorum.sim.cache.CacheClients;
+import dev.kvorum.sim.cache.CacheSizes;
 import dev.kvorum.sim.check.Checkers;
 import dev.kvorum.sim.check.ClockChecker;
 import dev.kvorum.sim.check.CutChecker;
@@ -68,6 +70,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final WildClocks clocks;
     private final OnceClients once;
     private final LeaderRun led;
+    private final @Nullable CacheClients caches;
     private final Chaos chaos;
     private final Recovery recovery;
     private final @Nullable ControlLoops control;
@@ -104,6 +107,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
                 new Clients(world, settings.load(), luck.load(), new Checkers(checker, new ClockChecker(clocks)), seed);
         once = new OnceClients(world, this, luck.settings().split());
         led = leaderRun(drawn, luck.settings());
+        caches = drawn == Scenario.CACHE
+                ? new CacheClients(world, this::excusedUntilUs, luck.settings().split())
+                : null;
         chaos = new Chaos(world, settings, luck.chaos());
         awaitsFounding = hasOutage
                 || drawn == Scenario.FAILOVER
@@ -146,7 +152,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public int answered() {
-        return clients.succeeded() + led.succeeded();
+        return clients.succeeded() + led.succeeded() + (caches == null ? 0 : caches.succeeded());
     }
 
     @Override
@@ -164,6 +170,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         clients.begin();
         once.begin();
         led.begin();
+        if (caches != null) {
+            caches.begin();
+        }
         if (hasOutage) {
             chaos.changeRingWithoutANode();
         }
@@ -181,6 +190,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     private void recover() {
         led.stop();
+        if (caches != null) {
+            caches.stop();
+        }
         if (control != null) {
             chaos.stop();
             control.finish();
@@ -191,6 +203,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         }
         once.stop();
         recovery.run(clocks);
+        if (caches != null) {
+            new CacheSizes(world, chaos.newest(), this::excusedUntilUs).await();
+        }
         led.finish(chaos.newest());
     }
 
@@ -217,7 +232,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     @Override
     public void onStore(Node node, Key key, KvObject object, long homeSinceUs) {
         world.trail().mix(object.digest());
-        if (once.takes(key, object)) {
+        if (world.isCached(key) || once.takes(key, object)) {
             return;
         }
         if (world.isLed(key)) {
@@ -250,7 +265,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     public void onRemove(Node node, Key key, KvObject object) {
         if (world.isLed(key)) {
             led.onRemove(key, object);
-        } else {
+        } else if (!world.isCached(key)) {
             checker.onRemoved(key, object, clocks.latestMs());
         }
     }

@@ -109,7 +109,7 @@ public record BootstrapDocument(
 
     /**
      * A bucket with its settings. {@code read} and {@code write} say how many replicas a request waits for:
-     * {@code one}, {@code quorum}, {@code all} or a number. The last five fields are null at their defaults, because
+     * {@code one}, {@code quorum}, {@code all} or a number. The last seven fields are null at their defaults, because
      * older nodes refuse fields that they do not know.
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -125,7 +125,9 @@ public record BootstrapDocument(
             @Nullable Boolean oneSlot,
             @Nullable Boolean splitTransactions,
             @Nullable Integer maxPairBytes,
-            @Nullable Boolean scripts) {
+            @Nullable Boolean scripts,
+            @Nullable Long maxBytes,
+            @Nullable String evictionPolicy) {
 
         public Bucket(
                 String name,
@@ -135,12 +137,24 @@ public record BootstrapDocument(
                 Object write,
                 boolean sloppy,
                 @Nullable Integer database) {
-            this(name, mode, conflict, read, write, sloppy, database, null, null, null, null);
+            this(name, mode, conflict, read, write, sloppy, database, null, null, null, null, null, null);
         }
 
         public Bucket withoutDatabase() {
             return new Bucket(
-                    name, mode, conflict, read, write, sloppy, null, oneSlot, splitTransactions, maxPairBytes, scripts);
+                    name,
+                    mode,
+                    conflict,
+                    read,
+                    write,
+                    sloppy,
+                    null,
+                    oneSlot,
+                    splitTransactions,
+                    maxPairBytes,
+                    scripts,
+                    maxBytes,
+                    evictionPolicy);
         }
     }
 }

@@ -33,13 +33,15 @@ class LeadersAndHomesTest {
         ground.apply("buckets: [{name: default}, {name: a, oneSlot: false, scripts: false, maxPairBytes: 10240}]");
         assertThat(Serialization.asJson(ground.nodes.authority().buckets()))
                 .contains("\"a\"")
-                .doesNotContain("oneSlot", "splitTransactions", "maxPairBytes", "scripts");
+                .doesNotContain(
+                        "oneSlot", "splitTransactions", "maxPairBytes", "scripts", "maxBytes", "evictionPolicy");
     }
 
     @Test
     void traitsChangeExceptThatOneSlotStaysAndPairsDoNotShrink() {
         askFor("oneSlot: true, scripts: true");
-        var held = new Bucket("redis", "leader", "siblings", "quorum", "quorum", false, null, true, true, 20_000, null);
+        var held = new Bucket(
+                "redis", "leader", "siblings", "quorum", "quorum", false, null, true, true, 20_000, null, null, null);
         for (String traits : List.of(
                 "oneSlot: true, splitTransactions: true, maxPairBytes: 20000",
                 "oneSlot: true",
@@ -49,6 +51,20 @@ class LeadersAndHomesTest {
         }
         assertThat(Serialization.unmarshal(Serialization.asJson(held), Bucket.class))
                 .isEqualTo(held);
+    }
+
+    @Test
+    void aCacheLimitIsSetChangedAndRemoved() {
+        askFor("maxBytes: 1.5Gi");
+        assertThat(sentBuckets()).contains("\"maxBytes\":1610612736", "\"evictionPolicy\":\"allkeys-lru\"");
+        askFor("maxBytes: 200M, evictionPolicy: volatile-lru");
+        assertThat(sentBuckets()).contains("\"maxBytes\":200000000", "\"evictionPolicy\":\"volatile-lru\"");
+        askFor("scripts: false");
+        assertThat(sentBuckets()).doesNotContain("maxBytes", "evictionPolicy");
+    }
+
+    private String sentBuckets() {
+        return Serialization.asJson(ground.nodes.authority().buckets());
     }
 
     private void askFor(String traits) {

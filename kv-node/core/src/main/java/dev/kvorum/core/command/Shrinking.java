@@ -67,7 +67,8 @@ public final class Shrinking {
         return holdsForEach || growth < 0 || onlyRemoves(request.operation());
     }
 
-    private static boolean onlyRemoves(Operation operation) {
+    /** Whether it is known before the operation runs that it adds no data. */
+    public static boolean onlyRemoves(Operation operation) {
         return switch (operation.plain()) {
             case Operation.Read _, Operation.Delete _, Operation.Expire _ -> true;
             case Operation.Call call ->

@@ -1,6 +1,7 @@
 package dev.kvorum.core.command;
 
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.request.Operation;
@@ -51,8 +52,9 @@ final class WriteEvents {
             add('$', write instanceof Operation.Add ? "incrby" : "append", key);
         } else if (write instanceof Operation.Expire expire) {
             onExpiry(key, expire.expiry(), result, nowMs);
-        } else if (write instanceof Operation.Delete && existed) {
-            add('g', "del", key);
+        } else if (write instanceof Operation.Delete delete && existed) {
+            boolean isEvicted = delete.condition() instanceof Condition.Evictable;
+            add(isEvicted ? 'e' : 'g', isEvicted ? "evicted" : "del", key);
         }
     }
 

@@ -24,6 +24,8 @@ public final class WriteRules {
         }
         return switch (write) {
             case Operation.Put put -> put(put, expiresAtMs(put.expiry(), current, nowMs));
+            // In a quorum bucket, an eviction by a replaced home must not hide the writes of its successor.
+            case Operation.Delete(Condition.Evictable _) -> Edit.deletion(Basis.VALUE, 0);
             case Operation.Delete _ -> Edit.DELETION;
             case Operation.Expire expire -> current == null ? null : expire(expire, current, nowMs);
             case Operation.Modify modify -> modify(modify, key, current, host);
@@ -86,6 +88,7 @@ public final class WriteRules {
             case Condition.Present() -> current != null;
             case Condition.Matches(long digest) ->
                 base.digest() == digest && !base.live(nowMs).isEmpty();
+            case Condition.Evictable(long digest) -> base.digest() == digest;
         };
     }
 

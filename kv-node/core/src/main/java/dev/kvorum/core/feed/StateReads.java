@@ -55,7 +55,7 @@ final class StateReads {
         Waiting next = line.peek();
         if (next != null) {
             Selection keys = next.read.poll().selection();
-            here.emit(new ReplicationEffect.Scan(next.scanId, keys.slots(), next.after, null, keys.bucket()));
+            here.emit(new ReplicationEffect.Scan(next.scanId, keys.slots(), next.after, null, keys.bucket(), false));
         }
     }
 

@@ -55,16 +55,13 @@ public sealed interface ReplicationEffect {
      *
      * @param deletedBuckets if not null, the objects of all other buckets may be skipped
      * @param onlyBucket if not null, the objects with another {@link Key#bucket} may be skipped
+     * @param skipsTombstones whether those may be skipped too
      */
-    record Scan(
-            long scanId,
-            SlotRange slots,
-            @Nullable Key after,
-            @Nullable BitSet deletedBuckets,
-            @Nullable Integer onlyBucket)
+    record Scan(long scanId, SlotRange slots, @Nullable Key after, @Nullable BitSet deletedBuckets, @Nullable Integer onlyBucket, boolean skipsTombstones)
             implements ReplicationEffect {
+
         public Scan(long scanId, SlotRange slots, @Nullable Key after) {
-            this(scanId, slots, after, null, null);
+            this(scanId, slots, after, null, null, false);
         }
     }
 

@@ -304,6 +304,13 @@ public sealed interface ReplicationMessage {
     /** The sender has dropped hints for the receiver, which should run anti-entropy on this shard at once. */
     record HintsDropped(long id, int shard) implements Handing {}
 
+    /**
+     * The sender's figures for the shards of a cache whose home it is. Sent only for buckets with {@code maxBytes}.
+     *
+     * @param usedKeys the {@link Key#hashCode} of keys that the sender has read, and whose home the receiver is
+     */
+    record CacheNews(long id, int bucket, long bytes, long evictedKeys, List<Integer> usedKeys) implements Upkeep {}
+
     /** The messages by which the replicas of a shard remove dead keys. */
     sealed interface Sweeping extends Upkeep {}
 

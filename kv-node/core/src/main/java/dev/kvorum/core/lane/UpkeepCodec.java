@@ -1,5 +1,6 @@
 package dev.kvorum.core.lane;
 
+import dev.kvorum.core.lane.ReplicationMessage.CacheNews;
 import dev.kvorum.core.lane.ReplicationMessage.Comparing;
 import dev.kvorum.core.lane.ReplicationMessage.DeadKey;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
@@ -26,6 +27,7 @@ final class UpkeepCodec {
     private static final int SWEEP_STEP = 24;
     private static final int SWEEP_DONE = 25;
     private static final int FOR_BROKER = 101;
+    private static final int CACHE_NEWS = 110;
 
     private UpkeepCodec() {}
 
@@ -35,6 +37,13 @@ final class UpkeepCodec {
             case WatchMessage watch -> WatchCodec.write(watch, out);
             case ReplicationMessage.ForBroker(byte[] encoded) ->
                 out.putByte(FOR_BROKER).putLong(message.id()).putBytes(encoded);
+            case CacheNews news -> {
+                out.putByte(CACHE_NEWS).putLong(news.id()).putVar(news.bucket());
+                out.putVar(news.bytes())
+                        .putVar(news.evictedKeys())
+                        .putVar(news.usedKeys().size());
+                news.usedKeys().forEach(out::putInt);
+            }
             case KeepHint hint -> {
                 hint.replica().write(out.putByte(KEEP_HINT).putLong(hint.id()));
                 hint.key().write(out);
@@ -70,6 +79,13 @@ final class UpkeepCodec {
                         in.getVar(),
                         readKeys(in));
             case SWEEP_DONE -> new SweepDone(id, readKeys(in));
+            case CACHE_NEWS ->
+                new CacheNews(
+                        id,
+                        (int) in.getVar(),
+                        in.getVar(),
+                        in.getVar(),
+                        RepairCodec.readList(in, Integer.BYTES, in::getInt));
             case FOR_BROKER -> new ReplicationMessage.ForBroker(in.getBytes());
             case WatchCodec.KIND -> WatchCodec.read(id, in);
             default -> RepairCodec.read(kind, id, in);

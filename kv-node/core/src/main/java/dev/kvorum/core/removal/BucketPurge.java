@@ -71,7 +71,7 @@ public final class BucketPurge {
                     SlotRange.of(here.ring(), shard),
                     after,
                     here.table().deletedBuckets(),
-                    null));
+                    null, false));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.kvorum.core.replication;
 import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.lane.Evicting;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.lane.state.LaneState;
@@ -43,12 +44,21 @@ final class Admission {
             ErrorCode.OVERLOADED,
             "the request waited too long for memory: read less at a time, or raise requestTimeoutMs");
 
+    private static final Failed EVICTION_BEHIND = Failed.notApplied(
+            ErrorCode.OVERLOADED, "the bucket is written faster than its keys can be evicted; try again later");
+
+    private static final Failed NOTHING_TO_EVICT = Failed.notApplied(
+            ErrorCode.BUCKET_FULL,
+            "the bucket is above its maxBytes, and volatile-lru evicts only keys with an expiry: delete keys, raise"
+                    + " maxBytes, or use evictionPolicy allkeys-lru");
+
     private record Early(Origin origin, ClientRequest request, long deadlineMs) {}
 
     private final LaneState here;
     private final Entrance restart;
     final LongMap<ClientOperation> operations;
     private final List<Early> early = new ArrayList<>();
+    Evicting evicting = (_, _) -> Evicting.Verdict.PROCEED;
 
     Admission(LaneState here, LongMap<ClientOperation> operations, Entrance restart) {
         this.restart = restart;
@@ -77,7 +87,20 @@ final class Admission {
             hold(origin, request, here.nowMs() + request.timeoutMs());
             return false;
         }
-        return true;
+        return here.settings(request.key()).cacheLimit() == null
+                || origin instanceof Origin.Own
+                || admitsToCache(origin, request);
+    }
+
+    private boolean admitsToCache(Origin origin, ClientRequest request) {
+        Evicting.Verdict verdict = evicting.onRequest(here.shardOf(request.key()), request);
+        switch (verdict) {
+            case PROCEED -> {}
+            case WAIT -> hold(origin, request, here.nowMs() + request.timeoutMs());
+            case BEHIND -> origin.answer(here, EVICTION_BEHIND);
+            case FULL -> origin.answer(here, NOTHING_TO_EVICT);
+        }
+        return verdict == Evicting.Verdict.PROCEED;
     }
 
     /**

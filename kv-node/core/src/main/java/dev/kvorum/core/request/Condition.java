@@ -19,6 +19,12 @@ public sealed interface Condition {
     /** The key must have a live value, and its object must have this digest, which clients know as its {@code ETag}. */
     record Matches(long digest) implements Condition {}
 
+    /**
+     * The object must have this digest, even if its values have expired. Only the node's own deletions in a cache have
+     * this condition, and it makes their keyspace event {@code evicted}.
+     */
+    record Evictable(long digest) implements Condition {}
+
     /** The condition of writes that are always carried out. */
     Condition NONE = new None();
 }

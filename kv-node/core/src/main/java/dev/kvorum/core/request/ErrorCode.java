@@ -21,7 +21,8 @@ public enum ErrorCode {
     POSSIBLE_LOSS("possible_loss"),
     IDEMPOTENCY_MISMATCH("idempotency_mismatch"),
     CROSS_SLOT("cross_slot"),
-    NODES_TOO_OLD("nodes_too_old");
+    NODES_TOO_OLD("nodes_too_old"),
+    BUCKET_FULL("bucket_full");
 
     private final String word;
 

@@ -333,6 +333,7 @@ public final class RequestCodec {
             case Condition.Absent() -> out.putByte(1);
             case Condition.Present() -> out.putByte(2);
             case Condition.Matches(long digest) -> out.putByte(3).putLong(digest);
+            case Condition.Evictable(long digest) -> out.putByte(4).putLong(digest);
         }
     }
 
@@ -343,6 +344,7 @@ public final class RequestCodec {
             case 1 -> new Condition.Absent();
             case 2 -> new Condition.Present();
             case 3 -> new Condition.Matches(in.getLong());
+            case 4 -> new Condition.Evictable(in.getLong());
             default -> throw new MalformedException("condition " + tag);
         };
     }

@@ -182,6 +182,11 @@ public record BucketSettings(
         return traits.scripts();
     }
 
+    /** Null unless the bucket is a cache. */
+    public @Nullable CacheLimit cacheLimit() {
+        return traits.cacheLimit();
+    }
+
     /** The slots that can hold its keys. With {@code oneSlot}, that is the slot which its name would have as a key. */
     public SlotRange slots() {
         return oneSlot() ? SlotRange.ofSlot(Slots.slotOf(name.getBytes(StandardCharsets.US_ASCII))) : SlotRange.ALL;
@@ -206,6 +211,9 @@ public record BucketSettings(
 
     /** The feature that a build must know to read the binary form; null if every build can. */
     public @Nullable Feature neededFeature() {
+        if (cacheLimit() != null) {
+            return Feature.EVICTION;
+        }
         if (maxPairBytes() > BucketTraits.MAX_PAIR_BYTES) {
             return Feature.LARGE_VALUES;
         }

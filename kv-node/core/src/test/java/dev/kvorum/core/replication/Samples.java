@@ -226,7 +226,15 @@ final class Samples {
             case 4 ->
                 new SweepStep(
                         id, epoch, random.nextInt(64), one(SweepStep.Stage.values()), random.nextLong(1L << 45), dead);
-            default -> new SweepDone(id, dead);
+            default ->
+                id % 2 == 0
+                        ? new SweepDone(id, dead)
+                        : new ReplicationMessage.CacheNews(
+                                id,
+                                3,
+                                epoch,
+                                7,
+                                dead.stream().map(one -> (int) one.digest()).toList());
         };
     }
 

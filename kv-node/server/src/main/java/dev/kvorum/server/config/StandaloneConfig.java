@@ -22,7 +22,7 @@ public record StandaloneConfig(
 
     /** Behaves like a database of Redis: transactions and scripts may use any keys. */
     private static final BucketSettings DEFAULT = BucketSettings.led(Bootstrap.DEFAULT_BUCKET)
-            .with(new BucketTraits(true, false, BucketTraits.MAX_PAIR_BYTES, true));
+            .with(new BucketTraits(true, false, BucketTraits.MAX_LEADER_PAIR_BYTES, true));
 
     public StandaloneConfig {
         if (buckets != null && !standalone) {

@@ -131,6 +131,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private final EnumMap<Event, long[]> events = new EnumMap<>(Event.class);
     private final OwnThread thread;
     private final Stalls stalls;
+    private final CacheRefusals cacheRefusals = new CacheRefusals();
     private final Ticks ticks;
     private volatile @Nullable LaneLoop data;
     private @Nullable ReplicationInput adopted;
@@ -454,6 +455,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         tickTimer = vertx.setTimer(nextMs, timer -> onTick());
         step(new ReplicationInput.Tick(Clock.wallMs()));
         tellBroker(new BrokerInput.Tick());
+        cacheRefusals.onTick(machines());
         stalls.onTick(count(Event.STOOD_STILL));
         Room left = store().room();
         if (left != room) {

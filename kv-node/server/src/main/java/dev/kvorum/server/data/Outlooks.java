@@ -1,5 +1,6 @@
 package dev.kvorum.server.data;
 
+import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.state.Clocks;
 import dev.kvorum.core.node.lane.LaneMachine;
@@ -36,6 +37,15 @@ public record Outlooks(List<Loop> loops, Lanes lanes) {
     public long homeRequests(int shard) {
         ShardOutlook outlook = of(shard);
         return outlook == null ? 0 : outlook.homeRequests(shard);
+    }
+
+    /** The sum over all lanes. */
+    public static CacheUsage cacheUsage(List<Loop> loops, int bucket) {
+        return loops.stream()
+                .flatMap(loop -> loop.machines().stream())
+                .flatMap(machine -> machine.cacheUsage().stream())
+                .filter(usage -> usage.bucket() == bucket)
+                .reduce(CacheUsage.none(bucket), CacheUsage::plus);
     }
 
     /** Whether all event loops that serve data are steady. */

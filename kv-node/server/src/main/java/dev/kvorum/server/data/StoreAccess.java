@@ -52,6 +52,9 @@ final class StoreAccess {
      */
     private static final PageLimits PAGE = new PageLimits(256, 1 << 20);
 
+    /** A cache may hold many tombstones for each value, and they are not passed on. */
+    private static final PageLimits PAGE_OF_VALUES = new PageLimits(2_048, 1 << 20);
+
     /** A lane charges an object only after the step that asked for it, and one step can ask for thousands. */
     private static final int MAX_BURST_BYTES = 1 << 20;
 
@@ -271,20 +274,23 @@ final class StoreAccess {
 
     private ReplicationInput page(ReplicationEffect.Scan scan) {
         BitSet deleted = scan.deletedBuckets();
-        Integer only = scan.onlyBucket();
+Integer only = scan.onlyBucket();
         Scan page = storage.scan(
                 scan.slots().first(),
                 scan.slots().end(),
                 cursor(scan.after()),
-                PAGE,
-                bucket -> (deleted == null || deleted.get(Key.baseOf(bucket))) && (only == null || only == bucket));
+scan.skipsTombstones() ? PAGE_OF_VALUES : PAGE,
+bucket -> (deleted == null || deleted.get(Key.baseOf(bucket))) && (only == null || only == bucket));
         if (deleted != null && page instanceof Scan.Page found) {
             found.entries().forEach(entry -> storage.upkeep().onPurged(entry.key().length + entry.value().length));
         }
         return switch (page) {
             case Scan.Page(List<Scan.Entry> entries, var cursor) ->
                 areIntact(entries)
-                        ? new Scanned(scan.scanId(), objects(entries), cursor == null ? End.LAST : End.MORE)
+                        ? new Scanned(
+                                scan.scanId(),
+                                scan.skipsTombstones() ? values(entries) : objects(entries),
+                                cursor == null ? End.LAST : End.MORE)
                         : new ScanFailed(scan.scanId());
             case Scan.Damaged ignored -> new ScanFailed(scan.scanId());
             case Scan.Closed() -> new ScanFailed(scan.scanId());
@@ -303,6 +309,16 @@ final class StoreAccess {
             }
         }
         return true;
+    }
+
+    /** Leaves out the tombstones, except a last one, behind which the next page begins. */
+    private static List<StoredObject> values(List<Scan.Entry> entries) {
+        List<StoredObject> objects = objects(entries);
+        if (!objects.isEmpty()) {
+            objects.subList(0, objects.size() - 1)
+                    .removeIf(stored -> stored.object().live(0).isEmpty());
+        }
+        return objects;
     }
 
     private static List<StoredObject> objects(List<Scan.Entry> entries) {

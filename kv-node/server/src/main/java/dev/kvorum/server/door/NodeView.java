@@ -1,6 +1,7 @@
 package dev.kvorum.server.door;
 
 import dev.kvorum.core.access.Users;
+import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.access.AccessControl;
@@ -76,6 +77,9 @@ public interface NodeView {
 
     /** Reaches the leaders of shards. Called only when {@link #founded} is not null. */
     ShardLeaders leaders();
+
+    /** The figures of the bucket with this number; all 0 unless it has {@code maxBytes}. */
+    CacheUsage cacheUsage(int bucket);
 
     /** Pub/sub, and the lines of blocked clients. */
     BrokerShell broker();

@@ -4,7 +4,9 @@ import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * required, exactly once, and no other is allowed.
  */
 public final class BootstrapJson {
+
+    /** A smaller number has probably lost its unit, and would empty the bucket. */
+    private static final int LEAST_MAX_BYTES = 1 << 20;
 
     private BootstrapJson() {}
 
@@ -124,7 +129,24 @@ public final class BootstrapJson {
                 fields.has("oneSlot") && fields.bool("oneSlot"),
                 fields.has("splitTransactions") && fields.bool("splitTransactions"),
                 fields.has("maxPairBytes") ? fields.integer("maxPairBytes") : BucketTraits.PAIR_STANDARD_BYTES,
-                fields.has("scripts") && fields.bool("scripts"));
+                fields.has("scripts") && fields.bool("scripts"),
+                cacheLimit(fields));
+    }
+
+    private static @Nullable CacheLimit cacheLimit(JsonFields fields) {
+        if (!fields.has("maxBytes") && !fields.has("evictionPolicy")) {
+            return null;
+        }
+        long maxBytes = fields.number("maxBytes");
+        if (maxBytes < LEAST_MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    "maxBytes is " + maxBytes + "; use at least " + LEAST_MAX_BYTES + ", or leave it out");
+        }
+        return new CacheLimit(
+                maxBytes,
+                fields.has("evictionPolicy")
+                        ? fields.parsed("evictionPolicy", EvictionPolicy::parse)
+                        : EvictionPolicy.ALLKEYS_LRU);
     }
 
     /** Writes a bootstrap document as the JSON that {@link #read} parses. */

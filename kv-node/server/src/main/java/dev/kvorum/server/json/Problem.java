@@ -69,6 +69,7 @@ public record Problem(int status, String code, String detail, Outcome outcome, i
             case CROSS_SLOT -> 400;
             case KEY_TOO_LARGE, VALUE_TOO_LARGE -> 413;
             case QUORUM_UNAVAILABLE, SESSION_BEHIND, POSSIBLE_LOSS, OVERLOADED, STORAGE_FULL, FENCED, STARTING -> 503;
+            case BUCKET_FULL -> 503;
             case TIMEOUT -> 504;
         };
     }

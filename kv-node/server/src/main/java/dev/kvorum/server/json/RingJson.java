@@ -2,6 +2,7 @@ package dev.kvorum.server.json;
 
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
@@ -87,6 +88,11 @@ public final class RingJson {
         }
         if (traits.scripts()) {
             json.name("scripts").value(true);
+        }
+        CacheLimit limit = traits.cacheLimit();
+        if (limit != null) {
+            json.field("maxBytes", limit.maxBytes());
+            json.field("evictionPolicy", limit.policy().toString());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.core.access.Users;
+import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.node.AuthorityGroupInput;
@@ -523,6 +524,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     @Override
+    public CacheUsage cacheUsage(int bucket) {
+        return Outlooks.cacheUsage(loops, bucket);
+    }
+
+    @Override
     public List<Reading> readings() {
         List<Reading> readings = NodeReadings.of(loops, links, storage, founded, ownCluster);
         readings.addAll(selfWatch.readings());
@@ -530,12 +536,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         readings.addAll(background.readings());
         readings.addAll(broker.readings());
         readings.addAll(jobs.readings());
-        config.doors()
-                .keyring()
-                .now()
-                .certificateEnd()
-                .map(NodeReadings::certificateEnd)
-                .ifPresent(readings::add);
+        var certificateEnd = config.doors().keyring().now().certificateEnd();
+        certificateEnd.map(NodeReadings::certificateEnd).ifPresent(readings::add);
         return readings;
     }
 

@@ -1,11 +1,14 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.repair.RepairProgress;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.server.control.OwnCluster;
 import dev.kvorum.server.data.Loop;
+import dev.kvorum.server.data.Outlooks;
 import dev.kvorum.server.data.Repairs;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Reading;
@@ -48,6 +51,9 @@ final class NodeReadings {
         all.addRepair(new Repairs(loops).progress());
         all.addHintsAndRemoval(
                 loops.stream().flatMap(loop -> loop.machines().stream()).toList());
+        if (founded != null) {
+            all.addEviction(loops, founded.buckets());
+        }
         all.addLinks(links);
         if (store != null) {
             all.addStorage(store.metrics());
@@ -148,6 +154,43 @@ final class NodeReadings {
                 "removal_oldest_dead_seconds",
                 "Age of the oldest deleted or expired key that this node has yet to remove.",
                 machines.stream().mapToLong(LaneMachine::oldestDeadMs).max().orElse(0) / 1_000);
+    }
+
+    private void addEviction(List<Loop> loops, List<BucketSettings> buckets) {
+        for (int number = 0; number < buckets.size(); number++) {
+            if (buckets.get(number).cacheLimit() != null) {
+                addCache(buckets.get(number).name(), Outlooks.cacheUsage(loops, number));
+            }
+        }
+    }
+
+    private void addCache(String bucket, CacheUsage usage) {
+        readings.add(Reading.of(
+                "cache_bytes",
+                "Size of the keys and values of a bucket with maxBytes, in the shards that this node coordinates.",
+                "bucket",
+                bucket,
+                usage.bytes()));
+        readings.add(Reading.of(
+                "cache_max_bytes",
+                "The part of a bucket's maxBytes that belongs to the shards that this node coordinates.",
+                "bucket",
+                bucket,
+                usage.shareBytes()));
+        readings.add(Reading.of(
+                "cache_evicted_keys_total", "Keys that this node has evicted.", "bucket", bucket, usage.evictedKeys()));
+        readings.add(Reading.of(
+                "cache_evicted_bytes_total",
+                "Size of the keys and values that this node has evicted.",
+                "bucket",
+                bucket,
+                usage.evictedBytes()));
+        readings.add(Reading.of(
+                "cache_refused_writes_total",
+                "Writes refused because nothing could be evicted, or not fast enough.",
+                "bucket",
+                bucket,
+                usage.refusedWrites()));
     }
 
     private void addLinks(PeerLinks links) {

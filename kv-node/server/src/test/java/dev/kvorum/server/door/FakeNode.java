@@ -6,6 +6,7 @@ import dev.kvorum.core.authority.rules.Rules;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.state.Seat;
+import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.pubsub.BrokerMessage;
@@ -323,6 +324,11 @@ public final class FakeNode implements NodeView {
         return List.of(
                 Reading.of("ring_epoch", "The epoch of the ring in force.", 1),
                 Reading.of("queue_bytes", "Bytes that wait.", "queue", "committer", 4_096));
+    }
+
+    @Override
+    public CacheUsage cacheUsage(int bucket) {
+        return CacheUsage.none(bucket);
     }
 
     @Override

@@ -2,6 +2,10 @@ package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CacheLimit;
+import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.server.keyring.KeysDirectory;
 import dev.kvorum.testkit.Http;
 import java.nio.file.Files;
@@ -48,6 +52,8 @@ class MetricsPageIT extends OnRealNodes {
         String page;
         KeysDirectory keys = new KeysDirectory(directory.resolve("keys")).write(1, 1);
         start(keys.variables("boringssl"));
+        var limit = new CacheLimit(1 << 20, EvictionPolicy.ALLKEYS_LRU);
+        nodes.buckets.add(BucketSettings.named("cache").with(BucketTraits.STANDARD.limitedTo(limit)));
         nodes.foundAll();
         page = page(metrics(scrape(nodes.host(0))));
         if (Boolean.getBoolean("kvorum.write")) {

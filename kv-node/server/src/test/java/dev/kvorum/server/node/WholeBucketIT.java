@@ -39,6 +39,7 @@ class WholeBucketIT extends OnRealNodes {
         scanTellsKindsAndHidesPages();
         listingsSpanPages();
         flushKeepsToTheRightsAndTheBucket();
+        aLimitMakesTheBucketACache();
         int slot = Slots.slotOf("redis".getBytes(UTF_8));
         assertThat(ask(0, "redis", "CLUSTER INFO")).contains("kvorum_slot_redis:" + slot, "kvorum_slot_:" + slot);
     }
@@ -138,6 +139,21 @@ class WholeBucketIT extends OnRealNodes {
         assertThat(ask(1, "redis", "DBSIZE")).containsExactly(":1089");
         flushesAtOnceDeleteEachKeyOnce(1_089);
         assertThat(ask(2, "default", "KEYS *")).containsExactly("*1", "stays");
+    }
+
+    private void aLimitMakesTheBucketACache() {
+        String value = "v".repeat(50_000);
+        IntStream.range(10, 35).forEach(at -> admin.send(0, "PUT", REDIS + "keys/k" + at, value));
+        admin.ask(0, "PUT", "buckets/redis", """
+                {"name":"redis","mode":"leader","conflict":"siblings","read":"quorum","write":"quorum","sloppy":false,
+                "oneSlot":true,"maxPairBytes":131072,"maxBytes":1048576}""");
+        IntStream.range(0, 3)
+                .forEach(node -> LoopbackNodes.awaitTrue(
+                        "each node shows the evictions",
+                        () -> ask(node, "redis", "INFO memory stats")
+                                .containsAll(List.of("used_memory:1000060", "maxmemory:1048576", "evicted_keys:5"))));
+        assertThat(ask(1, "redis", "DBSIZE", "CONFIG GET maxmemory*"))
+                .containsExactly(":20", "*4", "maxmemory", "1048576", "maxmemory-policy", "allkeys-lru");
     }
 
     private void flushesAtOnceDeleteEachKeyOnce(int keys) {

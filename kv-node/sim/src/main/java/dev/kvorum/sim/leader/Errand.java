@@ -120,7 +120,7 @@ final class Errand {
                 case Condition.None _ -> {}
                 case Condition.Absent _ -> accesses.add(Access.is(key, null));
                 case Condition.Present _ -> accesses.add(Access.isNot(key, null));
-                case Condition.Matches _ -> accesses.add(Access.is(key, expected));
+                case Condition.Matches _, Condition.Evictable _ -> accesses.add(Access.is(key, expected));
             }
             accesses.addAll(change(key, write));
         }

@@ -112,6 +112,7 @@ final class Ledger {
             case Condition.Absent _ -> !isPresent;
             case Condition.Present _ -> isPresent;
             case Condition.Matches(long digest) -> isPresent && found.digest() == digest;
+            case Condition.Evictable(long digest) -> found.digest() == digest;
         };
     }
 

@@ -23,6 +23,7 @@ public final class Draw {
             case SCAN, DISCARD -> control(scenario, flaws, dice);
             case LEADER -> leader(flaws, dice);
             case QUEUE -> queue(flaws, dice);
+            case CACHE -> cache(flaws, dice);
             case FAILOVER -> failover(flaws, dice);
             case QUIET -> quiet(flaws, dice);
             default -> usual(scenario, flaws, dice);
@@ -149,6 +150,14 @@ public final class Draw {
         settings.faults().remove(Fault.CLOCK_JUMP);
         settings.faults().add(Fault.KILL);
         return settings;
+    }
+
+    /** The buckets stay as they were founded. */
+    private static RunSettings cache(WorldSettings.Flaws flaws, Dice dice) {
+        RunSettings led = queue(flaws, dice);
+        led.faults().removeAll(EnumSet.of(Fault.NEW_BUCKET, Fault.NEW_LEVELS));
+        var load = new LoadSettings(1, 1, 0, 1_000, 2_000, 0, 0, LoadSettings.Again.AT_ONCE, 1, 300);
+        return new RunSettings(led.world(), load, led.faults(), led.strikeMostMs(), led.unsafeMs());
     }
 
     private static LoadSettings patientLoad(Scenario scenario, Dice dice) {

@@ -36,6 +36,9 @@ import java.util.Locale;
  *
  * <p>In {@link #FAILOVER} one leader at a time fails amid forwarded writes, and no request to another node may fail.
  *
+ * <p>{@link #CACHE} has the faults of {@link #LEADER}, and overfills small buckets of both modes that evict keys. Every
+ * 32nd seed of {@link #SWARM} runs it, unless a bug is planted.
+ *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the authority.
  */
@@ -65,6 +68,7 @@ public enum Scenario {
     QUEUE,
     BACKUP,
     FAILOVER,
+    CACHE,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
@@ -85,7 +89,7 @@ public enum Scenario {
             case ROWS -> rows();
             case HINTS -> EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SPLIT, Fault.BREAK_LINK, Fault.SLOW_DISK);
             case REPAIR -> allUpTo(Fault.ACCEPT_LOSS);
-            case RING, SCAN, DISCARD, LEADER, QUEUE, BACKUP -> allUpTo(Fault.SPLIT_SHARDS);
+            case RING, SCAN, DISCARD, LEADER, QUEUE, BACKUP, CACHE -> allUpTo(Fault.SPLIT_SHARDS);
             case TAKEOVER -> EnumSet.of(Fault.BRIEF_PAUSE, Fault.ISOLATION, Fault.NEW_LEVELS);
             case QUIET -> EnumSet.of(Fault.KILL_THEN_POWER);
             case FULL -> EnumSet.of(Fault.FULL_DISK);
@@ -140,6 +144,9 @@ public enum Scenario {
         }
         if (this == SWARM && hasNoBug && seed % 8 == 3) {
             return LEADER;
+        }
+        if (this == SWARM && hasNoBug && seed % 32 == 15) {
+            return CACHE;
         }
         return this == SWARM && seed % 4 == 2 ? REPAIR : this;
     }

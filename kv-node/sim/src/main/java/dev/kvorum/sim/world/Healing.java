@@ -31,6 +31,8 @@ public record Healing(
         FOUNDED,
         /** Founded with large values, at the feature level of collections. */
         PAGED,
+        /** Founded together with buckets that evict keys. */
+        BESIDE_CACHES,
         /** Declared amid the faults, when sweeps and moves may be running. */
         DECLARED
     }

@@ -13,7 +13,9 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
@@ -148,7 +150,24 @@ public final class World extends SimulatedWorld {
             case NONE, DECLARED -> List.of(first);
             case FOUNDED -> List.of(first, led);
             case PAGED -> List.of(first, led.with(new BucketTraits(false, false, BucketTraits.MAX_PAIR_BYTES, false)));
+            case BESIDE_CACHES ->
+                List.of(
+                        first,
+                        led,
+                        cache(BucketSettings.led("led-any"), true, 30_000, EvictionPolicy.ALLKEYS_LRU),
+                        cache(BucketSettings.led("led-volatile"), false, 4_000, EvictionPolicy.VOLATILE_LRU),
+                        cache(BucketSettings.named("quorum-any"), false, 4_000, EvictionPolicy.ALLKEYS_LRU),
+                        cache(BucketSettings.named("quorum-volatile"), false, 4_000, EvictionPolicy.VOLATILE_LRU));
         };
+    }
+
+    private static BucketSettings cache(BucketSettings bucket, boolean oneSlot, int maxBytes, EvictionPolicy policy) {
+        return bucket.with(new BucketTraits(
+                oneSlot, false, BucketTraits.PAIR_STANDARD_BYTES, false, new CacheLimit(maxBytes, policy)));
+    }
+
+    public boolean isCached(Key key) {
+        return healing.leaderBucket() == Healing.LeaderBucket.BESIDE_CACHES && key.baseBucket() > leaderBucket();
     }
 
     /** The number of the run's leader bucket; -1 if it has none. */

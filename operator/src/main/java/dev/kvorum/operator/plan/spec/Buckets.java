@@ -42,6 +42,8 @@ public final class Buckets {
         SETTINGS.put("splitTransactions", bucket -> Boolean.TRUE.equals(bucket.splitTransactions()));
         SETTINGS.put("maxPairBytes", Buckets::pairBytes);
         SETTINGS.put("scripts", bucket -> Boolean.TRUE.equals(bucket.scripts()));
+        SETTINGS.put("maxBytes", bucket -> bucket.maxBytes() == null ? "none" : bucket.maxBytes());
+        SETTINGS.put("evictionPolicy", bucket -> Objects.requireNonNullElse(bucket.evictionPolicy(), "none"));
     }
 
     private Buckets() {}

@@ -12,6 +12,7 @@ import dev.kvorum.operator.node.BootstrapDocument.Ports;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -115,6 +116,8 @@ public final class Founding {
 
     private static BootstrapDocument.Bucket bucket(KVClusterSpec spec, Bucket bucket) {
         boolean isLed = bucket.mode() == Bucket.Mode.LEADER;
+        String maxBytes = bucket.maxBytes();
+        var policy = Objects.requireNonNullElse(bucket.evictionPolicy(), Bucket.EvictionPolicy.ALLKEYS_LRU);
         return new BootstrapDocument.Bucket(
                 bucket.name(),
                 word(bucket.mode()),
@@ -126,7 +129,11 @@ public final class Founding {
                 unless(false, bucket.oneSlot()),
                 unless(false, bucket.splitTransactions()),
                 unless(Bucket.PAIR_STANDARD_BYTES, bucket.maxPairBytes()),
-                unless(false, bucket.scripts()));
+                unless(false, bucket.scripts()),
+                maxBytes == null
+                        ? null
+                        : Quantity.getAmountInBytes(new Quantity(maxBytes)).longValue(),
+                maxBytes == null ? null : word(policy).replace('_', '-'));
     }
 
     private static <T> @Nullable T unless(T standard, @Nullable T value) {

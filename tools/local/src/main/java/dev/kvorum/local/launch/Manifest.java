@@ -78,6 +78,7 @@ record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
         }
         return pairBytes(asked) == pairBytes(held)
                 && asked.path("database").asInt(-1) == held.path("database").asInt(-1)
+                && asked.has("maxBytes") == held.has("maxBytes")
                 && agree("scripts", asked, held)
                 && agree("splitTransactions", asked, held);
     }

@@ -10,6 +10,7 @@ import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.core.ring.Feature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -183,6 +184,7 @@ final class Buckets {
     }
 
     private static String shown(BucketSettings bucket) {
+        CacheLimit limit = bucket.cacheLimit();
         String rules = bucket.isLed()
                 ? "mode leader"
                 : "conflict " + bucket.conflict() + ", read " + bucket.read() + ", write " + bucket.write();
@@ -193,7 +195,8 @@ final class Buckets {
                 + (bucket.maxPairBytes() > BucketTraits.PAIR_STANDARD_BYTES
                         ? ", maxPairBytes " + bucket.maxPairBytes()
                         : "")
-                + (bucket.scripts() ? ", scripts" : "");
+                + (bucket.scripts() ? ", scripts" : "")
+                + (limit == null ? "" : ", maxBytes " + limit.maxBytes() + ", evictionPolicy " + limit.policy());
     }
 
     private static CommandResult refuse(RefusalCode code, String detail) {

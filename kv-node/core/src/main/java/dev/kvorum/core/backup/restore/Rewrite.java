@@ -97,7 +97,7 @@ public final class Rewrite {
     public static boolean isPassing(ClientReply.Failed failed) {
         return switch (failed.code()) {
             case QUORUM_UNAVAILABLE, SESSION_BEHIND, OVERLOADED, STARTING, STORAGE_FULL, FENCED, POSSIBLE_LOSS -> true;
-            case TIMEOUT, BUCKET_UNKNOWN, NODES_TOO_OLD -> true;
+            case TIMEOUT, BUCKET_UNKNOWN, BUCKET_FULL, NODES_TOO_OLD -> true;
             case BAD_REQUEST, KEY_TOO_LARGE, VALUE_TOO_LARGE, SIBLING_LIMIT, WRONG_KIND -> false;
             case IDEMPOTENCY_MISMATCH, CROSS_SLOT -> false;
         };

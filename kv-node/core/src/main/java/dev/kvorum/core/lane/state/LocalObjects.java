@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +91,8 @@ public final class LocalObjects {
 
         void onLookFailed(Look look);
 
-        void onStoring(Key key, KvObject object);
+        /** The former object is null if it was not looked up. */
+        void onStoring(Key key, @Nullable KvObject former, KvObject object);
 
         void onDurable(AfterStore after);
 
@@ -143,6 +145,11 @@ public final class LocalObjects {
     /** Whether an object of this key is on its way to the disk. */
     public boolean isStoring(Key key) {
         return pending.containsKey(key);
+    }
+
+    /** Shows the newest object of each key that has one on its way to the disk. */
+    public void forEachStoring(BiConsumer<Key, KvObject> visitor) {
+        pending.forEach((key, newest) -> visitor.accept(key, newest.object));
     }
 
     /** Whether a modification of this key is in progress or queued. */
@@ -298,12 +305,16 @@ public final class LocalObjects {
     public Store store(Key key, KvObject former, KvObject object, Durability durability, AfterStore after) {
         long hashChange = HashTree.change(key, former, object);
         Store store = new Store(here.nextId(), key, object, durability, hashChange, deletedBytes(former, object));
-        store(store, after);
+        store(store, former, after);
         return store;
     }
 
     /** Hands an object to the disk whose change of the hash the caller knows without the former object. */
     public void store(Store store, AfterStore after) {
+        store(store, null, after);
+    }
+
+    private void store(Store store, @Nullable KvObject former, AfterStore after) {
         Submitted entry = new Submitted(store.key(), store.object());
         entry.afters.add(after);
         submitted.put(store.storeId(), entry);
@@ -312,7 +323,7 @@ public final class LocalObjects {
             newestUnsynced = store.storeId();
         }
         here.hashes.onStoring(store.key().slot(), store.hashChange());
-        listener.onStoring(store.key(), store.object());
+        listener.onStoring(store.key(), former, store.object());
         here.emit(store);
     }
 

@@ -121,6 +121,11 @@ public final class Table {
         return buckets.get(key.baseBucket());
     }
 
+    /** The settings of all buckets, by their numbers. */
+    public List<BucketSettings> buckets() {
+        return buckets;
+    }
+
     public boolean isSloppy(Key key) {
         return knowsBucket(key) && buckets.get(key.baseBucket()).sloppy();
     }

@@ -1,6 +1,8 @@
 package dev.kvorum.core.node.lane;
 
 import dev.kvorum.core.command.Audience;
+import dev.kvorum.core.eviction.CacheUsage;
+import dev.kvorum.core.eviction.Eviction;
 import dev.kvorum.core.explain.Explanations;
 import dev.kvorum.core.feed.Watching;
 import dev.kvorum.core.handoff.Hints;
@@ -92,6 +94,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     final Removal removal;
     final BucketPurge purge;
     final ExpiredValues expired;
+    final Eviction eviction;
     final Strays strays;
     final Leaders leaders;
     final Watching watching;
@@ -122,6 +125,8 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         removal = new Removal(here, objects, settling, repair, leaders);
         purge = new BucketPurge(here, objects, settling);
         expired = new ExpiredValues(here, objects, coordinator::submitOwn);
+        eviction = new Eviction(here, objects, coordinator::submitOwn);
+        coordinator.evictBy(eviction);
         departures = new Departures(here, settling, lane, strays);
         watching = new Watching(here, leaders);
         messages = new MessageRouting(this);
@@ -210,6 +215,11 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         return removal.obstacles();
     }
 
+    /** The figures of each bucket with {@code maxBytes}. May be called from any thread. */
+    public List<CacheUsage> cacheUsage() {
+        return eviction.usage();
+    }
+
     /** For how long the oldest dead key that this node should remove has been dead. May be called from any thread. */
     public long oldestDeadMs() {
         return removal.oldestDeadMs();
@@ -292,6 +302,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
 
     private void onStoreFailed(long storeId) {
         leaders.onStoreFailed();
+        eviction.onStoreFailed();
         objects.onStoreFailed(storeId);
     }
 
@@ -305,6 +316,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         repair.onScanned(page);
         removal.onScanned(page);
         purge.onScanned(page);
+        eviction.onScanned(page);
         expired.onScanned(page);
         strays.onScanned(page);
         watching.onScanned(page);
@@ -315,6 +327,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         repair.onFailed(scanId);
         removal.onScanFailed(scanId);
         purge.onScanFailed(scanId);
+        eviction.onScanFailed(scanId);
         expired.onScanFailed(scanId);
         strays.onScanFailed(scanId);
         watching.onScanFailed(scanId);
@@ -351,6 +364,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         removal.onTick();
         purge.onTick();
         expired.onTick();
+        eviction.onTick();
         departures.onTick();
         strays.onTick();
         watching.onTick();
@@ -390,6 +404,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
             links.onNodesChanged();
         }
         hints.onRingChanged();
+        eviction.onRingChanged();
 
         if (former != null && former.ring().shards() < table.ring().shards()) {
             claims.onSplit(former.ring().shards());
@@ -412,6 +427,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         repair.onEntryChanged(shard);
         removal.onEntryChanged(shard);
         purge.onEntryChanged(shard);
+        eviction.onEntryChanged(shard);
         expired.onEntryChanged(shard);
     }
 

@@ -1,5 +1,6 @@
 package dev.kvorum.core.node.lane;
 
+import dev.kvorum.core.eviction.Eviction;
 import dev.kvorum.core.feed.Watching;
 import dev.kvorum.core.handoff.Hints;
 import dev.kvorum.core.lane.LeaderMessage;
@@ -61,6 +62,7 @@ final class MessageRouting {
     private final MissingShards missingShards;
     private final Hints hints;
     private final Removal removal;
+    private final Eviction eviction;
     private final Strays strays;
     private final Leaders leaders;
     private final Watching watching;
@@ -76,6 +78,7 @@ final class MessageRouting {
         missingShards = machine.missingShards;
         hints = machine.hints;
         removal = machine.removal;
+        eviction = machine.eviction;
         strays = machine.strays;
         leaders = machine.leaders;
         watching = machine.watching;
@@ -156,6 +159,7 @@ final class MessageRouting {
             case Sweeping sweeping -> removal.onMessage(from, sweeping);
             case WatchMessage watch -> watching.onMessage(from, watch);
             case ReplicationMessage.ForBroker _ -> {}
+            case ReplicationMessage.CacheNews news -> eviction.onNews(from, news);
             case KeepHint hint -> hints.onKeepHint(from, hint);
             case HintKept kept -> {
                 hints.onHintKept(kept);

@@ -9,6 +9,7 @@ import dev.kvorum.core.lane.state.LocalObjects.Modification;
 import dev.kvorum.core.lane.state.LocalObjects.Sweeper;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Dispatches the results of reading and writing objects in the local store to the component of {@link LaneMachine} that
@@ -73,7 +74,8 @@ final class ObjectRouting implements LocalObjects.Listener {
     }
 
     @Override
-    public void onStoring(Key key, KvObject object) {
+    public void onStoring(Key key, @Nullable KvObject former, KvObject object) {
+        machine.eviction.onStoring(key, former, object);
         machine.removal.onStoring(key, object);
         machine.purge.onStoring(key, object);
         machine.expired.onStoring(key, object);

@@ -84,6 +84,15 @@ public final class PagedTree implements Tree {
         }
     }
 
+    /** The bytes of the elements that lie outside a collection's value; 0 if the value is damaged. */
+    public static long bytesInPages(byte[] value) {
+        try {
+            return isPaged(value) ? Page.parse(value, Page.ROOT).link(0).bytes() : 0;
+        } catch (CommandError _) {
+            return 0;
+        }
+    }
+
     /** The value of a collection in one piece, given its entries in their order. */
     public static byte[] valueOf(List<Tree.Entry> entries) {
         WireWriter out = new WireWriter().putByte(Page.LEAF);

@@ -10,6 +10,8 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketSettings.Conflict;
 import dev.kvorum.core.ring.BucketSettings.Mode;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CacheLimit;
+import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.wire.WireWriter;
@@ -105,6 +107,19 @@ class LeaderBucketsTest {
         cluster.apply(new AlterBucket(LOCKS.with(large)));
         assertThat(cluster.stored().buckets()).containsExactly(DEFAULT, LOCKS.with(large));
         assertThatThrownBy(() -> DEFAULT.with(large)).hasMessageStartingWith("maxPairBytes of bucket default");
+    }
+
+    @Test
+    void aCacheLimitWaitsForLevelThirteenAndCanBeRemoved() {
+        var limit = new CacheLimit(1L << 40, EvictionPolicy.VOLATILE_LRU);
+        BucketSettings cache = DEFAULT.with(new BucketTraits(false, false, 10_240, true, limit));
+        cluster.enable(Feature.BUCKET_DELETION);
+        assertThat(cluster.refusal(new AlterBucket(cache))).isEqualTo(RefusalCode.BUILD_TOO_OLD);
+        cluster.enable(Feature.EVICTION);
+        cluster.apply(new AlterBucket(cache));
+        assertThat(cluster.stored().buckets()).containsExactly(cache);
+        cluster.apply(new AlterBucket(DEFAULT));
+        assertThat(cluster.stored().buckets()).containsExactly(DEFAULT);
     }
 
     private static void assertExcluded(String field, Conflict conflict, Level read, Level write, boolean sloppy) {

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Commands about the server: its commands, its state and its settings. */
 final class ServerCommands {
@@ -177,9 +178,9 @@ final class ServerCommands {
                 line(text, "connected_clients", connection.loop().meter().onAllLoops(RequestMeter::connections));
                 line(text, "blocked_clients", node.broker().blockedClients());
             }
-            case "memory" -> memory(text);
+            case "memory" -> memory(cacheOf(connection), text);
             case "persistence" -> line(text, "loading", node.founded() == null ? 1 : 0);
-            case "stats" -> stats(connection.loop().meter(), text);
+            case "stats" -> stats(connection.loop().meter(), cacheOf(connection), text);
             case "replication" -> {
                 line(text, "role", "master");
                 line(text, "connected_slaves", 0);
@@ -206,22 +207,35 @@ final class ServerCommands {
         line(text, "kvorum_ring_epoch", founded == null ? 0 : founded.ring().epoch());
     }
 
-    private static void stats(RequestMeter meter, StringBuilder text) {
+    private void stats(RequestMeter meter, CurrentRing.@Nullable Bucket cache, StringBuilder text) {
         line(text, "total_connections_received", meter.onAllLoops(RequestMeter::connectionsAccepted));
         line(text, "total_commands_processed", meter.onAllLoops(RequestMeter::commands));
-        line(text, "evicted_keys", 0);
+        line(
+                text,
+                "evicted_keys",
+                cache == null ? 0 : node.cacheUsage(cache.number()).clusterEvictedKeys());
         line(text, "keyspace_hits", meter.onAllLoops(RequestMeter::hits));
         line(text, "keyspace_misses", meter.onAllLoops(RequestMeter::misses));
     }
 
-    private void memory(StringBuilder text) {
+    /** The connection's bucket, if it has {@code maxBytes}. */
+    private CurrentRing.@Nullable Bucket cacheOf(RespConnection connection) {
+        CurrentRing founded = node.founded();
+        CurrentRing.Bucket bucket = founded == null ? null : KeyCommands.bucketOf(connection, founded);
+        return bucket == null || bucket.settings().cacheLimit() == null ? null : bucket;
+    }
+
+    /** Dashboards divide {@code used_memory} by {@code maxmemory}, so for a cache both are about the bucket. */
+    private void memory(CurrentRing.@Nullable Bucket cache, StringBuilder text) {
         Runtime runtime = Runtime.getRuntime();
-        long usedBytes = runtime.totalMemory() - runtime.freeMemory();
+        long usedBytes = cache == null
+                ? runtime.totalMemory() - runtime.freeMemory()
+                : node.cacheUsage(cache.number()).clusterBytes();
         line(text, "used_memory", usedBytes);
         line(text, "used_memory_human", String.format(Locale.ROOT, "%.2fM", usedBytes / 1_048_576.0));
         line(text, "number_of_cached_scripts", node.scripts().textCount());
-        line(text, "maxmemory", 0);
-        line(text, "maxmemory_policy", "noeviction");
+        line(text, "maxmemory", Settings.maxMemory(cache));
+        line(text, "maxmemory_policy", Settings.maxMemoryPolicy(cache));
     }
 
     private static void cpu(StringBuilder text) {

@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.command;
 import dev.kvorum.core.redis.Glob;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** {@code CONFIG}: the node's settings under the names that Redis clients ask for. */
 final class Settings {
@@ -79,6 +81,16 @@ final class Settings {
         return Reply.OK;
     }
 
+    static long maxMemory(CurrentRing.@Nullable Bucket bucket) {
+        CacheLimit limit = bucket == null ? null : bucket.settings().cacheLimit();
+        return limit == null ? 0 : limit.maxBytes();
+    }
+
+    static String maxMemoryPolicy(CurrentRing.@Nullable Bucket bucket) {
+        CacheLimit limit = bucket == null ? null : bucket.settings().cacheLimit();
+        return limit == null ? "noeviction" : limit.policy().toString();
+    }
+
     /** Tools select each database below this number. */
     private int databases() {
         CurrentRing founded = node.founded();
@@ -98,8 +110,8 @@ final class Settings {
         settings.put("cluster-enabled", "yes");
         settings.put("databases", Integer.toString(databases()));
         settings.put("maxclients", Integer.toString(connection.loop().config().connections()));
-        settings.put("maxmemory", "0");
-        settings.put("maxmemory-policy", "noeviction");
+        settings.put("maxmemory", Long.toString(maxMemory(bucket)));
+        settings.put("maxmemory-policy", maxMemoryPolicy(bucket));
         settings.put(
                 ChannelCommands.EVENTS_SETTING,
                 bucket == null

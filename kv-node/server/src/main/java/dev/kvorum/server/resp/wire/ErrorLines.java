@@ -26,6 +26,7 @@ public final class ErrorLines {
             case QUORUM_UNAVAILABLE -> unknown ? "NOQUORUM" : "CLUSTERDOWN";
             case STARTING, FENCED -> unknown ? "ERR" : "LOADING";
             case STORAGE_FULL -> unknown ? "ERR" : "READONLY";
+            case BUCKET_FULL -> unknown ? "ERR" : "OOM";
             case OVERLOADED -> unknown ? "ERR" : "BUSY";
             case TIMEOUT -> "TIMEOUT";
             case WRONG_KIND -> "WRONGTYPE";
