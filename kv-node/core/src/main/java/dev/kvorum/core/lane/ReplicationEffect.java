@@ -57,7 +57,13 @@ public sealed interface ReplicationEffect {
      * @param onlyBucket if not null, the objects with another {@link Key#bucket} may be skipped
      * @param skipsTombstones whether those may be skipped too
      */
-    record Scan(long scanId, SlotRange slots, @Nullable Key after, @Nullable BitSet deletedBuckets, @Nullable Integer onlyBucket, boolean skipsTombstones)
+    record Scan(
+            long scanId,
+            SlotRange slots,
+            @Nullable Key after,
+            @Nullable BitSet deletedBuckets,
+            @Nullable Integer onlyBucket,
+            boolean skipsTombstones)
             implements ReplicationEffect {
 
         public Scan(long scanId, SlotRange slots, @Nullable Key after) {

@@ -363,7 +363,7 @@ final class Leader {
         adopted.onTick();
         publishing.onTick();
         confirms.onTick();
-longRuns.onTick();
+        longRuns.onTick();
         // A request that has timed out still owes the events of the expired values that it deletes.
         undecided.removeIf(job -> job.isAnswered() && job.expired.isEmpty());
         if (!queued.isEmpty()) {

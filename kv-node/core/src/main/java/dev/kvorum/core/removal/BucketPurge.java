@@ -71,7 +71,8 @@ public final class BucketPurge {
                     SlotRange.of(here.ring(), shard),
                     after,
                     here.table().deletedBuckets(),
-                    null, false));
+                    null,
+                    false));
         }
     }
 

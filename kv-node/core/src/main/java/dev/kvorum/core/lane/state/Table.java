@@ -121,11 +121,6 @@ public final class Table {
         return buckets.get(key.baseBucket());
     }
 
-    /** The settings of all buckets, by their numbers. */
-    public List<BucketSettings> buckets() {
-        return buckets;
-    }
-
     public boolean isSloppy(Key key) {
         return knowsBucket(key) && buckets.get(key.baseBucket()).sloppy();
     }
