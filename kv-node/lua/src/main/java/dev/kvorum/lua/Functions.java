@@ -77,7 +77,6 @@ final class Functions {
         } catch (RuntimeException | Error failure) {
             if (!stack.meter.isStopped()) {
 
-                
                 LOG.warn("the function {} of a script failed", stack.function, failure);
                 stack.meter.stop(new LimitPassed("the node failed to run the script; see its log"));
             }

@@ -153,7 +153,7 @@ class LongRunsTest {
 
     /** The leader's messages stop after so many: while it stages, commits, or publishes. */
     @ParameterizedTest
-    @CsvSource({"10, 0", "20, 0",  "300, 1100", "1500, 1100"})
+    @CsvSource({"10, 0", "20, 0", "300, 1100", "1500, 1100"})
     void largeChangeIsWholeOrAbsentAfterItsLeaderHasFailed(int messages, int keys) {
         call("SET key caught-up");
         int before = nodes.sent.size();

@@ -37,12 +37,7 @@ final class ProgramThreads implements CommitListener {
     private static final Logger LOG = LoggerFactory.getLogger(ProgramThreads.class);
 
     private static final ExecutorService THREADS = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            10,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            ProgramThreads::newThread);
+            0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), ProgramThreads::newThread);
 
     private final NodeStorage storage;
     private final NodeScripts scripts;

@@ -274,13 +274,13 @@ final class StoreAccess {
 
     private ReplicationInput page(ReplicationEffect.Scan scan) {
         BitSet deleted = scan.deletedBuckets();
-Integer only = scan.onlyBucket();
+        Integer only = scan.onlyBucket();
         Scan page = storage.scan(
                 scan.slots().first(),
                 scan.slots().end(),
                 cursor(scan.after()),
-scan.skipsTombstones() ? PAGE_OF_VALUES : PAGE,
-bucket -> (deleted == null || deleted.get(Key.baseOf(bucket))) && (only == null || only == bucket));
+                scan.skipsTombstones() ? PAGE_OF_VALUES : PAGE,
+                bucket -> (deleted == null || deleted.get(Key.baseOf(bucket))) && (only == null || only == bucket));
         if (deleted != null && page instanceof Scan.Page found) {
             found.entries().forEach(entry -> storage.upkeep().onPurged(entry.key().length + entry.value().length));
         }

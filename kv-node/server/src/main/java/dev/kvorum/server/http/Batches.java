@@ -96,6 +96,6 @@ record Batches(Requests requests, RequestMeter meter, DoorSettings config) {
 
     private void refuse(HttpServerRequest request, Refused refused) {
         meter.refused(refused.problem().code() + " " + refused.problem().detail());
-Answers.problem(request, refused.problem());
+        Answers.problem(request, refused.problem());
     }
 }

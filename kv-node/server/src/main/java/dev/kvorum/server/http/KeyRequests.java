@@ -136,7 +136,7 @@ final class KeyRequests {
 
     private void refuse(HttpServerRequest request, Refused refused) {
         meter.refused(refused.problem().code() + " " + refused.problem().detail());
-Answers.problem(request, refused.problem());
+        Answers.problem(request, refused.problem());
     }
 
     private static byte[] key(String segment) {

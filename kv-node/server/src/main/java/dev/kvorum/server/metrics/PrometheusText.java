@@ -81,8 +81,8 @@ final class PrometheusText implements AutoCloseable {
         String refused = "Requests that the HTTP or RESP listener refused without running them.";
         add("requests_refused_total", refused, door, sum(loops, RequestMeter::refusals));
         String tooLarge = "Requests and commands that were refused for passing a limit on their size or work.";
-add("requests_too_large_total", tooLarge, door, sum(loops, RequestMeter::tooLarge));
-String bytes = "Bytes of values that clients wrote and read.";
+        add("requests_too_large_total", tooLarge, door, sum(loops, RequestMeter::tooLarge));
+        String bytes = "Bytes of values that clients wrote and read.";
         add("value_bytes_total", bytes, door.add("direction", "written"), sum(loops, RequestMeter::bytesWritten));
         add("value_bytes_total", bytes, door.add("direction", "read"), sum(loops, RequestMeter::bytesRead));
         add("connections", "Open client connections.", door, sum(loops, RequestMeter::connections));

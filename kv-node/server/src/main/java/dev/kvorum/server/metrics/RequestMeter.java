@@ -1,7 +1,4 @@
 package dev.kvorum.server.metrics;
-import dev.kvorum.server.thread.Clock;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
@@ -9,10 +6,13 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.Capacity;
+import dev.kvorum.server.thread.Clock;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Counts the requests of one protocol on one loop by operation and outcome, and measures their latency. Written by the
@@ -118,11 +118,11 @@ public final class RequestMeter {
     private static final int HITS = 2;
     private static final int MISSES = 3;
     private static final int UNSERVED = 4;
-private static final int TOO_LARGE = 5;
+    private static final int TOO_LARGE = 5;
 
-private static final long LOG_EVERY_MS = 60_000;
-private static final int MAX_LOGGED_CHARS = 300;
-private static final Logger LOG = LoggerFactory.getLogger(RequestMeter.class);
+    private static final long LOG_EVERY_MS = 60_000;
+    private static final int MAX_LOGGED_CHARS = 300;
+    private static final Logger LOG = LoggerFactory.getLogger(RequestMeter.class);
 
     private final String protocol;
     private final AtomicLongArray ends = new AtomicLongArray(Verb.values().length * ENDS);
@@ -134,7 +134,7 @@ private static final Logger LOG = LoggerFactory.getLogger(RequestMeter.class);
     private final AtomicLongArray counts = new AtomicLongArray(6);
     private long logsAgainAtMs = Long.MIN_VALUE;
 
-private final List<RequestMeter> all;
+    private final List<RequestMeter> all;
     private final Supplier<Capacity.Load> loadOfNode;
 
     /**
@@ -174,7 +174,7 @@ private final List<RequestMeter> all;
             add(counts, UNSERVED, 1);
         }
         noteIfTooLarge(reply);
-if (operation.plain() instanceof Operation.Put put) {
+        if (operation.plain() instanceof Operation.Put put) {
             add(bytes, WRITTEN, put.value().length);
         } else if (operation instanceof Operation.Append append) {
             add(bytes, WRITTEN, append.tail().length);
@@ -204,7 +204,8 @@ if (operation.plain() instanceof Operation.Put put) {
     private void noteIfTooLarge(ClientReply reply) {
         if (reply instanceof ClientReply.Failed failed && failed.outcome() == Outcome.NOT_APPLIED) {
             noteIfTooLarge(failed.code().word() + " " + failed.detail());
-        } else if (reply instanceof ClientReply.Answered answered && answered.answer() instanceof Answer.Failure(String line)) {
+        } else if (reply instanceof ClientReply.Answered answered
+                && answered.answer() instanceof Answer.Failure(String line)) {
             noteIfTooLarge(line);
         } else if (reply instanceof ClientReply.Ran ran) {
             ran.steps().forEach(this::noteIfTooLarge);
@@ -220,8 +221,12 @@ if (operation.plain() instanceof Operation.Put put) {
         add(counts, TOO_LARGE, 1);
         if (Clock.nowMs() >= logsAgainAtMs) {
             logsAgainAtMs = Clock.nowMs() + LOG_EVERY_MS;
-            String text = error.substring(0, Math.min(error.length(), MAX_LOGGED_CHARS)).replaceAll("[^ -~]", "?");
-            LOG.warn("a {} request passed a limit; see kvorum_requests_too_large_total for further ones: {}", protocol, text);
+            String text = error.substring(0, Math.min(error.length(), MAX_LOGGED_CHARS))
+                    .replaceAll("[^ -~]", "?");
+            LOG.warn(
+                    "a {} request passed a limit; see kvorum_requests_too_large_total for further ones: {}",
+                    protocol,
+                    text);
         }
     }
 

@@ -365,7 +365,7 @@ public final class RespConnection {
     /** Replies to the present command with an error, and counts it as refused. */
     public void refuse(String line) {
         loop.meter().refused(line);
-session.onRefusal();
+        session.onRefusal();
         reply(Reply.error(line));
     }
 
