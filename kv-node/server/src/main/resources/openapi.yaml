@@ -14,7 +14,7 @@ paths:
   /v1/buckets/{bucket}/keys/{key}:
     parameters:
       - {$ref: '#/components/parameters/Bucket'}
-      - {name: key, in: path, required: true, description: 1 to 1024 bytes. A slash is %2F., schema: {type: string}}
+      - {name: key, in: path, required: true, description: 1 to 8192 bytes. A slash is %2F., schema: {type: string}}
       - name: Kvorum-Context
         in: header
         description: What a write has seen and replaces, or what a read must cover.

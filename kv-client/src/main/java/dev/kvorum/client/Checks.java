@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** Validates the arguments that an application passes to the client. */
 final class Checks {
 
-    private static final int MAX_KEY_BYTES = 1_024;
+    private static final int MAX_KEY_BYTES = 8_192;
 
     /** The most that any bucket allows. Nodes check the bucket's own limit, which may rise at any time. */
-    private static final int MAX_ENTRY_BYTES = 131_072;
+    private static final int MAX_ENTRY_BYTES = (4 << 20) + MAX_KEY_BYTES;
 
     private static final Duration LONGEST = Duration.ofMillis(1L << 47);
 
@@ -68,10 +68,9 @@ final class Checks {
      */
     static @Nullable KvorumException refusal(Key key, int valueBytes) {
         int keyBytes = key.shared().length;
-        if (keyBytes == 0 || keyBytes > MAX_KEY_BYTES) {
+        if (keyBytes > MAX_KEY_BYTES) {
             return KvorumException.notApplied(
-                    keyBytes == 0 ? ErrorCode.BAD_REQUEST : ErrorCode.KEY_TOO_LARGE,
-                    "the key has " + keyBytes + " bytes; a key has 1 to " + MAX_KEY_BYTES);
+                    ErrorCode.KEY_TOO_LARGE, "the key has " + keyBytes + " bytes; a key has at most " + MAX_KEY_BYTES);
         }
         int mostBytes = MAX_ENTRY_BYTES - keyBytes;
         if (valueBytes > mostBytes) {

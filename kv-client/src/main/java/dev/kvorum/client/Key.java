@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** A key of any bytes. Immutable. A request fails unless its key has 1 to 1,024 bytes. */
+/** A key of any bytes. Immutable. A request fails if its key has more than 8,192 bytes. */
 public final class Key {
 
     private final byte[] bytes;

@@ -158,9 +158,9 @@ class KvorumClientIT {
         assertRefused(client.bucket("missing").get("k"), "bucket_unknown");
         assertRefused(orders.put("k", Value.json("{")), "bad_request");
         assertRefused(orders.get("k", ReadOptions.replicas(4)), "bad_request");
-        assertRefused(orders.get(""), "bad_request");
+
         assertRefused(locks.commit(Transaction.empty()), "bad_request");
-        assertRefused(orders.get("k".repeat(1_025)), "key_too_large");
+        assertRefused(orders.get("k".repeat(8_193)), "key_too_large");
         assertRefused(plain.put(Key.of("k"), new byte[10_240]), "value_too_large");
     }
 

@@ -17,11 +17,16 @@ final class Row {
 
     private static final Pattern OFFSET = Pattern.compile(" ?([-+]\\d\\d):?(\\d\\d)$");
 
+    /** The empty key in Base64, as padding alone. A blank cell is nearly always a mistake, and stays one. */
+    private static final String EMPTY_KEY = "=";
+
     private Row() {}
 
     static Pair read(Map<Field, String> row) {
-        byte[] key = bytes(row, Field.KEY, Field.KEY_BASE64);
-        if (key.length == 0) {
+        boolean isEmptyKey = row.getOrDefault(Field.KEY, "").isEmpty()
+                && text(row, Field.KEY_BASE64, "").equals(EMPTY_KEY);
+        byte[] key = isEmptyKey ? new byte[0] : bytes(row, Field.KEY, Field.KEY_BASE64);
+        if (key.length == 0 && !isEmptyKey) {
             throw new FormatException("the key is empty");
         }
         byte[] value = bytes(row, Field.VALUE, Field.VALUE_BASE64);
@@ -43,9 +48,14 @@ final class Row {
         byte[] value = pair.kind() == Kind.STRING
                 ? pair.parts().getFirst()
                 : Elements.json(pair).getBytes(UTF_8);
-        asText.apply(pair.key())
-                .ifPresentOrElse(
-                        text -> row.put(Field.KEY, text), () -> row.put(Field.KEY_BASE64, Texts.base64(pair.key())));
+        if (pair.key().length == 0) {
+            row.put(Field.KEY_BASE64, EMPTY_KEY);
+        } else {
+            asText.apply(pair.key())
+                    .ifPresentOrElse(
+                            text -> row.put(Field.KEY, text),
+                            () -> row.put(Field.KEY_BASE64, Texts.base64(pair.key())));
+        }
         asText.apply(value)
                 .ifPresentOrElse(
                         text -> row.put(Field.VALUE, text), () -> row.put(Field.VALUE_BASE64, Texts.base64(value)));

@@ -166,6 +166,7 @@ class PairReaderTest {
 
     private static List<Pair> awkward() {
         List<Pair> pairs = new ArrayList<>();
+        pairs.add(new Pair(new byte[0], Kind.STRING, List.of(new byte[0]), Pair.OCTETS, Pair.NEVER));
         for (String text : AWKWARD) {
             byte[] bytes = text.getBytes(ISO_8859_1);
             pairs.add(new Pair(bytes, Kind.STRING, List.of(bytes), "text/plain; charset=latin1", 1L << 47));

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** Parses a node's server-sent events, each with one line of data, from bytes that arrive in pieces of any size. */
 final class EventReader {
 
-    private static final int MAX_LINE_BYTES = 1 << 20;
+    private static final int MAX_LINE_BYTES = 8 << 20;
 
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private ByteArrayOutputStream line = new ByteArrayOutputStream();
     private String name = "";
     private @Nullable String id;
     private @Nullable String data;
@@ -29,13 +29,13 @@ final class EventReader {
             if (piece[at] == '\n') {
                 line.write(piece, from, at - from);
                 onLine(line.toString(UTF_8).strip(), events);
-                line.reset();
+                line = new ByteArrayOutputStream();
                 from = at + 1;
             }
         }
         line.write(piece, from, piece.length - from);
         if (line.size() > MAX_LINE_BYTES) {
-            throw new IllegalArgumentException("an event is longer than 1 MiB");
+            throw new IllegalArgumentException("an event is longer than 8 MiB");
         }
         return events;
     }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class RespReader {
 
     private static final int MAX_REPLY_BYTES = 16 << 20;
+    private static final int MAX_KEPT_BYTES = 1 << 20;
     private static final int MAX_DEPTH = 4;
     private static final Reply NOTHING = new Reply.Nothing();
 
@@ -23,8 +24,12 @@ final class RespReader {
         int kept = end - at;
         int size = kept + piece.length();
         require(size <= MAX_REPLY_BYTES, "a reply is longer than 16 MiB");
-        byte[] target = size <= bytes.length ? bytes : new byte[2 * size];
-        System.arraycopy(bytes, at, target, 0, kept);
+        boolean isOversized = kept == 0 && bytes.length > MAX_KEPT_BYTES;
+        boolean fits = size <= bytes.length && !isOversized;
+        byte[] target = fits ? bytes : new byte[2 * size];
+        if (at > 0 || !fits) {
+            System.arraycopy(bytes, at, target, 0, kept);
+        }
         piece.getBytes(0, piece.length(), target, kept);
         bytes = target;
         at = 0;

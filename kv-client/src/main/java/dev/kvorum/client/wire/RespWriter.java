@@ -9,6 +9,8 @@ final class RespWriter {
     /** The most bytes that RESP adds around one argument: the type byte, the length and two line ends. */
     private static final int MAX_FRAME_BYTES = 16;
 
+    private static final int MAX_KEPT_BYTES = 1 << 20;
+
     private byte[] bytes = new byte[1_024];
     private int size;
 
@@ -29,6 +31,7 @@ final class RespWriter {
     /** The commands that were appended since the last call. */
     Buffer take() {
         Buffer taken = Buffer.buffer(size).appendBytes(bytes, 0, size);
+        bytes = bytes.length > MAX_KEPT_BYTES ? new byte[1_024] : bytes;
         size = 0;
         return taken;
     }

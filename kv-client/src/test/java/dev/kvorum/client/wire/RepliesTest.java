@@ -91,7 +91,7 @@ class RepliesTest {
             events.addAll(reader.read(Arrays.copyOfRange(bytes, cut, bytes.length)));
             assertThat(events).containsExactly(new Event("reset", "", "{}"), new Event("put", null, "ä:1"));
         }
-        assertThatIllegalArgumentException().isThrownBy(() -> new EventReader().read(new byte[2 << 20]));
+        assertThatIllegalArgumentException().isThrownBy(() -> new EventReader().read(new byte[9 << 20]));
     }
 
     @Test

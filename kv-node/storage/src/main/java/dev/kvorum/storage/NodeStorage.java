@@ -261,6 +261,14 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /**
+     * The same for keys whose values may have megabytes, which get {@link Read.Large}. It looks them up one by one,
+     * because RocksDB reads the blocks of a whole batch before it applies any limit.
+     */
+    public List<Read> getEachBlocking(List<byte[]> storedKeys) {
+        return reader.getEach(Family.DATA, storedKeys);
+    }
+
+    /**
      * Reads one page of the objects in a range of slots; blocks.
      *
      * @param fromSlot start of the range, inclusive

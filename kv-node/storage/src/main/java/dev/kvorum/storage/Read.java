@@ -17,6 +17,9 @@ public sealed interface Read {
      */
     record NeedsIo() implements Read {}
 
+    /** The value is too large for a batch, and must be asked for alone. */
+    record Large() implements Read {}
+
     /** The file with the answer is damaged, or the disk did not answer. Another replica must be asked. */
     record Damaged(Damage damage) implements Read {}
 

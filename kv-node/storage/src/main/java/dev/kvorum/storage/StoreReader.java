@@ -10,6 +10,7 @@ import dev.kvorum.storage.rocks.StoredKey;
 import dev.kvorum.storage.rocks.StoredTree;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,8 @@ import org.rocksdb.Status.Code;
  * takes the node out of service. All methods but {@link #getFromMemory} may wait for the disk.
  */
 final class StoreReader {
+
+    private static final int USUAL_VALUE_BYTES = 16 << 10;
 
     private final RocksStore store;
     private final DamageLog damages;
@@ -99,6 +102,38 @@ final class StoreReader {
         } finally {
             gate.exit();
         }
+    }
+
+    List<Read> getEach(Family family, List<byte[]> keys) {
+        if (!gate.enter()) {
+            return Collections.nCopies(keys.size(), new Read.Closed());
+        }
+        try {
+            List<Read> reads = new ArrayList<>(keys.size());
+            byte[] buffer = new byte[USUAL_VALUE_BYTES];
+            long bytes = 0;
+            for (byte[] key : keys) {
+                Read read =
+                        bytes > RocksStore.MAX_BATCH_BYTES ? new Read.NeedsIo() : getUnlessLarge(family, key, buffer);
+                bytes += read instanceof Read.Found(byte[] found)
+                        ? found.length
+                        : read instanceof Read.Large ? RocksStore.MAX_BATCH_BYTES : 0;
+                reads.add(read);
+            }
+            return reads;
+        } catch (RocksDBException failure) {
+            return Collections.nCopies(keys.size(), new Read.Damaged(damages.met(failure)));
+        } finally {
+            gate.exit();
+        }
+    }
+
+    private Read getUnlessLarge(Family family, byte[] key, byte[] buffer) throws RocksDBException {
+        int length = store.getInto(family, key, buffer);
+        if (length <= buffer.length) {
+            return answer(length < 0 ? null : Arrays.copyOf(buffer, length));
+        }
+        return length > RocksStore.MAX_BATCH_BYTES ? new Read.Large() : answer(store.get(family, key));
     }
 
     private static Read answer(byte @Nullable [] value) {

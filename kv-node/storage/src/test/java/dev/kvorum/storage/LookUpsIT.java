@@ -2,10 +2,16 @@ package dev.kvorum.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.storage.commit.AwaitedCommit;
+import dev.kvorum.storage.commit.Change;
+import dev.kvorum.storage.commit.Family;
+import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -67,6 +73,26 @@ class LookUpsIT extends OnVolume {
                             .mapToInt(read -> read instanceof Read.Found(byte[] value) ? value.length : 0)
                             .sum())
                     .isBetween(384 << 10, 420 << 10);
+        }
+    }
+
+    @Test
+    void aBatchOfKeysThatMayBeLargeTakesNoLargeValue() throws IOException {
+        try (NodeStorage storage = volume.open()) {
+            List<byte[]> keys = keys(LongStream.rangeClosed(1, 5));
+            int[] sizes = {10, 100_000, -1, 1 << 20, 10};
+            List<Change> puts = new ArrayList<>();
+            for (int at = 0; at < sizes.length; at++) {
+                if (sizes[at] >= 0) {
+                    puts.add(new Change.Put(Family.DATA, keys.get(at), new byte[sizes[at]]));
+                }
+            }
+            var awaited = new AwaitedCommit("values");
+            awaited.await(storage.submit(new WriteOp(new Change.Together(puts), Durability.OS, 0, awaited)));
+
+            assertThat(storage.getEachBlocking(keys))
+                    .map(read -> read instanceof Read.Found(byte[] value) ? (Object) value.length : read)
+                    .containsExactly(10, 100_000, new Read.Absent(), new Read.Large(), new Read.NeedsIo());
         }
     }
 

@@ -295,6 +295,7 @@ final class Volume {
             case Read.Found(byte[] value) -> value;
             case Read.Absent absent -> throw new AssertionError(absent);
             case Read.NeedsIo needsIo -> throw new AssertionError(needsIo);
+            case Read.Large large -> throw new AssertionError(large);
             case Read.Damaged damaged -> throw new AssertionError(damaged);
             case Read.Closed closed -> throw new AssertionError(closed);
         };

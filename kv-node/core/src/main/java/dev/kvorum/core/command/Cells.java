@@ -86,7 +86,7 @@ final class Cells {
     }
 
     private Key key(byte[] name) {
-        String error = Sizes.keyError(name.length);
+        String error = Sizes.keyError(name.length, draft.host.keyLimit());
         if (error != null) {
             throw new CommandError(error);
         }

@@ -1,6 +1,7 @@
 package dev.kvorum.core.command;
 
 import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
@@ -17,6 +18,10 @@ public interface Host {
     }
 
     BucketSettings settings(Key key);
+
+    default KeyLimit keyLimit() {
+        return KeyLimit.WIDE;
+    }
 
     /** See {@link Audience#patternSteps}. */
     default long patternSteps(int bucket) {

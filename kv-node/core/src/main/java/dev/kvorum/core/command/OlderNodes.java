@@ -4,9 +4,12 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Result;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwarding below feature level 9. There a home answers each write with the previous object, and the node that has
@@ -28,6 +31,20 @@ public final class OlderNodes {
         return operation instanceof Operation.Program program
                 ? program.steps().stream().anyMatch(step -> hasCall(step.operation()))
                 : operation instanceof Operation.Call;
+    }
+
+    /** Why the nodes of this cluster cannot take one of the request's keys; null if they can. */
+    public static @Nullable Failed refusalOfKeys(ClientRequest request, KeyLimit limit) {
+        if (limit == KeyLimit.WIDE) {
+            return null;
+        }
+        for (Key key : Programs.named(request.key(), request.operation())) {
+            Failed refusal = limit.refusal(key.bytes().length);
+            if (refusal != null) {
+                return refusal;
+            }
+        }
+        return null;
     }
 
     public static boolean understand(ClientRequest request) {

@@ -12,6 +12,7 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestCodec;
 import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
@@ -46,7 +47,9 @@ public final class Programs {
     /** About what a patch takes in a journal beside its edits. */
     private static final int PATCH_BYTES = 40;
 
-    /** A receipt is one object, which replicas accept only up to {@link Limits#MAX_OBJECT_BYTES}. */
+    /**
+     * A receipt may exceed this by the bucket's {@code maxPairBytes} if that is larger, so that it can show one value.
+     */
     private static final int MAX_RECEIPT_BYTES = Limits.MAX_OBJECT_BYTES / 2;
 
     /** A fingerprint that no request has, without a reply. Older releases take it for another request's receipt. */
@@ -108,6 +111,7 @@ public final class Programs {
             return receipt == null
                     ? apply(request, draft, keys, times)
                     : applyOnce(request, receipt, draft, keys, times);
+
         } catch (NotLoaded lacking) {
             effort.misses++;
             return new Missing(keys.missing.stream().distinct().toList());
@@ -267,8 +271,10 @@ public final class Programs {
         }
         WireWriter content = new WireWriter().putLong(fingerprint);
         RequestCodec.write(done.reply(), content);
-        if (content.size() > MAX_RECEIPT_BYTES) {
-            return unchanged(Receipts.tooLarge(MAX_RECEIPT_BYTES));
+        int pairBytes = draft.host.settings(receipt).maxPairBytes();
+        int maxBytes = MAX_RECEIPT_BYTES + (pairBytes > BucketTraits.MAX_PAIR_BYTES ? pairBytes : 0);
+        if (content.size() > maxBytes) {
+            return unchanged(Receipts.tooLarge(maxBytes));
         }
         if (done.reply().failure() == null) {
             var edit = new Edit(Kind.BYTES, "", content.toBytes(), keys.nowMs + RECEIPT_MS, Edit.Basis.NONE, 0);

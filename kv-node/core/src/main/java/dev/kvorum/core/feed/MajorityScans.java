@@ -8,6 +8,7 @@ import dev.kvorum.core.lane.WatchMessage.Poll;
 import dev.kvorum.core.lane.WatchMessage.ReadStates;
 import dev.kvorum.core.lane.WatchMessage.States;
 import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.memory.Charges;
 import dev.kvorum.core.lane.watch.Selection;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -15,20 +16,25 @@ import dev.kvorum.core.ring.change.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one page of a scan from so many replicas that one of them has each published write. The leader's own store is
  * not enough, because it may lack writes of earlier terms.
  */
 final class MajorityScans {
-    private static final int ANSWER_MS = 3_000;
+    static final int ANSWER_MS = 3_000;
 
     private record Page(
             List<NodeId> awaited, int needed, List<States> answers, long endMs, Consumer<Optional<States>> done) {}
+
+    /** Pays for the answers that wait for those of further replicas. Each can hold a value of megabytes. */
+    private record Waiting(long id, @Nullable NodeId receiver) implements Charges.Payer {}
 
     private final LaneState here;
     private final Leading leading;
@@ -71,23 +77,35 @@ final class MajorityScans {
         if (page != null && page.awaited.remove(from)) {
             page.answers.add(states);
             if (page.answers.size() >= page.needed) {
-                pages.remove(states.id());
-                page.done.accept(Optional.of(merged(page.answers)));
+                end(states.id(), Optional.of(merged(page.answers)));
+            } else if (!here.charges.receive(new Waiting(states.id(), null), largeBytes(states))) {
+                end(states.id(), Optional.empty());
             }
         }
+    }
+
+    private static long largeBytes(States states) {
+        return states.keys().stream()
+                .map(KeyState::object)
+                .mapToLong(object -> object != null && object.isLarge() ? object.heapBytes() : 0)
+                .sum();
+    }
+
+    private void end(long id, Optional<States> result) {
+        here.charges.onAnswered(new Waiting(id, null));
+        Objects.requireNonNull(pages.remove(id)).done.accept(result);
     }
 
     void onRefused(NodeId from, long id) {
         Page page = pages.get(id);
         if (page != null && page.awaited.remove(from) && page.answers.size() + here.live(page.awaited) < page.needed) {
-            pages.remove(id);
-            page.done.accept(Optional.empty());
+            end(id, Optional.empty());
         }
     }
 
     void look() {
         while (!pages.isEmpty() && here.nowMs() >= pages.firstEntry().getValue().endMs) {
-            pages.pollFirstEntry().getValue().done.accept(Optional.empty());
+            end(pages.firstKey(), Optional.empty());
         }
     }
 

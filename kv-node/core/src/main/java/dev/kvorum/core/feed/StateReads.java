@@ -24,11 +24,15 @@ import org.jspecify.annotations.Nullable;
 final class StateReads {
     private static final int MAX_WAITING = 256;
 
+    /** A read that began later would probably end after the leader has given up, and delay the others in vain. */
+    private static final int MAX_WAIT_MS = MajorityScans.ANSWER_MS / 2;
+
     private record Waiting(
             long scanId,
             NodeId leader,
             ReadStates read,
-            @Nullable Key after) {}
+            @Nullable Key after,
+            long sinceMs) {}
 
     private final LaneState here;
     private final BiConsumer<NodeId, WatchMessage> send;
@@ -45,7 +49,7 @@ final class StateReads {
             send.accept(from, new NoStates(read.id()));
             return;
         }
-        line.add(new Waiting(here.nextId(), from, read, scan.reached()));
+        line.add(new Waiting(here.nextId(), from, read, scan.reached(), here.nowMs()));
         if (line.size() == 1) {
             readNext();
         }
@@ -65,7 +69,12 @@ final class StateReads {
             return;
         }
         Waiting done = line.remove();
+        List<Waiting> late = new ArrayList<>(0);
+        while (!line.isEmpty() && here.nowMs() - line.getFirst().sinceMs > MAX_WAIT_MS) {
+            late.add(line.remove());
+        }
         readNext();
+        late.forEach(each -> send.accept(each.leader, new NoStates(each.read.id())));
         // The shard may have moved away during the read.
         send.accept(
                 done.leader, page != null && votes(done.read) ? states(done.read, page) : new NoStates(done.read.id()));

@@ -12,10 +12,14 @@ import java.util.function.BiConsumer;
  * that acknowledgement, or for another node to confirm a hint, before this node stores a hint itself.
  */
 final class LateWrites {
+    /** While the keys take more, the oldest writes get their hints without waiting any longer. */
+    private static final int MAX_KEY_BYTES = 1 << 20;
+
     private record Late(long id, Key key, List<NodeId> missing, long untilMs) {}
 
     private final LongMap<Late> byId = new LongMap<>();
     private final ArrayDeque<Late> inOrder = new ArrayDeque<>();
+    private long keyBytes;
 
     boolean isEmpty() {
         return byId.size() == 0;
@@ -25,6 +29,7 @@ final class LateWrites {
         Late late = new Late(id, key, missing, untilMs);
         byId.put(id, late);
         inOrder.add(late);
+        keyBytes += key.bytes().length;
     }
 
     void onServed(NodeId replica, long id) {
@@ -39,8 +44,12 @@ final class LateWrites {
      * before their deadline; otherwise the garbage collector would have to copy a record for every recent write.
      */
     void onTick(long nowMs, BiConsumer<NodeId, Key> missed) {
-        while (!inOrder.isEmpty() && (inOrder.element().missing.isEmpty() || inOrder.element().untilMs <= nowMs)) {
+        while (!inOrder.isEmpty()
+                && (inOrder.element().missing.isEmpty()
+                        || inOrder.element().untilMs <= nowMs
+                        || keyBytes > MAX_KEY_BYTES)) {
             Late late = inOrder.remove();
+            keyBytes -= late.key.bytes().length;
             byId.remove(late.id);
             for (NodeId replica : late.missing) {
                 missed.accept(replica, late.key);

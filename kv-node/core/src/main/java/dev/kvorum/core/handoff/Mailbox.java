@@ -21,6 +21,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -37,6 +38,11 @@ final class Mailbox {
     private static final int ANSWER_MS = 3_000;
     private static final int RETRY_MS = 500;
     private static final int MAX_NOTED = 4_096;
+
+    private static final int MAX_NOTED_BYTES = 256 << 10;
+
+    /** In a bucket with large values, no further object is looked up while so many bytes are unanswered. */
+    private static final int MAX_UNANSWERED_BYTES = 1 << 20;
 
     private enum Phase {
         RESTING,
@@ -64,6 +70,16 @@ final class Mailbox {
 
     private final TreeMap<Long, Note> sent = new TreeMap<>();
     private final List<Note> done = new ArrayList<>();
+
+    /** The look-ups of this page that may find megabytes, and so run one at a time. */
+    private final ArrayDeque<Look.ForHint> unlooked = new ArrayDeque<>();
+
+    /** The look-up among them that is running; 0 if none is. */
+    private long lookId;
+
+    /** What they have sent since the replica last had answered everything. */
+    private long unansweredBytes;
+
     private Note.Range left;
     private Phase phase = Phase.RESTING;
     private long storeId;
@@ -76,6 +92,7 @@ final class Mailbox {
     private boolean mayHaveMore = true;
 
     private int writing;
+    private int notedBytes;
     int count;
     long bytes;
 
@@ -93,10 +110,17 @@ final class Mailbox {
 
     /** Returns false if this key is known to have an undelivered hint. Otherwise remembers that it gets one now. */
     boolean needsHint(Key key) {
-        if (noted.size() >= MAX_NOTED) {
-            noted.clear();
+        if (noted.size() >= MAX_NOTED || notedBytes >= MAX_NOTED_BYTES) {
+            forgetNoted();
         }
-        return noted.add(key);
+        boolean isNew = noted.add(key);
+        notedBytes += isNew ? key.bytes().length : 0;
+        return isNew;
+    }
+
+    private void forgetNoted() {
+        noted.clear();
+        notedBytes = 0;
     }
 
     void onFound(Note note) {
@@ -183,7 +207,7 @@ final class Mailbox {
             endPass();
             return;
         }
-        noted.clear();
+        forgetNoted();
         mayHaveMore = true;
         left = here.view().isLive(replica) ? left.after(notes.getLast()) : all;
         oldestExpiresMs = expiresMs(Hint.of(notes.getFirst()));
@@ -191,6 +215,7 @@ final class Mailbox {
         phase = Phase.SENDING;
         untilMs = here.nowMs() + ANSWER_MS;
         notes.forEach(this::handOver);
+        lookOn();
         if (sent.isEmpty()) {
             endPage();
         }
@@ -212,7 +237,9 @@ final class Mailbox {
         } else if (here.view().isLive(replica) && row.isComplete(replica)) {
             long id = here.nextId();
             sent.put(id, note);
-            if (hint.object().isAbsent()) {
+            if (hint.object().isAbsent() && here.table().mayBeLarge(hint.key())) {
+                unlooked.add(new Look.ForHint(replica, id, hint.key()));
+            } else if (hint.object().isAbsent()) {
                 objects.look(new Look.ForHint(replica, id, hint.key()));
             } else {
                 here.send(replica, new HandOver(write(id, hint.key(), hint.object())));
@@ -225,6 +252,23 @@ final class Mailbox {
             onAck(look.id());
         } else if (here.serves() && sent.containsKey(look.id())) {
             here.send(replica, write(look.id(), look.key(), object));
+        }
+        if (look.id() == lookId) {
+            lookId = 0;
+            unansweredBytes += object.valueBytes();
+            lookOn();
+        }
+    }
+
+    private void lookOn() {
+        if (sent.size() == unlooked.size()) {
+            unansweredBytes = 0;
+        }
+        if (lookId == 0 && !unlooked.isEmpty() && unansweredBytes < MAX_UNANSWERED_BYTES) {
+            Look.ForHint look = unlooked.remove();
+            lookId = look.id();
+            untilMs = here.nowMs() + ANSWER_MS;
+            objects.look(look);
         }
     }
 
@@ -257,11 +301,15 @@ final class Mailbox {
     private void onAnswered(long id) {
         if (sent.remove(id) != null && sent.isEmpty()) {
             endPage();
+        } else {
+            lookOn();
         }
     }
 
     private void endPage() {
         sent.clear();
+        unlooked.clear();
+        lookId = 0;
         here.throttle.spend(pageBytes, begunMs, here.nowMs());
         untilMs = here.nowMs() + (done.isEmpty() ? RETRY_MS : 0);
         phase = done.isEmpty() ? Phase.RESTING : Phase.DELETING;

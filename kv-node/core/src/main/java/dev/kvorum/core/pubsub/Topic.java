@@ -13,8 +13,10 @@ import java.util.List;
  * @param name has one character for each byte
  */
 public record Topic(int bucket, Kind kind, String name) implements Comparable<Topic> {
-    /** The longest name. It leaves room for the prefix of a key's notifications. */
-    public static final int MAX_BYTES = Key.MAX_BYTES + 32;
+    /** By how much a name may exceed the longest key: room for the prefix of that key's notifications. */
+    public static final int PREFIX_BYTES = 32;
+
+    public static final int MAX_BYTES = Key.MAX_BYTES + PREFIX_BYTES;
 
     /** How the channels of keyspace notifications begin. */
     static final String OF_EVENTS = "__key";

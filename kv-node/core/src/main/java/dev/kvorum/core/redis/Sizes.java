@@ -1,6 +1,7 @@
 package dev.kvorum.core.redis;
 
-import dev.kvorum.core.version.Limits;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.KeyLimit;
 import org.jspecify.annotations.Nullable;
 
 /** The error lines for arguments that cannot be stored. Each method returns null if the size is allowed. */
@@ -9,12 +10,12 @@ public final class Sizes {
     private Sizes() {}
 
     public static @Nullable String keyError(int bytes) {
-        if (bytes == 0) {
-            return "ERR bad_request key is empty; a key has 1 to " + Limits.MAX_KEY_BYTES + " bytes";
-        }
-        return bytes <= Limits.MAX_KEY_BYTES
-                ? null
-                : "ERR key_too_large key of " + bytes + " bytes; a key has at most " + Limits.MAX_KEY_BYTES;
+        return keyError(bytes, KeyLimit.WIDE);
+    }
+
+    public static @Nullable String keyError(int bytes, KeyLimit limit) {
+        Failed refusal = limit.refusal(bytes);
+        return refusal == null ? null : "ERR " + refusal.code().word() + " " + refusal.detail();
     }
 
     public static @Nullable String pairError(int bytes, int maxPairBytes) {

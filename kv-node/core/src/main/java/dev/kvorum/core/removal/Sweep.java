@@ -127,7 +127,8 @@ final class Sweep {
         boolean namesPages = pages.note(stored.key(), stored.object());
         if (deadSinceMs <= horizonMs && !namesPages && !owesEvent(stored)) {
             batch.add(new DeadKey(stored.key(), stored.object().digest()));
-            batchBytes += bytes;
+            // A key counts eight times, because it is also sent to each replica and kept there.
+            batchBytes += bytes + 7 * stored.key().bytes().length;
             batchDeathMs = Math.min(batchDeathMs, deadSinceMs);
             return;
         }

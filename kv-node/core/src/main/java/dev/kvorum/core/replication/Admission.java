@@ -209,6 +209,6 @@ final class Admission {
         }
         return request.timeoutMs() <= 0
                 ? Failed.notApplied(ErrorCode.TIMEOUT, "the request timed out before it reached its coordinator")
-                : null;
+                : OlderNodes.refusalOfKeys(request, here.keyLimit());
     }
 }

@@ -15,6 +15,7 @@ import dev.kvorum.core.lane.state.Claims;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.lane.state.Replica;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Limits;
@@ -47,7 +48,7 @@ public final class Agreement {
         boolean agrees = here.hashes.has(write.key().slot(), hashed.slotHash())
                 && !objects.isModifying(write.key())
                 && isCurrent(shard, write.epoch(), write.remainingMs())
-                && mayTake(shard, write.object());
+                && mayTake(shard, write.key(), write.object());
         if (agrees) {
             var store = new Store(
                     here.nextId(),
@@ -63,10 +64,11 @@ public final class Agreement {
     }
 
     /** Whether the object passes the checks of a merge, whatever the former object was. */
-    private boolean mayTake(int shard, KvObject object) {
+    private boolean mayTake(int shard, Key key, KvObject object) {
         return here.serves()
                 && !here.isDiskFull()
-                && object.sizeBytes() <= Limits.MAX_OBJECT_BYTES
+                && (object.sizeBytes() <= Limits.MAX_OBJECT_BYTES
+                        || here.table().isLed(key))
                 && !here.horizons.mayRevive(shard, KvObject.ABSENT, object, here.wallMs());
     }
 

@@ -28,6 +28,7 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Explanation.State;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.version.KvObject;
@@ -127,9 +128,15 @@ public final class Coordinator implements Settling.Requests {
 
     /** The senders' gates do not bound the sum, because all nodes may forward to the same home. */
     private void takeForwarded(Origin origin, ClientRequest request) {
+        long valueBytes = request.operation().sizeBytes();
+        // A large value has come in a frame of its size, and goes on in others.
+        int longestBytes =
+                valueBytes > BucketTraits.MAX_PAIR_BYTES ? request.operation().longestValueBytes() : 0;
         if (here.charges.receive(
                 origin,
-                request.operation().sizeBytes()
+                request.key().bytes().length
+                        + valueBytes
+                        + longestBytes
                         + (long) STEP_BYTES * request.operation().weight())) {
             requests.take(origin, request);
         } else {

@@ -51,6 +51,22 @@ public sealed interface Operation {
         return this instanceof Read;
     }
 
+    /** The size of the one value or argument that is longest. */
+    default int longestValueBytes() {
+        return switch (plain()) {
+            case Put put -> put.value.length;
+            case Append append -> append.tail.length;
+            case Call call ->
+                call.words.all().stream().mapToInt(word -> word.length).max().orElse(0);
+            case Program program ->
+                program.steps.stream()
+                        .mapToInt(step -> step.operation().longestValueBytes())
+                        .max()
+                        .orElse(0);
+            case Read _, Delete _, Expire _, Add _, WithPrevious _ -> 0;
+        };
+    }
+
     /** Whether this is a single read, which needs no receipt and may be sent again when its coordinator is gone. */
     default boolean isRead() {
         return this instanceof Read || (this instanceof Call call && call.onlyReads);

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Key {
 
-    /** The length of the longest key, in bytes. The shortest has one byte. */
-    public static final int MAX_BYTES = 1_024;
+    /** The length of the longest key, in bytes. The shortest is empty. */
+    public static final int MAX_BYTES = 8_192;
 
     /** The order of keys in the store, and so in the pages of a scan. */
     public static final Comparator<Key> STORE_ORDER = Comparator.comparingInt(Key::slot)
@@ -35,12 +35,11 @@ public final class Key {
 
     /**
      * @param bucket the bucket's {@link BucketSettings#keyNumber}
-     * @param bytes 1..{@link #MAX_BYTES} bytes; requests with another length are refused earlier, with an error for the
-     *     client
+     * @param bytes at most {@link #MAX_BYTES}; requests with longer keys are refused earlier
      */
     public Key(int bucket, byte[] bytes) {
-        if (bytes.length == 0 || bytes.length > MAX_BYTES) {
-            throw new IllegalArgumentException("a key has 1.." + MAX_BYTES + " bytes, not " + bytes.length);
+        if (bytes.length > MAX_BYTES) {
+            throw new IllegalArgumentException("a key has at most " + MAX_BYTES + " bytes, not " + bytes.length);
         }
         this.bucket = bucket;
         this.bytes = bytes;
@@ -51,8 +50,8 @@ public final class Key {
     public static Key read(WireReader in) {
         int bucket = (int) in.getVar();
         byte[] bytes = in.getBytes();
-        if (bytes.length == 0 || bytes.length > MAX_BYTES) {
-            throw new MalformedException("a key has 1.." + MAX_BYTES + " bytes, not " + bytes.length);
+        if (bytes.length > MAX_BYTES) {
+            throw new MalformedException("a key has at most " + MAX_BYTES + " bytes, not " + bytes.length);
         }
         return new Key(bucket, bytes);
     }

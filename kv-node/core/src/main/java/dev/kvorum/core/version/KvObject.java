@@ -224,14 +224,25 @@ public final class KvObject {
         return KvObjectDigest.of(version, siblings);
     }
 
-    /** The binary form of the object, to store and to send. It is computed once, and nobody may modify it. */
+    /**
+     * The binary form of the object, to store and to send. Nobody may modify it. It is computed once, unless the object
+     * {@link #isLarge}.
+     */
     public byte[] encode() {
         byte[] bytes = encoded;
         if (bytes == null) {
             bytes = KvObjectCodec.encode(siblings, version);
-            encoded = bytes;
+            encoded = isLarge() ? null : bytes;
         }
         return bytes;
+    }
+
+    /**
+     * Whether the values are larger than a quorum bucket allows. Such an object does not keep them a second time,
+     * encoded.
+     */
+    public boolean isLarge() {
+        return valueBytes() > Limits.MAX_OBJECT_BYTES;
     }
 
     /** Whether the checksum of an encoded object matches its bytes. Works for every version of the binary form. */
@@ -245,14 +256,14 @@ public final class KvObject {
     }
 
     /**
-     * Reads an object that {@link #encode} wrote, and keeps the array as the encoded form: the caller must not modify
-     * it.
+     * Reads an object that {@link #encode} wrote, and may keep the array as the encoded form: the caller must not
+     * modify it.
      *
      * @throws dev.kvorum.core.wire.MalformedException if the bytes are damaged or of an unknown form
      */
     public static KvObject decode(byte[] bytes) {
         KvObject object = KvObjectCodec.decode(bytes);
-        object.encoded = bytes;
+        object.encoded = object.isLarge() ? null : bytes;
         return object;
     }
 
@@ -279,7 +290,7 @@ public final class KvObject {
 
     /** The length of the encoded form, in bytes. */
     public int sizeBytes() {
-        return encode().length;
+        return isLarge() ? KvObjectCodec.sizeBytes(siblings, version) : encode().length;
     }
 
     /**

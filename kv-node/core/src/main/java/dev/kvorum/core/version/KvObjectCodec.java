@@ -3,6 +3,7 @@ package dev.kvorum.core.version;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;
 
@@ -40,15 +41,38 @@ final class KvObjectCodec {
 
     private KvObjectCodec() {}
 
+    /** The last value is copied only once, because it may have megabytes. */
     static byte[] encode(Sibling[] siblings, Version version) {
-        WireWriter out = new WireWriter(capacity(siblings));
+        WireWriter head = head(siblings, version);
+        byte[] last = lastValue(siblings);
+        int covered = head.size() + last.length;
+        ByteBuffer out = ByteBuffer.allocate(covered + CHECKSUM_BYTES)
+                .put(head.array(), 0, head.size())
+                .put(last);
+        return out.putInt(checksum(out.array(), 0, covered)).array();
+    }
+
+    static int sizeBytes(Sibling[] siblings, Version version) {
+        return head(siblings, version).size() + lastValue(siblings).length + CHECKSUM_BYTES;
+    }
+
+    /** All that precedes the bytes of the last value. */
+    private static WireWriter head(Sibling[] siblings, Version version) {
+        WireWriter out = new WireWriter(capacity(siblings) - lastValue(siblings).length);
         out.putByte(hasReceipts(siblings) ? FORM_WITH_RECEIPTS : FORM);
         version.write(out);
         out.putVar(siblings.length);
-        for (Sibling sibling : siblings) {
-            write(sibling, out);
+        for (int i = 0; i < siblings.length; i++) {
+            writeHead(siblings[i], out);
+            if (i < siblings.length - 1) {
+                out.putRaw(siblings[i].value());
+            }
         }
-        return out.putInt(checksum(out.array(), 0, out.size())).toBytes();
+        return out;
+    }
+
+    private static byte[] lastValue(Sibling[] siblings) {
+        return siblings.length == 0 ? new byte[0] : siblings[siblings.length - 1].value();
     }
 
     static boolean hasReceipts(Sibling[] siblings) {
@@ -86,7 +110,7 @@ final class KvObjectCodec {
         return siblings.length == 0 && version.isEmpty() ? KvObject.ABSENT : new KvObject(siblings, version);
     }
 
-    private static void write(Sibling sibling, WireWriter out) {
+    private static void writeHead(Sibling sibling, WireWriter out) {
         Dot dot = sibling.dot();
         out.putLong(dot.actor()).putVar(dot.sequence()).putByte(sibling.kind().code());
         int type = USUAL_TYPES.lastIndexOf(sibling.contentType());
@@ -95,7 +119,7 @@ final class KvObjectCodec {
             out.putText(sibling.contentType());
         }
         out.putVar(sibling.expiresAtMs()).putLong(sibling.hlc());
-        out.putBytes(sibling.receipts()).putBytes(sibling.value());
+        out.putBytes(sibling.receipts()).putVar(sibling.value().length);
     }
 
     private static Sibling read(WireReader in) {

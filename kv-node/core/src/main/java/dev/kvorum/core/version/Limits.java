@@ -1,21 +1,16 @@
 package dev.kvorum.core.version;
 
 /**
- * Size limits for keys, values and stored objects. They are enforced on clients' writes. Data that other replicas hold
- * is merged whatever its size. The exception: a replica refuses a write from another node that makes an object grow
- * beyond {@link #MAX_OBJECT_BYTES}.
+ * Size limits for values and stored objects. They are enforced on clients' writes. Data that other replicas hold
+ * is merged whatever its size. The exception: a replica refuses a write from another node that makes an object of a
+ * quorum bucket grow beyond {@link #MAX_OBJECT_BYTES}.
  */
 public final class Limits {
 
-    /** The length of the shortest key, in bytes. */
-    public static final int KEY_LEAST_BYTES = 1;
-
-    /** The length of the longest key, in bytes. */
-    public static final int MAX_KEY_BYTES = 1_024;
-
     /**
      * The limit on the encoded size of a key's siblings and their version, in bytes. Merging replicas can exceed it;
-     * such a key then accepts only writes that do not make it grow.
+     * such a key then accepts only writes that do not make it grow. A leader bucket has no siblings, so only its
+     * {@code maxPairBytes} limits an object.
      */
     public static final int MAX_OBJECT_BYTES = 512 * 1_024;
 

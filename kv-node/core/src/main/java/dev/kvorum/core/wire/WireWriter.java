@@ -125,7 +125,8 @@ public final class WireWriter {
     /** Makes room for so many further bytes. */
     public void ensure(int more) {
         if (bytes.length - size < more) {
-            bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more));
+            // The margin keeps the small fields that follow a large value from doubling the array.
+            bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, size + more + more / 16));
         }
     }
 }

@@ -14,7 +14,16 @@ import dev.kvorum.core.lane.ReplicationMessage.HintsDropped;
 import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.change.Loss;
+import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -130,6 +139,34 @@ class HintsTest {
         home.notesFail = false;
         keep(1);
         assertThat(home.sent(HintKept.class)).hasSize(1);
+    }
+
+    @Test
+    void largeValuesAreHandedOverOneAtATime() {
+        home.buckets = List.of(
+                BucketSettings.named("default"),
+                BucketSettings.led("large")
+                        .with(new BucketTraits(false, false, BucketTraits.MAX_LEADER_PAIR_BYTES, false)));
+        home.become(home.epoch, Loss.NONE);
+        home.step(new ReplicationInput.LinkClosed(id(2)));
+        KvObject large = KvObject.ABSENT.overwriteAll(
+                new Sibling(new Dot(0, 1), Kind.BYTES, "", 0, 1, new byte[0], new byte[2 << 20]));
+        for (int number = 1; number <= 3; number++) {
+            Key key = new Key(1, new byte[number]);
+            home.step(new Received(id(1), new WriteReplica(number, home.epoch, key, large, Durability.FSYNC, 1_000)));
+            home.step(new Received(id(1), new KeepHint(number, id(2), key, KvObject.ABSENT)));
+        }
+        home.step(new ReplicationInput.LinkOpened(id(2)));
+        home.run(50);
+
+        for (int sent = 1; sent <= 3; sent++) {
+            assertThat(home.sent(WriteReplica.class)).hasSize(sent);
+            WriteReplica last = home.sent(WriteReplica.class).getLast().message();
+            assertThat(last.object()).isEqualTo(large);
+            home.step(new Received(id(2), new WriteAck(last.id(), home.epoch)));
+        }
+        home.run(50);
+        assertThat(home.hints()).isZero();
     }
 
     private void keep(int hints) {

@@ -14,6 +14,9 @@ public final class SlowLog {
     public static final long SLOW_NS = 10_000_000;
     public static final int MAX_ENTRIES = 1_024;
 
+    /** Of a longer key, an entry holds only the beginning. */
+    public static final int MAX_KEY_BYTES = 1_024;
+
     private static final long SPACING_NS = 1_000_000;
 
     /** A command that ended at {@code atMs} on the cluster's clock. */

@@ -28,6 +28,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,8 +39,12 @@ import org.slf4j.LoggerFactory;
  *
  * @param cuts the writes of a restore enter at the first of its loops
  */
-public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts, JobPace pace) {
+public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts, JobPace pace, Lock largeTurn) {
     private static final Logger LOG = LoggerFactory.getLogger(StoreWork.class);
+
+    public StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts, JobPace pace) {
+        this(node, storage, cuts, pace, new ReentrantLock(true));
+    }
 
     Archive open(BackupFiles files) {
         try {
@@ -103,7 +109,8 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
         var existing = keys.overwrites() ? Rewrite.Existing.OVERWRITE : Rewrite.Existing.KEEP;
         byte[] prefix = keys.prefix().getBytes(StandardCharsets.UTF_8);
         Rewrite rewrite = Rewrite.of(store.buckets(task.backup()), keys.bucket(), prefix, keys.into(), existing);
-        Tally tally = new WriteBack(node, this::submit, storage.get()).send(chain, task.slots(), rewrite, errand);
+        Tally tally =
+                new WriteBack(node, this::submit, storage.get(), largeTurn).send(chain, task.slots(), rewrite, errand);
         if (tally.unfit() > 0) {
             LOG.warn("{} keys do not fit bucket {}, such as {}", tally.unfit(), keys.into(), tally.examples());
         }

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param halfRequestBytes the maximum size of all incomplete RESP commands on one event loop, within
  *     {@code clientMemoryBytes}. A command that would exceed it gets an error. Allow for the largest commands that your
  *     clients send concurrently.
- * @param httpHeaderBytes the maximum size of an HTTP request's headers, and of its request line. A percent-encoded key
- *     takes up to 3,072 bytes, and a {@code Kvorum-Context} header up to 4,096.
+ * @param httpHeaderBytes the maximum size of an HTTP request's headers, and of its request line. Percent-encoding can
+ *     triple a key, a listing's cursor takes up to 11,300 bytes, and a {@code Kvorum-Context} header up to 4,096.
  * @param httpSpreadMs after a node has joined or restarted, the others ask each busy HTTP client to reconnect once
  *     within this time, so that a load balancer can send it there. 0 disables this.
  * @param respArrayElements the maximum number of elements in a RESP command, including its name.
@@ -77,7 +77,7 @@ public record DoorConfig(
         @Setting(otherwise = "two thirds of clientMemoryBytes, in", unit = "bytes", least = 1_048_576, most = 1L << 40)
         long halfRequestBytes,
 
-        @Setting(byDefault = "8192", unit = "bytes", least = 1_024, most = 1_048_576)
+        @Setting(byDefault = "16384", unit = "bytes", least = 1_024, most = 1_048_576)
         int httpHeaderBytes,
 
         @Setting(byDefault = "60000", unit = "ms", least = 0, most = 86_400_000)

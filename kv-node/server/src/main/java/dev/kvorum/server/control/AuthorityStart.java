@@ -52,7 +52,7 @@ record AuthorityStart(ServerConfig config, NodeStorage store, FoundingDocument.K
             case Read.Found(byte[] bytes) -> new WireReader(bytes).getVar();
             case Read.Absent() -> kept.generation();
             case Read.Damaged(var damage) -> throw new IOException("the generation of the cluster: " + damage);
-            case Read.NeedsIo() -> throw new IOException("the generation of the cluster was not read");
+            case Read.NeedsIo _, Read.Large _ -> throw new IOException("the generation of the cluster was not read");
             case Read.Closed() -> throw new IOException("the store is closed");
         };
         return new AuthorityStart(config, store, kept, generation);

@@ -183,7 +183,7 @@ final class FoundingDocument {
             case Read.Found(byte[] bytes) -> bytes;
             case Read.Absent(), Read.Closed() -> null;
             case Read.Damaged(var damage) -> throw new MalformedException("the bootstrap document: " + damage);
-            case Read.NeedsIo() -> throw new MalformedException("the bootstrap document was not read");
+            case Read.NeedsIo _, Read.Large _ -> throw new MalformedException("the bootstrap document was not read");
         };
     }
 

@@ -57,7 +57,9 @@ final class LookUpThreads implements LookUps.Store {
         List<byte[]> keys = new ArrayList<>(batch.size());
         batch.forEach(miss -> keys.add(miss.storedKey()));
         long begunNanos = System.nanoTime();
-        List<Read> reads = storage.getAllBlocking(keys);
+        List<Read> reads = batch.stream().anyMatch(Miss::mayBeLarge)
+                ? storage.getEachBlocking(keys)
+                : storage.getAllBlocking(keys);
         return new Answers(reads, System.nanoTime() - begunNanos);
     }
 

@@ -26,6 +26,9 @@ final class LookUps {
     /** The store bounds the bytes of a batch, so this bounds the values that no lane has charged yet. */
     private static final int MAX_BATCHES = 16;
 
+    /** Even to tell that a value is large, RocksDB holds it in its own memory. */
+    private static final int MAX_BATCHES_BESIDE_LARGE = 2;
+
     /** After a batch that found this many keys, the loop does not try RocksDB's memory. */
     private static final int MANY_FOUND = 3;
 
@@ -38,9 +41,10 @@ final class LookUps {
      * A key that the object cache lacks.
      *
      * @param ticket the object cache's ticket for the key, taken before the look-up
+     * @param mayBeLarge whether the store shall answer {@link Read.Large} in place of a large value
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Miss(long loadId, Key key, byte[] storedKey, int ticket) {}
+    record Miss(long loadId, Key key, byte[] storedKey, int ticket, boolean mayBeLarge) {}
 
     /** The answers for a batch, in its order, and how long the store took for them. */
     record Answers(List<Read> reads, long nanos) {}
@@ -60,6 +64,10 @@ final class LookUps {
     private final Store store;
     private final BiConsumer<Miss, Read> listener;
     private final ArrayDeque<Miss> misses = new ArrayDeque<>();
+
+    /** The keys whose values have proved large. They are read one at a time, and the first is being read. */
+    private final ArrayDeque<Miss> large = new ArrayDeque<>();
+
     private int batchesInFlight;
     private boolean triesMemory = true;
     private int mostKeys = MAX_BATCH_KEYS;
@@ -98,7 +106,7 @@ final class LookUps {
     }
 
     private void send() {
-        while (!misses.isEmpty() && batchesInFlight < MAX_BATCHES) {
+        while (!misses.isEmpty() && batchesInFlight < (large.isEmpty() ? MAX_BATCHES : MAX_BATCHES_BESIDE_LARGE)) {
             int size = misses.size() / Math.ceilDiv(misses.size(), mostKeys);
             List<Miss> batch = new ArrayList<>(size);
             while (batch.size() < size) {
@@ -111,7 +119,7 @@ final class LookUps {
 
     private void onAnswers(List<Miss> batch, Answers answers) {
         resize(answers.nanos() / batch.size());
-        boolean wereAllBusy = batchesInFlight-- == MAX_BATCHES;
+        boolean wereAllBusy = batchesInFlight-- == MAX_BATCHES || !large.isEmpty();
         int unread = 0;
         int found = 0;
         for (int i = 0; i < batch.size(); i++) {
@@ -120,6 +128,8 @@ final class LookUps {
             if (read instanceof Read.NeedsIo) {
                 unread++;
                 misses.addFirst(batch.get(i));
+            } else if (read instanceof Read.Large) {
+                addLarge(batch.get(i));
             } else {
                 listener.accept(batch.get(i), read);
             }
@@ -134,6 +144,25 @@ final class LookUps {
         if (credit < 0) {
             credit = found == 0 ? 0 : credit + 1;
         }
+    }
+
+    private void addLarge(Miss miss) {
+        large.add(new Miss(miss.loadId, miss.key, miss.storedKey, miss.ticket, false));
+        if (large.size() == 1) {
+            readLarge();
+        }
+    }
+
+    private void readLarge() {
+        store.fromDisk(List.of(large.element()), answers -> {
+            Miss done = large.remove();
+            if (large.isEmpty()) {
+                send();
+            } else {
+                readLarge();
+            }
+            listener.accept(done, answers.reads().getFirst());
+        });
     }
 
     /**

@@ -441,6 +441,10 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         }
     }
 
+    boolean areLinksBusy() {
+        return budget.peers().usedBytes() > MAX_PUBLISHED_BYTES / 2;
+    }
+
     void onStoreTrouble() {
         node.onStoreTrouble();
     }
@@ -545,6 +549,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         ReplicationInput rows = Rows.of(founded.ring(), founded.state());
         if (data != null && !rows.equals(adopted)) {
             adopted = rows;
+            store().adopt(founded.buckets());
             step(rows);
         }
     }

@@ -121,7 +121,7 @@ final class ProgramThreads implements CommitListener {
                 return switch (read) {
                     case Read.Found(byte[] value) -> KvObject.isIntact(value) ? KvObject.decode(value) : null;
                     case Read.Absent() -> KvObject.ABSENT;
-                    case Read.Damaged _, Read.NeedsIo _, Read.Closed _ -> null;
+                    case Read.Damaged _, Read.NeedsIo _, Read.Large _, Read.Closed _ -> null;
                 };
             } catch (MalformedException _) {
                 return null;

@@ -14,6 +14,8 @@ import dev.kvorum.core.lane.ReplicationMessage.End;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.Explanation.Source;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
@@ -71,6 +73,11 @@ final class StoreAccess {
     final NoteAccess notes;
     final Pins pins;
     private final ArrayDeque<ReplicationEffect.Load> deferred = new ArrayDeque<>();
+
+    /** The numbers of the buckets that allow values of megabytes. */
+    private final BitSet largeBuckets = new BitSet();
+
+    private final ScanTurns scans;
     private long burstBytes;
     private boolean isBurstDue;
     private boolean waking;
@@ -93,6 +100,13 @@ final class StoreAccess {
         this.lookUps = new LookUps(lookUpThreads, this::onRead);
         this.notes = new NoteAccess(vertx, storage, loop, this::wakeSoon);
         this.pins = new Pins(vertx, storage, loop);
+        this.scans = new ScanTurns(loop::areLinksBusy, task -> vertx.setTimer(ScanTurns.REST_MS, rested -> task.run()));
+    }
+
+    void adopt(List<BucketSettings> buckets) {
+        for (int number = 0; number < buckets.size(); number++) {
+            largeBuckets.set(number, buckets.get(number).maxPairBytes() > BucketTraits.MAX_PAIR_BYTES);
+        }
     }
 
     void close() {
@@ -200,7 +214,7 @@ final class StoreAccess {
         byte[] cached = cache.get(stored);
         source = Source.MEMORY;
         if (cached == null) {
-            lookUps.begin(new Miss(loadId, key, stored, cache.ticket(stored)));
+            lookUps.begin(new Miss(loadId, key, stored, cache.ticket(stored), largeBuckets.get(key.baseBucket())));
         } else {
             loaded(loadId, cached);
         }
@@ -211,7 +225,7 @@ final class StoreAccess {
         switch (read) {
             case Read.Found(byte[] value) -> onFound(miss, value);
             case Read.Absent() -> loop.take(new Loaded(miss.loadId(), KvObject.ABSENT, source));
-            case Read.Damaged _, Read.NeedsIo _ -> loadFailed(miss.loadId());
+            case Read.Damaged _, Read.NeedsIo _, Read.Large _ -> loadFailed(miss.loadId());
             case Read.Closed() -> loop.take(new LoadFailed(miss.loadId()));
         }
     }
@@ -267,6 +281,17 @@ final class StoreAccess {
     }
 
     void scan(ReplicationEffect.Scan scan, Consumer<ReplicationInput> out) {
+        if (largeBuckets.isEmpty()) {
+            readPage(scan, out);
+            return;
+        }
+        scans.add(() -> readPage(scan, page -> {
+            scans.onEnded(page instanceof Scanned read ? StoredObject.sizeBytes(read.objects()) : 0);
+            out.accept(page);
+        }));
+    }
+
+    private void readPage(ReplicationEffect.Scan scan, Consumer<ReplicationInput> out) {
         Workers.call(vertx, () -> page(scan))
                 .onSuccess(out::accept)
                 .onFailure(failed -> out.accept(new ScanFailed(scan.scanId())));

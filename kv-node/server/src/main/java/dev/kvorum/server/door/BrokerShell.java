@@ -20,6 +20,7 @@ import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.TurnBudget;
 import io.vertx.core.Context;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -72,6 +73,11 @@ public final class BrokerShell implements Audience {
     private final Holding elsewhere;
     private final Allowance unmatched;
     private final Map<Integer, MatchQueue> matchQueues = new HashMap<>();
+
+    /** How many tasks hold each large message, by its content. They share the array, so it is charged only once. */
+    private final IdentityHashMap<byte[], Integer> largeHolders = new IdentityHashMap<>();
+
+    private final Holding large;
     private final Map<Long, Client> clients = new HashMap<>();
     private final Map<Long, String> blockedUsers = new HashMap<>();
     private volatile boolean isIdle = true;
@@ -88,6 +94,7 @@ public final class BrokerShell implements Audience {
         this.queued = new Allowance(budget.clients().mostBytes() / 8);
         this.unmatched = new Allowance(budget.clients().mostBytes() / 8);
         this.elsewhere = topics.forOtherNodes();
+        this.large = new Holding(budget.clients());
     }
 
     /** The memory for this node's subscriptions and blocked clients, and for what it knows of the others'. */
@@ -95,8 +102,8 @@ public final class BrokerShell implements Audience {
         return topics;
     }
 
-    public boolean isBusy() {
-        return queued.usedBytes() + budget.peers().usedBytes() > BUSY_BYTES;
+    public synchronized boolean isBusy() {
+        return large.bytes() + queued.usedBytes() + budget.peers().usedBytes() > BUSY_BYTES;
     }
 
     public synchronized void step(BrokerInput input) {
@@ -174,7 +181,7 @@ public final class BrokerShell implements Audience {
     public synchronized boolean unblock(long id, String user, Answer answer) {
         boolean isBlocked = blockedUsers.remove(id, user);
         if (isBlocked) {
-            tell(List.of(id), 0, client -> client.unblock(answer));
+            tell(List.of(id), null, client -> client.unblock(answer));
         }
         return isBlocked;
     }
@@ -259,10 +266,10 @@ public final class BrokerShell implements Audience {
             case BrokerEffect.Send(NodeId to, BrokerMessage message) -> send(to, message);
             case BrokerEffect.Deliver(var ids, Topic topic, Published message) -> {
                 delivered += ids.size();
-                tell(ids, message.sizeBytes() + 8 * ids.size(), client -> client.onMessage(topic, message));
+                tell(ids, message, client -> client.onMessage(topic, message));
             }
-            case BrokerEffect.Wake(var ids, Topic key) -> tell(ids, 0, client -> client.onWake(key));
-            case BrokerEffect.Synced(long id) -> tell(List.of(id), 0, Client::onSynced);
+            case BrokerEffect.Wake(var ids, Topic key) -> tell(ids, null, client -> client.onWake(key));
+            case BrokerEffect.Synced(long id) -> tell(List.of(id), null, Client::onSynced);
         }
     }
 
@@ -272,7 +279,7 @@ public final class BrokerShell implements Audience {
                 onDropped(to, message);
             }
         };
-        if (!hand(sender.context(), message instanceof Published it ? it.sizeBytes() : 0, sending)) {
+        if (!hand(sender.context(), message instanceof Published it ? it : null, 0, sending)) {
             dropped++;
         }
     }
@@ -282,7 +289,7 @@ public final class BrokerShell implements Audience {
         step(new BrokerInput.Dropped(to, message));
     }
 
-    private void tell(List<Long> ids, int bytes, Consumer<Client> news) {
+    private void tell(List<Long> ids, @Nullable Published message, Consumer<Client> news) {
         Map<Context, Map<Long, Client>> byLoop = new HashMap<>();
         for (Long id : ids) {
             Client client = clients.get(id);
@@ -292,11 +299,36 @@ public final class BrokerShell implements Audience {
         }
         byLoop.forEach((loop, told) -> {
             List<Client> all = List.copyOf(told.values());
-            if (!hand(loop, bytes, () -> all.forEach(news))) {
+            if (!hand(loop, message, ids.size(), () -> all.forEach(news))) {
                 told.keySet().forEach(clients::remove);
                 hand(loop, 0, () -> all.forEach(Client::onMissed));
             }
         });
+    }
+
+    private boolean hand(Context loop, @Nullable Published message, int receivers, Runnable task) {
+        if (message == null || message.content().length <= Budget.LARGE_VALUE_BYTES) {
+            return hand(loop, message == null ? 0 : message.sizeBytes() + 8 * receivers, task);
+        }
+        byte[] content = message.content();
+        if (!largeHolders.containsKey(content) && !large.tryResizeFully(large.bytes() + content.length)) {
+            return false;
+        }
+        largeHolders.merge(content, 1, Integer::sum);
+        return hand(loop, 0, () -> {
+            try {
+                task.run();
+            } finally {
+                letGo(content);
+            }
+        });
+    }
+
+    private synchronized void letGo(byte[] content) {
+        if (largeHolders.merge(content, -1, Integer::sum) == 0) {
+            largeHolders.remove(content);
+            large.resize(large.bytes() - content.length);
+        }
     }
 
     /** Returns false if the task holds more bytes than may wait, or the loop has stopped. */

@@ -3,6 +3,7 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
@@ -43,7 +44,7 @@ public final class CurrentRing {
             this(number, settings.keyNumber(number), settings, levels);
         }
 
-        /** The key that a client means by these 1 to 1,024 bytes. */
+        /** The key that a client means by these bytes. */
         public Key key(byte[] name) {
             return new Key(keyNumber, name);
         }
@@ -148,6 +149,10 @@ public final class CurrentRing {
     /** Whether the cluster's feature level allows the feature. */
     public boolean has(Feature feature) {
         return state.featureLevel() >= feature.level();
+    }
+
+    public KeyLimit keyLimit() {
+        return has(Feature.LARGE_VALUES) ? KeyLimit.WIDE : KeyLimit.NARROW;
     }
 
     /**

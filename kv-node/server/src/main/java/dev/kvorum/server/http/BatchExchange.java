@@ -18,7 +18,6 @@ import dev.kvorum.server.web.BodyReader;
 import dev.kvorum.server.web.Guard;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
-import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -72,7 +71,7 @@ final class BatchExchange {
             KeyExchange.describe(request, first, reply);
             if (reply instanceof ClientReply.Failed failed) {
                 Answers.problem(request, Problem.of(failed));
-            } else if (program.onlyReads() && !holding.tryResize(reply.heapBytes())) {
+            } else if (program.onlyReads() && !holding.tryResize(2 * reply.heapBytes())) {
                 Answers.problem(request, BodyReader.NO_ROOM);
             } else {
                 holding.release();
@@ -187,16 +186,8 @@ final class BatchExchange {
     }
 
     private void answer() {
-        var body = new ByteArrayOutputStream(
-                16 + Stream.of(results).mapToInt(each -> each.length + 1).sum());
-        body.writeBytes(JsonText.utf8("{\"results\":["));
-        for (int place = 0; place < results.length; place++) {
-            if (place > 0) {
-                body.write(',');
-            }
-            body.writeBytes(results[place]);
-        }
-        body.writeBytes(JsonText.utf8("]}"));
-        Answers.json(request, body.toByteArray());
+        JsonText body = new JsonText().beginObject().name("results").beginArray();
+        Stream.of(results).forEach(body::raw);
+        Answers.json(request, body.endArray().endObject().toBytes());
     }
 }

@@ -31,7 +31,7 @@ record BatchItem(Target target, Operation operation, Options options) {
         String op = fields.text("op");
         HttpRoute route = route(op);
         byte[] key = fields.orBase64("key", fields.utf8("key"));
-        KeyRequests.checkKey(key);
+
         Target target = permit.as(route).target(key);
         Options options = ofBatch.withContext(target.parseContext(fields.text("context"), "field context"));
         Operation operation = new Operation.Read();

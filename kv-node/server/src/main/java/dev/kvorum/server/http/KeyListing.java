@@ -59,13 +59,11 @@ record KeyListing(HttpServerRequest request, Permit permit, Requests requests, C
     void answer(Query query) {
         byte[] prefix = Objects.requireNonNullElse(query.bytes("prefix"), new byte[0]);
         Permit.Part part = permit.part(prefix);
-        ListCursor cursor = ListCursor.parse(query.text("cursor"), part.bucket());
+        ListCursor cursor = ListCursor.parse(
+                query.text("cursor"), part.bucket(), permit.founded().keyLimit());
         int limit = limit(query.text("limit"));
         query.end("use prefix, cursor or limit");
-        if (prefix.length > Key.MAX_BYTES) {
-            throw Refused.badRequest(
-                    "parameter prefix is longer than any key; use at most " + Key.MAX_BYTES + " bytes");
-        }
+        permit.checkPrefix(prefix);
         int at = cursor.prefix().length == 0
                 ? 0
                 : Collections.binarySearch(part.prefixes(), cursor.prefix(), Arrays::compareUnsigned);
@@ -98,7 +96,7 @@ record KeyListing(HttpServerRequest request, Permit permit, Requests requests, C
      */
     private void onFound(Turn turn, ScanMessage.Wanted wanted, Listing.Found found) {
         ScanPosition reached = found.reached();
-        if (reached.key().length == 0 || permit.allows(Access.READ, reached.key())) {
+        if (reached.key() == null || permit.allows(Access.READ, reached.key())) {
             recheck(turn, found, reached);
         } else if (!found.keys().isEmpty() && found.keys().getLast().slot() == reached.slot()) {
             recheck(turn, found, ScanPosition.behind(found.keys().getLast()));

@@ -6,8 +6,8 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Feature;
-import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
@@ -83,8 +83,9 @@ final class KeyRequests {
         int roomBytes = target.bucket().maxPairBytes() - target.key().length;
         BodyReader.read(
                 request,
-                // JSON may write each byte of an element as an escape of six characters.
-                headers.kind() == null ? roomBytes : 6 * roomBytes,
+                // JSON may write each byte of an element as an escape of six characters. A collection is parsed
+                // into a tree of objects, for which a body of megabytes would be too much.
+                headers.kind() == null ? roomBytes : 6 * Math.min(roomBytes, BucketTraits.MAX_PAIR_BYTES),
                 body -> {
                     try {
                         checkWhole(request.getHeader("Content-Range"), body.length);
@@ -126,7 +127,7 @@ final class KeyRequests {
                     (again, sink) -> requests.submit(asked(target, asked, again), guard.sink(sink)),
                     answer);
         }
-        requests.submit(first, guard.sink(answer));
+        requests.submit(first, guard.sink(answer).charging(config.budget(), operation));
     }
 
     private ClientRequest asked(Target target, Options options, Operation operation) {
@@ -139,22 +140,12 @@ final class KeyRequests {
         Answers.problem(request, refused.problem());
     }
 
+    /** A path that ends with a slash comes more often from an unset variable than from the wish for the empty key. */
     private static byte[] key(String segment) {
-        byte[] key = Percent.segment(segment, "the key");
-        checkKey(key);
-        return key;
-    }
-
-    /** Refuses a key that is empty or too long. */
-    static void checkKey(byte[] key) {
-        if (key.length == 0) {
-            throw Refused.badRequest("the key is empty; a key has 1 to " + Limits.MAX_KEY_BYTES + " bytes");
+        if (segment.isEmpty()) {
+            throw Refused.badRequest("the key is empty; only a batch can name the empty key");
         }
-        if (key.length > Limits.MAX_KEY_BYTES) {
-            throw Refused.tooLarge(
-                    ErrorCode.KEY_TOO_LARGE,
-                    "the key has " + key.length + " bytes; a key has at most " + Limits.MAX_KEY_BYTES);
-        }
+        return Percent.segment(segment, "the key");
     }
 
     /** Refuses a value that does not fit beside its key. */

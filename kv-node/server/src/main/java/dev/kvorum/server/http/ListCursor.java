@@ -1,6 +1,7 @@
 package dev.kvorum.server.http;
 
 import dev.kvorum.core.node.link.ScanPosition;
+import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
 record ListCursor(ScanPosition position, byte[] prefix) {
 
-    static ListCursor parse(@Nullable String text, CurrentRing.Bucket bucket) {
+    static ListCursor parse(@Nullable String text, CurrentRing.Bucket bucket, KeyLimit limit) {
         if (text == null || text.isEmpty()) {
             return new ListCursor(ScanPosition.before(0), new byte[0]);
         }
@@ -27,7 +28,8 @@ record ListCursor(ScanPosition position, byte[] prefix) {
             var cursor = new ListCursor(ScanPosition.read(in), in.remaining() == 0 ? new byte[0] : in.getBytes());
             in.end();
             byte[] key = cursor.position.key();
-            if (key.length > 0 && bucket.key(key).slot() != cursor.position.slot()) {
+            if (key != null
+                    && (limit.refusal(key.length) != null || bucket.key(key).slot() != cursor.position.slot())) {
                 throw new MalformedException("the key is not of the slot");
             }
             return cursor;

@@ -2,6 +2,7 @@ package dev.kvorum.server.http;
 
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
+import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.json.Problem;
@@ -20,6 +21,7 @@ record Permit(Principal principal, HttpRoute route, CurrentRing founded, String 
 
     /** The key in its bucket, if the principal has the route's right on it. */
     Target target(byte[] key) {
+        checkKey(key);
         require(access(), key);
         return new Target(bucket(), key, allows(Access.READ, key));
     }
@@ -77,6 +79,21 @@ record Permit(Principal principal, HttpRoute route, CurrentRing founded, String 
     boolean allows(Access access, byte[] key) {
         User user = principal.user();
         return user == null || user.rights().allows(access, bucketName, key);
+    }
+
+    /** Refuses a key whose length the cluster does not allow. */
+    void checkKey(byte[] key) {
+        Failed refusal = founded.keyLimit().refusal(key.length);
+        if (refusal != null) {
+            throw new Refused(Problem.of(refusal));
+        }
+    }
+
+    void checkPrefix(byte[] prefix) {
+        int maxBytes = founded.keyLimit().maxBytes();
+        if (prefix.length > maxBytes) {
+            throw Refused.badRequest("parameter prefix is longer than any key; use at most " + maxBytes + " bytes");
+        }
     }
 
     private Access access() {

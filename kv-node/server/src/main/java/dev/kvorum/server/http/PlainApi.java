@@ -56,7 +56,6 @@ final class PlainApi {
         }
         Options options = KeyQuery.explained(query);
         query.end("use key");
-        KeyRequests.checkKey(key);
         submit(request, permit.target(key), options, READ, reply -> shown(request, key, reply));
     }
 
@@ -71,7 +70,7 @@ final class PlainApi {
         // JSON may write each byte of key and value as an escape of six characters.
         BodyReader.read(
                 request,
-                6 * pairBytes + 1_024,
+                Math.min(6 * pairBytes + 1_024, Batches.MAX_BODY_BYTES),
                 body -> {
                     try {
                         write(request, permit, options, body);
@@ -105,9 +104,7 @@ final class PlainApi {
         if (text == null) {
             throw Refused.badRequest(json == null ? "field key is missing" : "field key must be a string");
         }
-        byte[] key = text.getBytes(StandardCharsets.UTF_8);
-        KeyRequests.checkKey(key);
-        return key;
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static void checkValue(Target target, byte[] value) {

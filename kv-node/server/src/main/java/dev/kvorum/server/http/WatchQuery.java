@@ -3,7 +3,6 @@ package dev.kvorum.server.http;
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.lane.watch.Selection;
 import dev.kvorum.core.node.watch.WatchCursor;
-import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.value.ValueText;
 import dev.kvorum.server.watch.Watches;
@@ -45,8 +44,10 @@ final class WatchQuery {
         if (key != null && prefix != null) {
             throw Refused.badRequest("parameters key and prefix exclude each other");
         }
-        if (bytes.length > Key.MAX_BYTES || (key != null && key.length == 0)) {
-            throw Refused.badRequest("a key has 1 to " + Key.MAX_BYTES + " bytes, not " + bytes.length);
+        if (key == null) {
+            permit.checkPrefix(bytes);
+        } else {
+            permit.checkKey(key);
         }
         return key == null ? Selection.ofPrefix(bucket.keyNumber(), bytes) : Selection.ofKey(bucket.key(key));
     }

@@ -39,6 +39,14 @@ public final class JsonDocument {
                     .build())
             .build();
 
+    /** The names of a longer document could take ten times its size in the heap, so its duplicates go unnoticed. */
+    private static final int MAX_STRICT_BYTES = 256 << 10;
+
+    private static final JsonFactory FORGETFUL = FACTORY.rebuild()
+            .disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .build();
+
     /** The parts of Jackson's messages that name its options and classes, which mean nothing to a client. */
     private static final Pattern PARSER_NAMES =
             Pattern.compile("(?s): enable `.*|, from `[^`]*`| in (?:[A-Z_]{5,}|null)$"
@@ -122,7 +130,7 @@ public final class JsonDocument {
 
     /** Checks that the bytes are one JSON value and nothing else. */
     public static void check(byte[] json) {
-        try (JsonParser parser = FACTORY.createParser(json)) {
+        try (JsonParser parser = (json.length > MAX_STRICT_BYTES ? FORGETFUL : FACTORY).createParser(json)) {
             parser.nextToken();
             parser.skipChildren();
             end(parser);

@@ -5,7 +5,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,9 @@ public final class JsonText {
     // and not leave it readable.
     private final StringWriter text = new StringWriter();
     private final JsonGenerator out;
+
+    /** The document before {@link #text}, in UTF-8. */
+    private final List<byte[]> parts = new ArrayList<>(0);
 
     private interface Writing {
         void run() throws IOException;
@@ -71,6 +78,24 @@ public final class JsonText {
         return write(() -> out.writeRawValue(json));
     }
 
+    /** The same for UTF-8, which is not copied before {@link #toBytes}. */
+    public JsonText raw(byte[] json) {
+        return raw("").splice(json);
+    }
+
+    /** Writes a string with these bytes in Base64. */
+    public JsonText base64(byte[] bytes) {
+        return raw("\"").splice(Base64.getEncoder().encode(bytes)).write(() -> out.writeRaw('"'));
+    }
+
+    private JsonText splice(byte[] bytes) {
+        write(out::flush);
+        parts.add(utf8(text.toString()));
+        parts.add(bytes);
+        text.getBuffer().setLength(0);
+        return this;
+    }
+
     public JsonText field(String name, @Nullable String string) {
         return name(name).value(string);
     }
@@ -82,7 +107,14 @@ public final class JsonText {
     /** Ends the document; nothing can be added afterwards. */
     public byte[] toBytes() {
         write(out::close);
-        return utf8(text.toString());
+        byte[] last = utf8(text.toString());
+        if (parts.isEmpty()) {
+            return last;
+        }
+        ByteBuffer all =
+                ByteBuffer.allocate(parts.stream().mapToInt(part -> part.length).sum() + last.length);
+        parts.forEach(all::put);
+        return all.put(last).array();
     }
 
     /** The UTF-8 bytes of a complete document. */

@@ -1,5 +1,6 @@
 package dev.kvorum.server.memory;
 
+import dev.kvorum.core.ring.BucketTraits;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -26,6 +27,12 @@ public record Budget(
     /** What an open connection of a client is charged, with the objects of Netty and Vert.x. */
     public static final int CONNECTION_BYTES = 4_096;
 
+    /** Larger values need a leader bucket that allows them. */
+    public static final int LARGE_VALUE_BYTES = BucketTraits.MAX_PAIR_BYTES;
+
+    /** How often the ports charge a large value: for itself, and for its copies in frames and journals. */
+    public static final int LARGE_VALUE_COPIES = 3;
+
     /**
      * Shares out the memory of a process.
      *
@@ -50,6 +57,15 @@ public record Budget(
      */
     public long commandBytes() {
         return clients.mostBytes() / 3 * 2;
+    }
+
+    /**
+     * Charges a large request until the returned task runs, which the gate's count of requests would not bound. It
+     * cannot fail, because the port has held as much while the request arrived.
+     */
+    public Runnable keep(long requestBytes) {
+        clients.add(LARGE_VALUE_COPIES * requestBytes);
+        return () -> clients.add(-LARGE_VALUE_COPIES * requestBytes);
     }
 
     /** Whether new connections are served. They leave a sixteenth for the requests of those that are open. */

@@ -40,6 +40,7 @@ public final class Endpoints {
                 .setAcceptBacklog(ACCEPT_BACKLOG)
                 .setMaxHeaderSize(headerBytes)
                 .setMaxInitialLineLength(headerBytes)
+                .setInitialSettings(new HttpServerOptions().getInitialSettings().setMaxHeaderListSize(headerBytes))
                 .setHandle100ContinueAutomatically(false)
                 .setHttp2ClearTextEnabled(true)
                 // No door has WebSockets, and every request and answer would pass the handler for their compression.

@@ -136,7 +136,8 @@ final class LoadedShards {
                 yield new Mark(in.getText(), in.getLong(), Bootstrap.readList(in, 1, WireReader::getVar));
             }
             case Read.Absent() -> Mark.NONE;
-            case Read.Damaged _, Read.NeedsIo _, Read.Closed _ -> throw new IOException("the store cannot be read");
+            case Read.Damaged _, Read.NeedsIo _, Read.Large _, Read.Closed _ ->
+                throw new IOException("the store cannot be read");
         };
     }
 

@@ -22,6 +22,11 @@ final class Spool implements AutoCloseable {
     /** A key with its object. */
     record Entry(Key key, KvObject object) {}
 
+    private static final int MAX_ENCODED_KEY_BYTES = Key.MAX_BYTES + 16;
+
+    /** A channel copies through direct memory of the size of each access, which its thread then keeps. */
+    private static final int ACCESS_BYTES = 64 << 10;
+
     private final FileChannel entries;
 
     /** Where each entry begins and ends. */
@@ -57,7 +62,9 @@ final class Spool implements AutoCloseable {
         endBytes += out.size();
         count++;
         try {
-            entriesOut.write(out.array(), 0, out.size());
+            for (int at = 0; at < out.size(); at += ACCESS_BYTES) {
+                entriesOut.write(out.array(), at, Math.min(ACCESS_BYTES, out.size() - at));
+            }
             placesOut.writeLong(endBytes);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -74,7 +81,7 @@ final class Spool implements AutoCloseable {
     }
 
     Entry get(long index) {
-        WireReader in = at(index);
+        WireReader in = at(index, Integer.MAX_VALUE);
         return new Entry(Key.read(in), KvObject.decode(in.getBytes()));
     }
 
@@ -84,7 +91,7 @@ final class Spool implements AutoCloseable {
         long high = count;
         while (low < high) {
             long middle = (low + high) >>> 1;
-            int order = Key.STORE_ORDER.compare(Key.read(at(middle)), key);
+            int order = Key.STORE_ORDER.compare(Key.read(at(middle, MAX_ENCODED_KEY_BYTES)), key);
             if (order == 0) {
                 return Objects.requireNonNull(get(middle).object().latest()).value();
             } else if (order < 0) {
@@ -96,17 +103,18 @@ final class Spool implements AutoCloseable {
         return new byte[0];
     }
 
-    private WireReader at(long index) {
+    private WireReader at(long index, int maxBytes) {
         WireReader place = read(places, index * Long.BYTES, 2 * Long.BYTES);
         long start = place.getLong();
-        return read(entries, start, (int) (place.getLong() - start));
+        return read(entries, start, (int) Math.min(maxBytes, place.getLong() - start));
     }
 
     private static WireReader read(FileChannel file, long start, int length) {
         byte[] bytes = new byte[length];
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         try {
-            while (buffer.hasRemaining()) {
+            while (buffer.position() < length) {
+                buffer.limit(Math.min(length, buffer.position() + ACCESS_BYTES));
                 if (file.read(buffer, start + buffer.position()) < 0) {
                     throw new EOFException();
                 }

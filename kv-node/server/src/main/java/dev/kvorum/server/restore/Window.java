@@ -14,6 +14,7 @@ import dev.kvorum.server.thread.Clock;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 
 /** Keeps a bounded number of a restore's writes in flight, and repeats those that fail for now. One thread. */
@@ -30,17 +31,24 @@ final class Window {
 
     private final Requests requests;
     private final Pacing pacing;
+    private final Lock largeTurn;
     private final ArrayDeque<Sent> open = new ArrayDeque<>();
     private long openBytes;
     private Tally tally = Tally.NONE;
 
-    Window(Requests requests, Pacing pacing) {
+    /** @param largeTurn lets one of the node's windows at a time send a large value */
+    Window(Requests requests, Pacing pacing, Lock largeTurn) {
+        this.largeTurn = largeTurn;
         this.requests = requests;
         this.pacing = pacing;
     }
 
     /** Sends the write of one key, and counts its reply later. */
     void add(ClientRequest request) {
+        if (isLarge(request)) {
+            count(Tally.of(request.key(), ask(request)));
+            return;
+        }
         while (open.size() >= MAX_WRITES || openBytes >= MAX_BYTES) {
             countOldest();
         }
@@ -49,10 +57,26 @@ final class Window {
     }
 
     ClientReply askOnce(ClientRequest request) {
-        ClientReply reply = await(send(request));
+        ClientReply reply = ask(request);
         // If this fails, the receipt expires.
         requests.submit(Programs.release(request), _ -> {});
         return reply;
+    }
+
+    private static boolean isLarge(ClientRequest request) {
+        return request.operation().sizeBytes() > MAX_BYTES;
+    }
+
+    private ClientReply ask(ClientRequest request) {
+        if (!isLarge(request)) {
+            return await(send(request));
+        }
+        largeTurn.lock();
+        try {
+            return await(send(request));
+        } finally {
+            largeTurn.unlock();
+        }
     }
 
     void count(Tally more) {

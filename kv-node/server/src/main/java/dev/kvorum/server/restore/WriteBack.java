@@ -24,18 +24,21 @@ import dev.kvorum.storage.NodeStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 
 /** Sends keys of a backup into the running cluster, as ordinary writes. May be used by several threads. */
 public final class WriteBack {
 
     private final SecureRandom random = new SecureRandom();
+    private final Lock largeTurn;
     private final NodeView node;
     private final Requests requests;
     private final NodeStorage storage;
 
-    /** {@code requests} must take calls from any thread. */
-    public WriteBack(NodeView node, Requests requests, NodeStorage storage) {
+    /** {@code requests} must take calls from any thread. The node's restores share {@code largeTurn}. */
+    public WriteBack(NodeView node, Requests requests, NodeStorage storage, Lock largeTurn) {
+        this.largeTurn = largeTurn;
         this.node = node;
         this.requests = requests;
         this.storage = storage;
@@ -55,7 +58,7 @@ public final class WriteBack {
             chain.read(slots, (key, object) -> sort(key, object, rewrite, keys, pages), pacing);
             keys.flush();
             pages.flush();
-            var window = new Window(requests, pacing);
+            var window = new Window(requests, pacing, largeTurn);
             for (long index = 0; index < keys.count(); index++) {
                 write(keys.get(index), pages, rewrite, window);
             }

@@ -221,17 +221,21 @@ public final class HomeScan implements HomeKeys {
         int firstSlot = (int) (cursor >>> NUMBER_BITS);
         HomeEntries entries = new HomeEntries(source(bucket), isHome, firstSlot, Slots.COUNT);
         List<byte[]> keys = new ArrayList<>();
+        long keyBytes = 0;
         int visited = 0;
         for (Scan.Entry next = entries.peek(); next != null; next = entries.peek()) {
             int slot = next.slot();
             long from = slot == firstSlot ? cursor & SlotKeys.NUMBERS - 1 : 0;
             SlotKeys slotKeys = new SlotKeys(from, MAX_SLOT_KEYS);
             visited += readSlot(entries, slot, slotKeys, choice);
-            keys.addAll(slotKeys.keys());
+            for (byte[] key : slotKeys.keys()) {
+                keys.add(key);
+                keyBytes += key.length;
+            }
             if (slotKeys.bound() < SlotKeys.NUMBERS) {
                 return new Page(keys, cursor(slot, slotKeys.bound()));
             }
-            if (keys.size() >= most || visited >= MAX_VISITED) {
+            if (keys.size() >= most || visited >= MAX_VISITED || keyBytes >= SlotKeys.MAX_BYTES) {
                 return new Page(keys, slot + 1 == Slots.COUNT ? START : cursor(slot + 1, 0));
             }
         }

@@ -20,9 +20,12 @@ public record ReplicaKeys(NodeView node, NodeStorage store) {
 
     public ScanMessage.Listed read(StoreRead read) throws IOException {
         ScanPosition after = read.wanted().after();
-        byte[] cursor = StoredKey.of(after.slot(), read.wanted().bucket(), after.key());
+        int wanted = read.wanted().bucket();
+        Optional<byte[]> cursor = Optional.ofNullable(after.key()).map(key -> StoredKey.of(after.slot(), wanted, key));
         var limits = new PageLimits(read.mostObjects(), MAX_READ_BYTES);
-        if (!(store.scan(after.slot(), read.endSlot(), Optional.of(cursor), limits) instanceof Scan.Page page)) {
+        // No cursor lies just before the empty key, so the start of a slot is reached by skipping the earlier buckets.
+        Scan scan = store.scan(after.slot(), read.endSlot(), cursor, limits, bucket -> bucket >= wanted);
+        if (!(scan instanceof Scan.Page page)) {
             throw new IOException("the store cannot be read");
         }
         List<StoreRead.Stored> objects = page.entries().stream()

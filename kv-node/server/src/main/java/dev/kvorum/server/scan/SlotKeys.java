@@ -19,12 +19,16 @@ final class SlotKeys {
     private static final long FNV_PRIME = 0x100000001b3L;
     private static final long MIX = 0x9E3779B97F4A7C15L;
 
+    /** Fewer keys make a page if they are long. */
+    static final int MAX_BYTES = 1 << 20;
+
     private final long from;
     private final int most;
     private final List<byte[]> atFrom = new ArrayList<>();
     private final PriorityQueue<Numbered> lowest =
             new PriorityQueue<>(Comparator.comparingLong(Numbered::number).reversed());
     private long bound = NUMBERS;
+    private long bytes;
 
     @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
     private record Numbered(byte[] key, long number) {}
@@ -56,7 +60,9 @@ final class SlotKeys {
             atFrom.add(key);
         } else if (number > from && number < bound) {
             lowest.add(new Numbered(key, number));
-            if (lowest.size() > most) {
+            bytes += key.length;
+            while (lowest.size() > most || bytes > MAX_BYTES) {
+                bytes -= lowest.element().key().length;
                 bound = lowest.remove().number();
             }
         }

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A key in a bucket, and what its principal is shown of the replies for it.
  *
- * @param key 1 to 1,024 bytes
  * @param isReadable whether the principal may read the key
  */
 @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called

@@ -4,6 +4,7 @@ import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.json.JsonDocument;
 import dev.kvorum.server.json.JsonText;
+import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import java.nio.ByteBuffer;
@@ -32,7 +33,7 @@ public final class ValueText {
         public void field(Sibling sibling, JsonText json) {
             if (this == BASE64) {
                 kind(sibling, json);
-                json.field("valueBase64", Base64.getEncoder().encodeToString(CollectionText.shown(sibling)));
+                json.name("valueBase64").base64(CollectionText.shown(sibling));
             } else {
                 ValueText.field(sibling, json);
             }
@@ -55,13 +56,18 @@ public final class ValueText {
     public static void field(Sibling sibling, JsonText json) {
         kind(sibling, json);
         if (sibling.kind() == Kind.JSON || CollectionKind.of(sibling) != null) {
-            json.name("value")
-                    .raw(new String(JsonDocument.utf8(CollectionText.shown(sibling)), StandardCharsets.UTF_8));
+            byte[] utf8 = JsonDocument.utf8(CollectionText.shown(sibling));
+            if (utf8.length > Budget.LARGE_VALUE_BYTES) {
+                json.name("value").raw(utf8);
+            } else {
+                json.name("value").raw(new String(utf8, StandardCharsets.UTF_8));
+            }
             return;
         }
-        String text = text(sibling.value());
+        // Escapes could make a large text six times as long.
+        String text = sibling.value().length > Budget.LARGE_VALUE_BYTES ? null : text(sibling.value());
         if (text == null) {
-            json.field("valueBase64", Base64.getEncoder().encodeToString(sibling.value()));
+            json.name("valueBase64").base64(sibling.value());
         } else {
             json.field("value", text);
         }

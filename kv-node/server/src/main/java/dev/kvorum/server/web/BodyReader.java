@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BodyReader {
 
+    /** Where a body may be longer than this, twice its limit is thrown away in addition. */
     private static final int MAX_THROWN_AWAY_BYTES = 1_048_576;
+
     private static final byte[] NOTHING = {};
     public static final Problem NO_ROOM =
             Problem.of(ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, "this node is short of memory; try again"));
@@ -81,7 +83,7 @@ public final class BodyReader {
         int more = buffer.length();
         if (over) {
             thrownAway += more;
-            if (thrownAway > MAX_THROWN_AWAY_BYTES) {
+            if (thrownAway > MAX_THROWN_AWAY_BYTES + (mostBytes > MAX_THROWN_AWAY_BYTES ? 2L * mostBytes : 0)) {
                 request.connection().close();
             }
             return;

@@ -26,6 +26,9 @@ final class WebMemory {
     /** What a request or an answer is charged beside its body. */
     static final int MESSAGE_BYTES = 1_024;
 
+    /** A body that asks for more at once leaves the last quarter of the budget to other clients. */
+    private static final int MAX_RESERVE_BYTES = 1 << 20;
+
     /** Vert.x has no place for data of ours on a connection, so {@link #of} looks here. */
     private static final Map<HttpConnection, WebMemory> BY_CONNECTION = new ConcurrentHashMap<>();
 
@@ -81,10 +84,11 @@ final class WebMemory {
 
     /** Asks for more memory for bodies, before it is allocated. A negative number gives memory back. */
     boolean addToBodies(int bytes) {
-        return closed || bodies.tryResizeFully(bodies.bytes() + bytes);
+        long allBytes = bodies.bytes() + bytes;
+        return closed || (bytes > MAX_RESERVE_BYTES ? bodies.tryResize(allBytes) : bodies.tryResizeFully(allBytes));
     }
 
-    /** What a body that is longer than any value is charged for the copies that its parsing makes. */
+    /** What a long body is charged for the copies that its parsing makes. */
     int parsingBytes(int bodyBytes) {
         return (int) Math.clamp(3L * (bodyBytes - 2 * BucketTraits.MAX_PAIR_BYTES), 0, budget.commandBytes() / 4);
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 class LookUpsTest {
@@ -108,6 +109,14 @@ class LookUpsTest {
         assertThat(store.peakInFlight).isEqualTo(16);
     }
 
+    @Test
+    void largeValuesAreReadOneAtATime() {
+        store.isLarge = number -> number % 3 == 0;
+        turn(2_000);
+        assertThat(answers.values()).containsOnly(FOUND);
+        assertThat(store.peakLargeInFlight).isOne();
+    }
+
     /** Keeps the batches of the last turn only. */
     private void turns(int count, int misses) {
         for (int i = 0; i < count; i++) {
@@ -120,7 +129,7 @@ class LookUpsTest {
         int first = answers.size();
         for (int number = first; number < first + misses; number++) {
             byte[] name = ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
-            lookUps.begin(new Miss(number, new Key(0, name), name, 0));
+            lookUps.begin(new Miss(number, new Key(0, name), name, 0, true));
         }
         while (!store.tasks.isEmpty()) {
             store.tasks.remove().run();
@@ -133,11 +142,14 @@ class LookUpsTest {
         final Queue<Runnable> tasks = new ArrayDeque<>();
         final List<Integer> batches = new ArrayList<>();
         IntFunction<Read> content = number -> FOUND;
+        IntPredicate isLarge = number -> false;
         long nanosPerKey = 15_000;
         int tries;
         int maxFound = Integer.MAX_VALUE;
         int inFlight;
         int peakInFlight;
+        int largeInFlight;
+        int peakLargeInFlight;
 
         @Override
         public Read fromMemory(Key key) {
@@ -149,13 +161,21 @@ class LookUpsTest {
         public void fromDisk(List<Miss> batch, Consumer<Answers> then) {
             batches.add(batch.size());
             List<Read> reads = batch.stream()
-                    .map(miss -> batch.indexOf(miss) < maxFound ? read(miss.key()) : new Read.NeedsIo())
+                    .map(miss -> batch.indexOf(miss) < maxFound ? read(miss) : new Read.NeedsIo())
                     .toList();
+            int large = (int) batch.stream().filter(miss -> !miss.mayBeLarge()).count();
+            largeInFlight += large;
+            peakLargeInFlight = Math.max(peakLargeInFlight, largeInFlight);
             peakInFlight = Math.max(peakInFlight, ++inFlight);
             tasks.add(() -> {
                 inFlight--;
+                largeInFlight -= large;
                 then.accept(new Answers(reads, nanosPerKey * batch.size()));
             });
+        }
+
+        private Read read(Miss miss) {
+            return miss.mayBeLarge() && isLarge.test((int) miss.loadId()) ? new Read.Large() : read(miss.key());
         }
 
         private Read read(Key key) {

@@ -224,7 +224,10 @@ class HttpDoorIT extends HttpTalk {
                 "value_too_large",
                 "a body of 10240 bytes; at most 10239 bytes are allowed");
         assertProblem(
-                get(KEYS + "k".repeat(1_025)), 413, "key_too_large", "the key has 1025 bytes; a key has at most 1024");
+                get(KEYS + "k".repeat(1_025)),
+                413,
+                "key_too_large",
+                "the key has 1025 bytes; a key of more than 1024 needs feature level 13: update all nodes");
         try (RawSocket socket = new RawSocket(port)) {
             socket.send("PUT " + KEYS + "k HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n");
             socket.send("2000\r\n" + "v".repeat(8_192) + "\r\n2000\r\n" + "v".repeat(8_192) + "\r\n");
@@ -237,12 +240,12 @@ class HttpDoorIT extends HttpTalk {
     @Test
     void aHeadThatIsTooLongIsRefused() {
         try (RawSocket socket = new RawSocket(port)) {
-            socket.send("GET /" + "x".repeat(9_000) + " HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(socket.readThrough("}")).contains(" 414 ").contains("the request line has more than 8192");
+            socket.send("GET /" + "x".repeat(17_000) + " HTTP/1.1\r\nHost: x\r\n\r\n");
+            assertThat(socket.readThrough("}")).contains(" 414 ").contains("the request line has more than 16384");
         }
         try (RawSocket socket = new RawSocket(port)) {
-            socket.send("GET / HTTP/1.1\r\nHost: x\r\nX: " + "x".repeat(9_000) + "\r\n\r\n");
-            assertThat(socket.readThrough("}")).contains(" 431 ").contains("the headers have more than 8192");
+            socket.send("GET / HTTP/1.1\r\nHost: x\r\nX: " + "x".repeat(17_000) + "\r\n\r\n");
+            assertThat(socket.readThrough("}")).contains(" 431 ").contains("the headers have more than 16384");
         }
     }
 

@@ -50,7 +50,7 @@ class PlainApiIT extends HttpTalk {
             {"key":"k"}                      | field value is missing
             {"value":1}                      | field key is missing
             {"key":7,"value":1}              | field key must be a string
-            {"key":"","value":1}             | the key is empty
+            {"key":"","value":1}             | the empty key needs feature level 13
             {"key":"k\\ud83d","value":1}     | a string holds half a surrogate pair
             {"key":"k","value":true}         | field value must be a string, a number, a list or an object
             {"key":"k","value":1,"ttl":5}    | field ttl is unknown; use key and value

@@ -7,11 +7,11 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
-import dev.kvorum.core.version.Limits;
 import dev.kvorum.server.door.LoggedLines;
 import dev.kvorum.server.json.JsonDocument;
 import dev.kvorum.server.node.Wire.Answer;
@@ -154,7 +154,7 @@ final class FuzzedNode {
      * @param written the value that a write has been acknowledged for; null if the key may have any value or none
      */
     private void checkAndDelete(String key, @Nullable String written) throws Exception {
-        if (!key.isEmpty() && key.length() <= Limits.MAX_KEY_BYTES) {
+        if (!key.isEmpty() && key.length() <= Key.MAX_BYTES) {
             Answer first = served(wire.http1(Request.get(path(key))));
             if (written != null) {
                 assertThat(first.body()).isEqualTo(written);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.door.EventReader;
 import dev.kvorum.server.door.FakeUsers;
@@ -28,6 +30,8 @@ class WholeBucketIT extends OnRealNodes {
         start(Map.of("KVORUM_LOOPS", "1", "KVORUM_REQUEST_TIMEOUT_MS", "9000"));
         var traits = new BucketTraits(true, false, BucketTraits.MAX_PAIR_BYTES, false);
         nodes.buckets.add(BucketSettings.led("redis").with(traits));
+        nodes.buckets.add(BucketSettings.led("large")
+                .with(new BucketTraits(true, false, BucketTraits.MAX_LEADER_PAIR_BYTES, true)));
         nodes.foundAll();
         nodes.awaitFirstHomes();
         LoopbackNodes.awaitTrue(
@@ -38,6 +42,9 @@ class WholeBucketIT extends OnRealNodes {
         watchAndBatchFindTheSlot();
         scanTellsKindsAndHidesPages();
         listingsSpanPages();
+        keysMayBeEmptyOrLong("default");
+        keysMayBeEmptyOrLong("large");
+        valuesMayHaveMegabytes();
         flushKeepsToTheRightsAndTheBucket();
         aLimitMakesTheBucketACache();
         int slot = Slots.slotOf("redis".getBytes(UTF_8));
@@ -86,6 +93,57 @@ class WholeBucketIT extends OnRealNodes {
             assertThat(ask(2, "redis", "SCAN 0 TYPE " + kind)).containsExactly("*2", "0", "*1", kind);
         }
         assertThat(ask(2, "redis", "FLUSHDB", "DBSIZE", "LLEN list")).containsExactly("+OK", ":0", ":0");
+    }
+
+    private void keysMayBeEmptyOrLong(String bucket) {
+        nodes.awaitFeature(Feature.LARGE_VALUES);
+        String longest = "k".repeat(Key.MAX_BYTES);
+        assertThat(ask(0, bucket, "SET \"\" none", "SET " + longest + " long", "SET k short", "SET k" + longest + " 1"))
+                .containsExactly(
+                        "+OK", "+OK", "+OK", "-ERR key_too_large the key has 8193 bytes; a key has at most 8192");
+        assertThat(ask(1, bucket, "MGET \"\" " + longest)).containsExactly("*2", "none", "long");
+        String path = ":8080/v1/buckets/" + bucket;
+        assertThat(admin.send(2, "GET", path + "/keys/" + longest, "").body()).isEqualTo("long");
+        assertThat(admin.send(2, "POST", path + "/batch", "{\"operations\":[{\"op\":\"get\",\"key\":\"\"}]}")
+                        .body())
+                .contains("\"value\":\"none\"");
+
+        List<Object> listed = new ArrayList<>();
+        for (String cursor = ""; cursor != null && listed.size() < 4; ) {
+            var page = new JsonObject(admin.send(listed.size() % 3, "GET", path + "/keys?limit=1&cursor=" + cursor, "")
+                    .body());
+            page.getJsonArray("keys").forEach(listed::add);
+            cursor = page.getString("cursor");
+        }
+        assertThat(listed).containsExactlyInAnyOrder("", "k", longest);
+        assertThat(ask(2, bucket, "FLUSHDB", "EXISTS \"\" " + longest)).containsExactly("+OK", ":0");
+    }
+
+    private void valuesMayHaveMegabytes() throws Exception {
+        String value = "v".repeat(600_000);
+        String path = ":8080/v1/buckets/large/";
+        assertThat(admin.send(0, "PUT", path + "keys/a", value).statusCode()).isEqualTo(201);
+        try (var watch =
+                new EventReader(HttpClient.Version.HTTP_1_1, "http://" + nodes.host(1) + path + "watch?key=a")) {
+            assertThat(watch.until("progress"))
+                    .anyMatch(event -> event.endsWith("\"valueBase64\":\"" + "dnZ2".repeat(200_000) + "\"}"));
+        }
+        assertThat(ask(1, "large", "SETBIT b 33554431 1", "STRLEN b", "SETRANGE b 4202495 x")
+                        .toString())
+                .startsWith("[:0, :4194304, -ERR string exceeds");
+        List<List<String>> commands = List.of(
+                List.of("KV.BUCKET", "large"),
+                List.of("EVAL", "return redis.call('RPUSH', KEYS[1], ARGV[1])", "1", "", value),
+                List.of("BLPOP", "", "1"),
+                List.of("PUBLISH", "channel", value),
+                List.of("GET", "a"));
+        assertThat(Redis.ask(nodes.host(2), 6379, commands))
+                .satisfiesExactly(
+                        reply -> assertThat(reply).startsWith("+OK"),
+                        reply -> assertThat(reply).startsWith(":1"),
+                        reply -> assertThat(reply.contains(value)).isTrue(),
+                        reply -> assertThat(reply).startsWith(":0"),
+                        reply -> assertThat(reply.contains(value)).isTrue());
     }
 
     private void listingsSpanPages() {

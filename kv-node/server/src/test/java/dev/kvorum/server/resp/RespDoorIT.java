@@ -220,7 +220,10 @@ class RespDoorIT extends RespTalk {
 
     @Test
     void keysAndValuesBeyondTheLimitsAreRefusedAndTheConnectionGoesOn() {
-        says("SET " + "k".repeat(1_025) + " v", "-ERR key_too_large key of 1025 bytes; a key has at most 1024\r\n");
+        says(
+                "SET " + "k".repeat(1_025) + " v",
+                "-ERR key_too_large the key has 1025 bytes; a key of more than 1024 needs feature level 13:"
+                        + " update all nodes\r\n");
         says(
                 "SET kk " + "v".repeat(10_239),
                 "-ERR value_too_large key and value of 10241 bytes;"
@@ -230,7 +233,7 @@ class RespDoorIT extends RespTalk {
         assertThat(socket.readThrough("\r\n"))
                 .isEqualTo("-ERR value_too_large argument of 20000 bytes;"
                         + " key and value together have at most 10240 (maxPairBytes)\r\n");
-        says("GET \"\"", "-ERR bad_request key is empty; a key has 1 to 1024 bytes\r\n");
+        says("GET \"\"", "-ERR bad_request the empty key needs feature level 13: update all nodes\r\n");
         says("PING", "+PONG\r\n");
     }
 

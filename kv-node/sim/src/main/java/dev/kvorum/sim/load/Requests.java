@@ -43,6 +43,9 @@ final class Requests {
             // Agreement by slot hash goes wrong in other ways when a slot has several keys.
             boolean sharesSlot = i % 4 == 3 && world.healing().has(Feature.SLOT_AGREEMENT);
             String name = sharesSlot ? "{key-" + (i - 1) + "}-" + i : "key-" + i;
+            if (world.healing().has(Feature.LARGE_VALUES) && (i == 1 || i == 4)) {
+                name = i == 1 ? "" : name + "-".repeat(1_100);
+            }
             keys.add(new Key(world.quorumBucket(i % settings.buckets()), name.getBytes(StandardCharsets.UTF_8)));
         }
         counter = new Key(0, "counter".getBytes(StandardCharsets.UTF_8));

@@ -3,6 +3,7 @@ package dev.kvorum.sim.world;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.change.Loss;
@@ -29,8 +30,9 @@ public record Decided(long number, Ring ring, List<Row> rows, AuthorityState sta
     ReplicationInput told(World world) {
         var features = world.healing().featuresAt(number, world.schedule().nowMs());
         // These change no rule of the authority, so a run has them without raising its level that far.
-        features.removeIf(feature ->
-                !Healing.OF_LEADERS.contains(feature) && !state.features().contains(feature));
+        features.removeIf(feature -> !Healing.OF_LEADERS.contains(feature)
+                && feature != Feature.LARGE_VALUES
+                && !state.features().contains(feature));
         return new ReplicationInput.RingChanged(
                 ring,
                 buckets(),

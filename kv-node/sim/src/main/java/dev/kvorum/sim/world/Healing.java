@@ -111,6 +111,10 @@ public record Healing(
         if (agrees) {
             drawn.add(Feature.SLOT_AGREEMENT);
         }
+        if (agrees && flaws.area() == WorldSettings.Area.NONE) {
+            // These runs also have the empty key and a long one.
+            drawn.add(Feature.LARGE_VALUES);
+        }
         return new Healing(
                 drawn,
                 limits,

@@ -236,6 +236,14 @@ public final class RocksStore implements AutoCloseable {
     }
 
     /**
+     * Copies as much of the value as fits, and returns its whole length; negative if the key is absent. May wait for
+     * the disk.
+     */
+    public int getInto(Family family, byte[] key, byte[] buffer) throws RocksDBException {
+        return database.get(family(family), fromAnywhere, key, buffer);
+    }
+
+    /**
      * Looks keys up together, which costs a fifth less than one by one; may wait for the disk. <b>A null does not mean
      * that the key is absent</b>: RocksDB's Java API also returns it for a key that it failed to read.
      */

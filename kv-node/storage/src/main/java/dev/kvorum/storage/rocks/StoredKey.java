@@ -1,6 +1,6 @@
 package dev.kvorum.storage.rocks;
 
-import dev.kvorum.core.version.Limits;
+import dev.kvorum.core.ring.Key;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -19,8 +19,8 @@ public final class StoredKey {
     /** How many bytes the slot and the bucket add to the key of a client. */
     public static final int PREFIX_BYTES = KEY_AT;
 
-    public static final int LEAST_BYTES = KEY_AT + Limits.KEY_LEAST_BYTES;
-    public static final int MAX_BYTES = KEY_AT + Limits.MAX_KEY_BYTES;
+    public static final int LEAST_BYTES = KEY_AT;
+    public static final int MAX_BYTES = KEY_AT + Key.MAX_BYTES;
 
     private StoredKey() {}
 

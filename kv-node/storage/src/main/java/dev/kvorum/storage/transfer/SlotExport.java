@@ -28,6 +28,7 @@ import org.rocksdb.Slice;
 public final class SlotExport implements AutoCloseable {
 
     private static final int USUAL_RECORD_BYTES = 16 << 10;
+    private static final int MAX_KEPT_BYTES = 1 << 20;
 
     private final StoreParts parts;
     private final Consumer<SlotExport> onClosed;
@@ -115,6 +116,9 @@ public final class SlotExport implements AutoCloseable {
     }
 
     private void readObject(RocksIterator object) {
+        if (record.capacity() > MAX_KEPT_BYTES) {
+            record = ByteBuffer.allocate(USUAL_RECORD_BYTES);
+        }
         int keyBytes = object.key(key);
         int valueAt = StreamForm.HEADER_BYTES + keyBytes;
         int valueBytes = object.value(record.array(), valueAt, record.capacity() - valueAt);

@@ -17,6 +17,7 @@ import dev.kvorum.core.lane.state.memory.Charges;
 import dev.kvorum.core.lane.state.slowstart.SlowStart;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
@@ -96,6 +97,11 @@ public final class LaneState implements ShardOutlook, Host {
     @Override
     public BucketSettings settings(Key key) {
         return table().settings(key);
+    }
+
+    @Override
+    public KeyLimit keyLimit() {
+        return table().has(Feature.LARGE_VALUES) ? KeyLimit.WIDE : KeyLimit.NARROW;
     }
 
     @Override

@@ -83,7 +83,7 @@ public final class Replica {
 
     /** Homes do not wait for the slowest replica, so nothing else bounds the writes that wait here for a look-up. */
     private boolean charge(NodeId from, WriteReplica write) {
-        int bytes = write.object().valueBytes();
+        int bytes = write.key().bytes().length + write.object().valueBytes();
         if (mergingBytes > FREE_MERGING_BYTES && !here.charges.receive(new Merging(from, write.id()), 2L * bytes)) {
             refuse(from, write.id(), Reason.OVERLOADED);
             return false;
@@ -94,7 +94,7 @@ public final class Replica {
 
     private void release(Merge merge) {
         if (merge.after() instanceof AfterStore.AckTo ack) {
-            mergingBytes -= merge.incoming().valueBytes();
+            mergingBytes -= merge.key().bytes().length + merge.incoming().valueBytes();
             here.charges.onAnswered(new Merging(ack.node(), ack.id()));
         }
     }
@@ -133,7 +133,7 @@ public final class Replica {
         KvObject merged = here.table().isDeleted(merge.key()) ? object : object.merge(merge.incoming());
         if (merged.equals(object)) {
             objects.whenDurable(merge.key(), object, merge.durability(), merge.after());
-        } else if (isTooLarge(merged, object) && merge.after() instanceof AfterStore.AckTo ack) {
+        } else if (isTooLarge(merge.key(), merged, object) && merge.after() instanceof AfterStore.AckTo ack) {
             refuse(ack.node(), ack.id(), Reason.TOO_LARGE);
         } else if (merge.after() instanceof AfterStore.AckTo ack
                 && here.horizons.mayRevive(ack.shard(), object, merge.incoming(), here.wallMs())
@@ -215,8 +215,10 @@ public final class Replica {
      * Whether a merge makes the object exceed its size limit. Not checked for this node's own repairs and merges,
      * because the node must be able to hold whatever other replicas hold.
      */
-    private static boolean isTooLarge(KvObject merged, KvObject former) {
-        return merged.sizeBytes() > Limits.MAX_OBJECT_BYTES && merged.sizeBytes() > former.sizeBytes();
+    private boolean isTooLarge(Key key, KvObject merged, KvObject former) {
+        return !here.table().isLed(key)
+                && merged.sizeBytes() > Limits.MAX_OBJECT_BYTES
+                && merged.sizeBytes() > former.sizeBytes();
     }
 
     public void onDurable(AfterStore.AckTo ack) {

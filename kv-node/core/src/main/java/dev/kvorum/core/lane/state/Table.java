@@ -3,6 +3,7 @@ package dev.kvorum.core.lane.state;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationInput.RingChanged;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -114,6 +115,11 @@ public final class Table {
         return hasLeaderBucket
                 && knowsBucket(key)
                 && buckets.get(key.baseBucket()).isLed();
+    }
+
+    /** Whether the key's bucket allows values of megabytes. */
+    public boolean mayBeLarge(Key key) {
+        return isLed(key) && settings(key).maxPairBytes() > BucketTraits.MAX_PAIR_BYTES;
     }
 
     /** The settings of the key's bucket, which must be {@linkplain #knowsBucket known}. */

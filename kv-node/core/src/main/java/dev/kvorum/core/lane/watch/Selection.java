@@ -46,7 +46,7 @@ public record Selection(int bucket, Match match, byte[] bytes, SlotRange slots) 
 
     public static Selection read(WireReader in) {
         var read = new Selection((int) in.getVar(), in.getEnum(Match.values()), in.getBytes(), SlotRange.read(in));
-        if (read.bytes.length > Key.MAX_BYTES || (read.match == Match.KEY && read.bytes.length == 0)) {
+        if (read.bytes.length > Key.MAX_BYTES) {
             throw new MalformedException("a selection of " + read.bytes.length + " bytes");
         }
         return read;

@@ -48,11 +48,11 @@ public sealed interface ScanMessage {
             }
             int slot = Key.slotsOf(bucket).first();
             if (position.compareTo(new ScanPosition(slot, prefix)) >= 0) {
-                boolean isWithin = position.slot() == slot && matches(position.key());
+                boolean isWithin = position.slot() == slot && position.key() != null && matches(position.key());
                 return isWithin ? position : ScanPosition.before(Slots.COUNT);
             }
             // A position lies behind its key, so the prefix itself would leave out the key that equals it.
-            var start = new ScanPosition(slot, Arrays.copyOf(prefix, Math.max(0, prefix.length - 1)));
+            var start = new ScanPosition(slot, prefix.length <= 1 ? null : Arrays.copyOf(prefix, prefix.length - 1));
             return position.compareTo(start) < 0 ? start : position;
         }
 

@@ -6,16 +6,21 @@ import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cursor for listing the keys of one bucket. Keys are ordered by hash slot and then by their bytes, so a cursor is
  * valid on every node and after ring changes. It points just after {@code key}, or to the start of the slot if {@code
- * key} is empty.
+ * key} is null.
  */
 @SuppressWarnings("ArrayRecordComponent") // equals() would compare the array by identity, but is never called
-public record ScanPosition(int slot, byte[] key) implements Comparable<ScanPosition> {
+public record ScanPosition(int slot, byte @Nullable [] key) implements Comparable<ScanPosition> {
+
+    /** Marks the slot's number in the binary form, where no bytes otherwise mean the start of the slot. */
+    private static final int BEHIND_EMPTY_KEY = 1 << 15;
+
     public static ScanPosition before(int slot) {
-        return new ScanPosition(slot, new byte[0]);
+        return new ScanPosition(slot, null);
     }
 
     public static ScanPosition behind(Key key) {
@@ -28,19 +33,26 @@ public record ScanPosition(int slot, byte[] key) implements Comparable<ScanPosit
 
     @Override
     public int compareTo(ScanPosition that) {
+        // Arrays puts null first.
         return slot != that.slot ? Integer.compare(slot, that.slot) : Arrays.compareUnsigned(key, that.key);
     }
 
     public static ScanPosition read(WireReader in) {
-        int slot = in.getShort();
+        int marked = in.getShort();
+        int slot = marked & ~BEHIND_EMPTY_KEY;
         byte[] key = in.getBytes();
-        if (slot > Slots.COUNT || key.length > Key.MAX_BYTES || (key.length > 0 && slot == Slots.COUNT)) {
+        boolean isStart = marked == slot && key.length == 0;
+        if (slot > Slots.COUNT || key.length > Key.MAX_BYTES || (!isStart && slot == Slots.COUNT)) {
             throw new MalformedException("no position of a scan");
         }
-        return new ScanPosition(slot, key);
+        return new ScanPosition(slot, isStart ? null : key);
     }
 
     public void write(WireWriter out) {
-        out.putShort(slot).putBytes(key);
+        if (key == null) {
+            out.putShort(slot).putVar(0);
+        } else {
+            out.putShort(key.length == 0 ? slot | BEHIND_EMPTY_KEY : slot).putBytes(key);
+        }
     }
 }

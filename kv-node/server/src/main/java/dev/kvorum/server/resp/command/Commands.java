@@ -1,8 +1,10 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.Sizes;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Feature;
@@ -174,7 +176,7 @@ public final class Commands implements Interpreter {
         CurrentRing founded = node.founded();
         return Stream.ofNullable(founded)
                 .flatMap(ring -> ring.buckets().stream())
-                .mapToInt(bucket -> bucket.scripts() ? BucketTraits.MAX_PAIR_BYTES : bucket.maxPairBytes())
+                .mapToInt(bucket -> Math.max(bucket.scripts() ? BucketTraits.MAX_PAIR_BYTES : 0, bucket.maxPairBytes()))
                 .reduce(RespParser.MAX_ARGUMENT_BYTES, Math::max);
     }
 
@@ -233,6 +235,7 @@ public final class Commands implements Interpreter {
             ChannelCommands.requireAllowedWhileSubscribed(command.name());
         }
         Permissions.require(command.needs().given(arguments), command.keys(), connection, arguments);
+        checkKeys(command, arguments);
         if (connection.session().isQueueing()) {
             connection.client().onCommand(command.name());
             Transactions.queue(command, connection, arguments);
@@ -241,6 +244,16 @@ public final class Commands implements Interpreter {
                 || !redirects.redirect(connection, command.keys(), arguments)) {
             connection.client().onCommand(command.name());
             command.handler().run(connection, arguments);
+        }
+    }
+
+    /** Refuses the whole command if older nodes cannot read one of its keys. The handlers check the upper limit. */
+    private void checkKeys(Command command, Arguments arguments) {
+        CurrentRing founded = node.founded();
+        if (founded != null && founded.keyLimit() == KeyLimit.NARROW && command.hasKeys()) {
+            for (int place : arguments.places(command.keys())) {
+                Refusal.throwIfAny(Sizes.keyError(arguments.length(place), KeyLimit.NARROW));
+            }
         }
     }
 
@@ -257,7 +270,8 @@ public final class Commands implements Interpreter {
     }
 
     private static boolean isKeylessAndLarge(Command command, Arguments arguments) {
-        return !command.hasKeys() && arguments.sizeBytes() > MAX_KEYLESS_BYTES;
+        // A message is only passed on, and its bucket limits it.
+        return !command.hasKeys() && !command.name().endsWith("publish") && arguments.sizeBytes() > MAX_KEYLESS_BYTES;
     }
 
     @Override

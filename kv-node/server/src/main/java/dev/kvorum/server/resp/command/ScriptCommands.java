@@ -10,6 +10,7 @@ import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Need;
@@ -63,6 +64,8 @@ final class ScriptCommands {
             forward(connection, bucket, words);
         } else if (words.name().startsWith("EVALSHA")) {
             evalsha(connection, bucket, words);
+        } else if (words.get(1).length > BucketTraits.MAX_PAIR_BYTES) {
+            connection.refuse("ERR value_too_large a script has at most " + BucketTraits.MAX_PAIR_BYTES + " bytes");
         } else {
             scripts.texts(bucket.number()).add(words.get(1));
             forward(connection, bucket, words);

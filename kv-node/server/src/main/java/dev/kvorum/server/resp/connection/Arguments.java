@@ -116,7 +116,7 @@ public final class Arguments implements Options {
         return '\'' + (text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + "...") + '\'';
     }
 
-    /** A copy of a key. Throws a {@link Refusal} if the key is empty or too long. */
+    /** A copy of a key. Throws a {@link Refusal} if the key is too long. */
     public byte[] key(int argument) {
         Refusal.throwIfAny(Sizes.keyError(length(argument)));
         return bytes(argument);

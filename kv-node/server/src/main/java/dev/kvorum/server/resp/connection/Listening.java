@@ -80,9 +80,14 @@ public final class Listening {
         connection.answered(place, reply);
     }
 
-    /** Sends a message behind the replies that are due. Returns false if the client has left too much unread. */
+    /**
+     * Sends a message behind the replies that are due. Returns false if the client has left too much unread, or memory
+     * is short.
+     */
     public boolean push(Reply message) {
-        boolean hasRoom = connection.output().keptBytes() <= mostUnreadBytes();
+        boolean hasRoom = connection.output().keptBytes() <= mostUnreadBytes()
+                && (message.sizeBytes() <= PendingReply.Later.MAX_UNASKED_BYTES
+                        || connection.output().mayKeepInReserve(message.sizeBytes()));
         if (hasRoom) {
             connection.answered(connection.replyLater(), audible(message));
         }

@@ -28,8 +28,8 @@ public abstract class PendingReply {
     /** A reply that is written whole, once it is known and the replies to earlier commands are written. */
     public static final class Later extends PendingReply {
 
-        /** Above the size of any published message, which no error may replace. */
-        private static final int MAX_UNASKED_BYTES = 256 << 10;
+        /** No error may replace a published message, so {@link Listening} asks for the memory of larger ones itself. */
+        static final int MAX_UNASKED_BYTES = 256 << 10;
 
         private final RespOutput output;
         private @Nullable Reply reply;

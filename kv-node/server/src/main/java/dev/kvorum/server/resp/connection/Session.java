@@ -15,7 +15,9 @@ import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
+import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.order.LibraryFetch;
 import dev.kvorum.server.resp.wire.Refusal;
@@ -169,7 +171,8 @@ public final class Session {
         }
         ClientRequest request = options()
                 .request(bucket, named, operation, connection.loop().config().requestTimeoutMs());
-        KeyReply reply = new KeyReply(connection, named, operation, shape, connection.turnNs());
+        ReplySink reply = new KeyReply(connection, named, operation, shape, connection.turnNs())
+                .charging(connection.loop().budget(), operation);
         if (shape.showsVersion()) {
             connection.pipeline().submit(request, reply);
         } else {
@@ -215,6 +218,11 @@ public final class Session {
         if (unit.heapBytes() > Gate.REQUEST_BYTES && !holding.tryResize(unit.heapBytes())) {
             throw new Refusal(RespConnection.NO_ROOM);
         }
+        if (unit.heapBytes() > Budget.LARGE_VALUE_BYTES) {
+            // The parser has held as much for a large argument and its copies.
+            holding.resize(holding.bytes()
+                    + (Budget.LARGE_VALUE_COPIES - 1L) * step.operation().longestValueBytes());
+        }
         int timeoutMs = connection.loop().config().requestTimeoutMs();
         ClientRequest request = options().request(unit.bucket(), step.key(), step.operation(), timeoutMs);
         KeyReply reply = new KeyReply(connection, step.key(), step.operation(), Shape.ANSWER, connection.turnNs());
@@ -240,7 +248,13 @@ public final class Session {
         if (log.takes(startNs, endNs)) {
             List<String> words = key == null
                     ? List.of(command)
-                    : List.of(command, new String(key.bytes(), StandardCharsets.ISO_8859_1));
+                    : List.of(
+                            command,
+                            new String(
+                                    key.bytes(),
+                                    0,
+                                    Math.min(key.bytes().length, SlowLog.MAX_KEY_BYTES),
+                                    StandardCharsets.ISO_8859_1));
             RespClient client = connection.client();
             log.add(new SlowLog.Sent(user, client.address(), client.name(), words), startNs, endNs);
         }

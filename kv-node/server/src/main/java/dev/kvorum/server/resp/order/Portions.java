@@ -16,9 +16,6 @@ import java.util.List;
  */
 public final class Portions {
 
-    /** So many of the largest values fit into one program. */
-    private static final int LEAST_STEPS = 7;
-
     private final Requests store;
     private final ClientRequest whole;
     private final List<Step> steps;
@@ -61,8 +58,8 @@ public final class Portions {
             done += ran.steps().size();
             goesOn = done < steps.size();
         } else {
-            goesOn = mostSteps > LEAST_STEPS && isTooLarge(reply);
-            mostSteps = Math.max(LEAST_STEPS, mostSteps / 4);
+            goesOn = mostSteps > 1 && isTooLarge(reply);
+            mostSteps = Math.max(1, mostSteps / 4);
         }
         if (goesOn) {
             submitNext();

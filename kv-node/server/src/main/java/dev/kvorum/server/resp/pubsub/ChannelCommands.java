@@ -12,6 +12,7 @@ import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.Need;
@@ -94,6 +95,12 @@ public final class ChannelCommands {
         Kind kind = arguments.word(0).equals("spublish") ? Kind.SHARD_CHANNEL : Kind.CHANNEL;
         Topic channel = topic(buckets.apply(connection), kind, arguments.bytes(1));
         require(rights(connection).mayPublish(channel.bytes()), connection, arguments, "write this channel");
+        int maxBytes =
+                Math.max(Budget.LARGE_VALUE_BYTES, buckets.apply(connection).maxPairBytes());
+        if (arguments.length(1) + arguments.length(2) > maxBytes) {
+            throw new Refusal(
+                    "ERR value_too_large channel and message have at most " + maxBytes + " bytes in this bucket");
+        }
         if (connection.session().isQueueing()) {
             Spec spec = Objects.requireNonNull(Specs.named("PUBLISH"));
             connection.session().call(buckets.apply(connection), spec, arguments.words(connection));
@@ -112,9 +119,14 @@ public final class ChannelCommands {
                 connection.listening().end(reply);
             }
         };
+        Runnable publish =
+                () -> node.broker().publish(message, connection.loop().context(), answer);
         connection
                 .listening()
-                .runAlone(() -> node.broker().publish(message, connection.loop().context(), answer));
+                .runAlone(
+                        message.content().length <= Budget.LARGE_VALUE_BYTES
+                                ? publish
+                                : Subscriber.of(connection, node).whenLinksAreFree(message, publish));
     }
 
     private void count(RespConnection connection, Arguments arguments) {
@@ -173,9 +185,10 @@ public final class ChannelCommands {
                 .toList();
     }
 
-    private static Topic topic(CurrentRing.Bucket bucket, Kind kind, byte[] name) {
-        if (name.length > Topic.MAX_BYTES) {
-            throw new Refusal("ERR key_too_large a channel or pattern has at most " + Topic.MAX_BYTES + " bytes");
+    private Topic topic(CurrentRing.Bucket bucket, Kind kind, byte[] name) {
+        int maxBytes = Objects.requireNonNull(node.founded()).keyLimit().maxBytes() + Topic.PREFIX_BYTES;
+        if (name.length > maxBytes) {
+            throw new Refusal("ERR key_too_large a channel or pattern has at most " + maxBytes + " bytes");
         }
         return Topic.of(bucket.number(), kind, name);
     }

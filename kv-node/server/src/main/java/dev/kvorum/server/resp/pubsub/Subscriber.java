@@ -8,12 +8,15 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.server.access.Verdict;
 import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.memory.TopicMemory;
 import dev.kvorum.server.resp.connection.Listening;
 import dev.kvorum.server.resp.connection.PendingReply;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class Subscriber implements Listening.Party, BrokerShell.Client {
     static final String NO_ROOM = "BUSY overloaded this node has no memory for more subscriptions or blocked clients";
 
+    private static final int LOOK_AGAIN_MS = 10;
+
     final RespConnection connection;
     final BrokerShell broker;
     final long id;
@@ -43,6 +48,9 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
     private @Nullable Runnable whenSynced;
     private boolean isEnding;
 
+    /** The charge of a large message that this client waits to publish. */
+    private final Holding unpublished;
+
     private Subscriber(RespConnection connection, NodeView node) {
         this.connection = connection;
         this.node = node;
@@ -50,6 +58,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         this.id = connection.client().id();
         this.context = connection.loop().context();
         this.memory = broker.topics().forSubscriber();
+        this.unpublished = new Holding(connection.loop().budget().clients());
     }
 
     static Subscriber of(RespConnection connection, NodeView node) {
@@ -106,6 +115,28 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         broker.step(new BrokerInput.Sync(id));
     }
 
+    /**
+     * Returns a task that runs {@code publish} once little waits for the links, or refuses the command after half of
+     * the request timeout. A full link would drop a large message, although its publisher was told of receivers.
+     */
+    Runnable whenLinksAreFree(Published message, Runnable publish) {
+        unpublished.resize((long) Budget.LARGE_VALUE_COPIES * message.sizeBytes());
+        return () -> publishOrWait(
+                publish, Clock.nowMs() + connection.loop().config().requestTimeoutMs() / 2);
+    }
+
+    private void publishOrWait(Runnable publish, long untilMs) {
+        if (!broker.isBusy()) {
+            unpublished.release();
+            publish.run();
+        } else if (Clock.nowMs() < untilMs && unpublished.bytes() > 0) {
+            connection.loop().after(LOOK_AGAIN_MS, () -> publishOrWait(publish, untilMs));
+        } else {
+            unpublished.release();
+            connection.listening().end(Reply.error("BUSY overloaded too many messages wait to be sent; try again"));
+        }
+    }
+
     static long weight(List<Topic> all) {
         return all.stream().mapToLong(Topic::weightBytes).sum();
     }
@@ -151,6 +182,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         broker.step(new BrokerInput.Leave(id, all()));
         topics.clear();
         memory.release();
+        unpublished.release();
     }
 
     @Override

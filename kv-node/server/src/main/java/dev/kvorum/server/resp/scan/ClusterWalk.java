@@ -9,6 +9,7 @@ import dev.kvorum.core.redis.Glob;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
+import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
@@ -106,10 +107,10 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
                 .map(names);
     }
 
-    /** What all visible keys that match begin with. */
+    /** What all visible keys that match begin with, as far as older nodes can read it. */
     private byte[] prefixOf(byte[] pattern) {
         int plain = 0;
-        while (plain < Math.min(pattern.length, Key.MAX_BYTES) && "*?[\\".indexOf(pattern[plain]) < 0) {
+        while (plain < Math.min(pattern.length, KeyLimit.NARROW.maxBytes()) && "*?[\\".indexOf(pattern[plain]) < 0) {
             plain++;
         }
         byte[] common = visible.commonPrefix();

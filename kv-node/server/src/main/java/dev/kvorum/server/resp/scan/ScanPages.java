@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScanPages {
 
     private static final int MAX_REMEMBERED = 256;
+    private static final int MAX_REMEMBERED_BYTES = 256 << 10;
 
     /** After so many listings a search answers with an empty page and the same cursor, before its client times out. */
     private static final int SEARCH_LISTINGS = 16;
@@ -83,9 +84,16 @@ public final class ScanPages {
 
     private void remember(ScanCursor cursor, Place place) {
         places.putLast(cursor, place);
-        if (places.size() > MAX_REMEMBERED) {
+        while (places.size() > MAX_REMEMBERED || keyBytes() > MAX_REMEMBERED_BYTES) {
             places.pollFirstEntry();
         }
+    }
+
+    private int keyBytes() {
+        return places.values().stream()
+                .map(place -> place.position().key())
+                .mapToInt(key -> key == null ? 0 : key.length)
+                .sum();
     }
 
     private static Future<Place> search(Lister lister, ScanCursor cursor, Place from, int listings) {

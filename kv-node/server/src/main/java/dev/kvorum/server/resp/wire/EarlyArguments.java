@@ -3,7 +3,6 @@ package dev.kvorum.server.resp.wire;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -21,6 +20,9 @@ public final class EarlyArguments {
     private final long halfRequestBytes;
     private List<byte[]> arguments = List.of();
     private long bytes;
+
+    /** The bytes of the large ones among them, which are charged with their copies. */
+    private long largeBytes;
 
     /**
      * Creates the empty list of one connection.
@@ -53,7 +55,9 @@ public final class EarlyArguments {
 
     /** Asks for the memory to hold this many arguments in all. If it returns true, the caller adds the new ones. */
     boolean makeRoom(int count, long allBytes) {
-        if (loop.earlyBytes + allBytes - bytes > halfRequestBytes || !holding.tryResize(chargeOf(count, allBytes))) {
+        if (loop.earlyBytes + allBytes - bytes > halfRequestBytes
+                || !holding.tryResize(Math.min(
+                        commandBytes, chargeOf(count, allBytes) + (Budget.LARGE_VALUE_COPIES - 1) * largeBytes))) {
             return false;
         }
         loop.earlyBytes += allBytes - bytes;
@@ -61,9 +65,15 @@ public final class EarlyArguments {
         return true;
     }
 
-    void add(byte[] source, int offset, int length) {
+    /** The same if the last of them is large, and has yet to arrive. */
+    boolean makeRoom(int count, long allBytes, int lastBytes) {
+        largeBytes += lastBytes;
+        return makeRoom(count, allBytes);
+    }
+
+    void add(byte[] argument) {
         arguments = arguments.isEmpty() ? new ArrayList<>() : arguments;
-        arguments.add(Arrays.copyOfRange(source, offset, offset + length));
+        arguments.add(argument);
     }
 
     int count() {
@@ -77,6 +87,7 @@ public final class EarlyArguments {
     void clear() {
         holding.release();
         loop.earlyBytes -= bytes;
+        largeBytes = 0;
         bytes = 0;
         arguments = List.of();
     }

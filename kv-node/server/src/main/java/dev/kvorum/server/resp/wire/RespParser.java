@@ -1,12 +1,14 @@
 package dev.kvorum.server.resp.wire;
 
+import dev.kvorum.server.memory.Budget;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.IntSupplier;
 
 /**
  * Finds commands in the bytes of one connection, which arrive in pieces. The parser notes the positions of arguments in
- * the buffer. If a command is incomplete, its complete arguments move to {@link EarlyArguments}.
+ * the buffer. If a command is incomplete, its complete arguments move to {@link EarlyArguments}. A large
+ * argument is collected there while it arrives, so that it is charged before its first byte, and copied only once.
  *
  * <p>A command that exceeds a limit is refused as soon as that is known, and the rest of it is skipped while it
  * arrives. After a malformed command nobody can tell where the next one begins, so the connection must end.
@@ -70,6 +72,10 @@ public final class RespParser {
     private int lineEnd;
     private int consumed;
     private long argumentBytes;
+
+    /** How much of the last early argument has arrived; -1 unless a large one is arriving. */
+    private int filled = -1;
+
     private Skip skipping = Skip.NONE;
     private Stage stage = Stage.ADMITTED;
     private long skipBytes;
@@ -146,6 +152,7 @@ public final class RespParser {
     /** Frees the memory of the present command. Its arguments cannot be read afterwards. */
     public void forget() {
         early.clear();
+        filled = -1;
         spans = spans.length > SPANS_KEPT ? new int[16] : spans;
     }
 
@@ -199,14 +206,14 @@ public final class RespParser {
         if (needsLogin(expected, 0)) {
             return Step.NEEDS_LOGIN;
         }
-        while (count < expected) {
-            if (count == 1 && expected > elementsMost) {
+        while (count < expected || filled >= 0) {
+            if (filled < 0 && count == 1 && expected > elementsMost) {
                 problem = "bad_request array of " + expected + " elements; a command has at most " + elementsMost;
                 return refuse(start + cursor);
             }
-            Step step = argument(to);
+            Step step = filled < 0 ? argument(to) : fill(to);
             if (step != Step.COMMAND) {
-                return step == Step.NEED_MORE ? keepEarly(to) : step;
+                return step;
             }
         }
         expected = -1;
@@ -224,12 +231,53 @@ public final class RespParser {
             beginToSkip(Skip.NO_ROOM);
             return skip(start + cursor, to);
         }
-        for (int argument = early.count(); argument < count; argument++) {
-            early.add(bytes, offset(argument), length(argument));
-        }
+        moveEarly();
         consumed = cursor;
         cursor = 0;
         return Step.NEED_MORE;
+    }
+
+    private void moveEarly() {
+        for (int argument = early.count(); argument < count; argument++) {
+            early.add(owned(argument));
+        }
+    }
+
+    private Step beginLarge(int length, int to) {
+        if (!early.makeRoom(count + 1, argumentBytes + length, length)) {
+            beginToSkip(Skip.NO_ROOM);
+            return skip(start + cursor, to);
+        }
+        moveEarly();
+        early.add(new byte[length]);
+        add(0, length);
+        argumentBytes += length;
+        cursor = lineEnd - start;
+        filled = 0;
+        return fill(to);
+    }
+
+    /** Copies what has arrived of the large argument, and moves past its end if that is there. */
+    private Step fill(int to) {
+        byte[] argument = early.get(count - 1);
+        int more = Math.min(argument.length - filled, to - start - cursor);
+        System.arraycopy(bytes, start + cursor, argument, filled, more);
+        filled += more;
+        cursor += more;
+        if (filled < argument.length || to - start - cursor < 2) {
+            consumed = cursor;
+            cursor = 0;
+            return Step.NEED_MORE;
+        }
+        filled = -1;
+        return endArgument(start + cursor);
+    }
+
+    private Step endArgument(int end) {
+        cursor = end + 2 - start;
+        return bytes[end] == '\r' && bytes[end + 1] == '\n'
+                ? Step.COMMAND
+                : malformed("argument is not followed by CRLF");
     }
 
     /** Moves past the next argument if it is complete and not too long. */
@@ -237,7 +285,7 @@ public final class RespParser {
         int at = start + cursor;
         int length = element(at, to);
         if (length < 0) {
-            return length == INCOMPLETE ? Step.NEED_MORE : Step.MALFORMED;
+            return length == INCOMPLETE ? keepEarly(to) : Step.MALFORMED;
         }
         if (needsLogin(expected, argumentBytes + length)) {
             return Step.NEEDS_LOGIN;
@@ -245,17 +293,16 @@ public final class RespParser {
         if (exceedsLimit(length)) {
             return refuse(at);
         }
+        if (length > Budget.LARGE_VALUE_BYTES) {
+            return beginLarge(length, to);
+        }
         int end = lineEnd + length;
         if (to - end < 2) {
-            return Step.NEED_MORE;
-        }
-        if (bytes[end] != '\r' || bytes[end + 1] != '\n') {
-            return malformed("argument is not followed by CRLF");
+            return keepEarly(to);
         }
         add(lineEnd - start, length);
         argumentBytes += length;
-        cursor = end + 2 - start;
-        return Step.COMMAND;
+        return endArgument(end);
     }
 
     /** Whether a command of this size must not be sent yet; if so, sets {@link #problem}. */

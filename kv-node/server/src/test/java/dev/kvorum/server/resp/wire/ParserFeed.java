@@ -18,10 +18,14 @@ public final class ParserFeed {
     private boolean ended;
 
     public ParserFeed(long budgetBytes) {
+        this(budgetBytes, RespParser.MAX_ARGUMENT_BYTES);
+    }
+
+    ParserFeed(long budgetBytes, int maxArgumentBytes) {
         InputBuffer.Shared shared = new InputBuffer.Shared();
         budget = Budget.of(budgetBytes, budgetBytes);
         input = new InputBuffer(shared, budget.clients());
-        parser = new RespParser(1_024, new EarlyArguments(budget, shared, Long.MAX_VALUE));
+        parser = new RespParser(1_024, new EarlyArguments(budget, shared, Long.MAX_VALUE), () -> maxArgumentBytes);
     }
 
     /** Parses the bytes in reads of this size, each as it arrives. Returns a line for each command or error. */

@@ -138,6 +138,40 @@ class RespParserTest {
         assertThat(feed.budget.clients().usedBytes()).isEqualTo(200_000);
     }
 
+    @Test
+    void largeArgumentsArriveWholeHoweverTheyAreCut() {
+        String large = "a" + "\r\n".repeat(70_000) + "z";
+        String bulk = "$" + large.length() + "\r\n" + large + "\r\n";
+        byte[] commands =
+                ascii("*4\r\n$1\r\nA\r\n" + bulk + "$1\r\nb\r\n" + bulk + "*2\r\n" + bulk + "$1\r\nc\r\nPING\r\n");
+        for (int portion : new int[] {1, 7, 65_536, Integer.MAX_VALUE}) {
+            ParserFeed feed = new ParserFeed(ParserFeed.ROOMY_BYTES, 1 << 20);
+            assertThat(feed.add(commands, portion))
+                    .containsExactly(
+                            List.of("A", large, "b", large).toString(),
+                            List.of(large, "c").toString(),
+                            "[PING]");
+            assertThat(feed.budget.clients().usedBytes()).isZero();
+        }
+        assertThat(new ParserFeed(ParserFeed.ROOMY_BYTES, 1 << 20).add(ascii("*1\r\n" + bulk.strip() + "??"), 4_096))
+                .containsExactly("! Protocol error: argument is not followed by CRLF");
+    }
+
+    @Test
+    void aLargeArgumentIsChargedBeforeItArrivesAndSkippedWithoutRoom() {
+        byte[] head = ascii("*2\r\n$1\r\nA\r\n$200000\r\n");
+        byte[] rest = ascii("v".repeat(200_000) + "\r\nPING\r\n");
+        ParserFeed feed = new ParserFeed(1_000_000, 1 << 20);
+        feed.add(head, 4_096);
+        assertThat(feed.budget.clients().usedBytes()).isBetween(600_000L, 601_000L);
+        assertThat(feed.add(rest, 4_096)).hasSize(2).doesNotContain("no room");
+
+        feed.budget.clients().add(200_000);
+        feed.add(head, 4_096);
+        assertThat(feed.add(rest, 4_096)).containsExactly("no room", "[PING]");
+        assertThat(feed.budget.clients().usedBytes()).isEqualTo(200_000);
+    }
+
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
