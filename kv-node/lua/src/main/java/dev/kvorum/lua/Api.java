@@ -111,8 +111,8 @@ enum Api {
     }
 
     /**
-     * Must stay above 35 bytes of bytecode. The JIT's first tier would otherwise inline it with the handle's large frame
-     * into the functions that recurse, and a table nested 1,000 deep would overflow the stack.
+     * Must stay above 35 bytes of bytecode. The JIT's first tier would otherwise inline it with the handle's large
+     * frame into the functions that recurse, and a table nested 1,000 deep would overflow the stack.
      */
     static long invoke(MemorySegment function, long first, long second, long third, long fourth) {
         try {

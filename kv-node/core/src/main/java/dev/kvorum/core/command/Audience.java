@@ -5,7 +5,10 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Notice;
 import java.util.List;
 
-/** The subscribers and blocked clients of the cluster, as a home sees them. Called within a step, but {@link #receivers} and {@link #patternSteps} also by worker threads. Never throws. */
+/**
+ * The subscribers and blocked clients of the cluster, as a home sees them. Called within a step, but {@link #receivers}
+ * and {@link #patternSteps} also by worker threads. Never throws.
+ */
 public interface Audience {
     /** For a lane without clients that listen. */
     Audience NOBODY = new Audience() {

@@ -22,7 +22,9 @@ public record PartialRound(Term term, long round, long published, byte[] changes
                 changes.writeRest(out).putLong(published).toBytes());
     }
 
-    /** Takes the bytes of {@link #changes}, which begin with the term and the round, and end with {@link #published}. */
+    /**
+     * Takes the bytes of {@link #changes}, which begin with the term and the round, and end with {@link #published}.
+     */
     public static PartialRound read(byte[] changes) {
         WireReader in = new WireReader(changes);
         Term term = Term.read(in);

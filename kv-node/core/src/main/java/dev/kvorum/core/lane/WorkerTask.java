@@ -10,7 +10,10 @@ public interface WorkerTask {
 
     /** What the worker thread offers. */
     interface Worker {
-        /** Reads the store, and may block. The result reflects each write that the lane had emitted before the task. Null if that fails. */
+        /**
+         * Reads the store, and may block. The result reflects each write that the lane had emitted before the task.
+         * Null if that fails.
+         */
         @Nullable
         KvObject read(Key key);
 

@@ -12,6 +12,7 @@ import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
@@ -55,6 +56,7 @@ final class LongRun implements WorkerTask, Host {
     private final ClientRequest request;
     private final BucketSettings bucket;
     private final Audience audience;
+    private final KeyLimit keyLimit;
     private final Map<Key, KvObject> objects;
     private final EnumSet<Need> needs;
 
@@ -77,6 +79,7 @@ final class LongRun implements WorkerTask, Host {
         this.times = leader.nextTimes();
         this.bucket = leader.here.settings(request.key());
         this.audience = leader.here.audience;
+        this.keyLimit = leader.here.keyLimit();
         this.memoryBytes = bounds.memoryBytes();
         this.effort = new Effort(this::fits, bounds);
     }
@@ -155,6 +158,11 @@ final class LongRun implements WorkerTask, Host {
     @Override
     public BucketSettings settings(Key key) {
         return bucket;
+    }
+
+    @Override
+    public KeyLimit keyLimit() {
+        return keyLimit;
     }
 
     @Override

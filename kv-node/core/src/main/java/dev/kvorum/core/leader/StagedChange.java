@@ -20,9 +20,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of a change that is too large for a journal (rule 24). Its keys and objects are cut into <b>chunks</b>,
- * which are hidden keys like the pages of a collection. An <b>anchor</b> links them. It expires, and so takes them
- * along, unless the leader replaces it by the <b>commit record</b>, whose revision all the objects then get.
+ * The stored form of a change that is too large for a journal (rule 24). Its keys and objects are cut into
+ * <b>chunks</b>, which are hidden keys like the pages of a collection. An <b>anchor</b> links them. It expires, and so
+ * takes them along, unless the leader replaces it by the <b>commit record</b>, whose revision all the objects then get.
  */
 public final class StagedChange {
 

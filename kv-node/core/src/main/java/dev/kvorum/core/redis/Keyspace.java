@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 public interface Keyspace {
 
     /**
-     * The steps that a program may {@link #spend} in any bucket. A step takes a few nanoseconds, like comparing or copying a byte.
+     * The steps that a program may {@link #spend} in any bucket. A step takes a few nanoseconds, like comparing or
+     * copying a byte.
      */
     long MAX_STEPS = 16L << 20;
 

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Clients that raise scores in a paged sorted set and count each raise in a string, in one transaction (L9). Their
- * changes are small, so the journals get patches. Some transactions name so many keys that they run on a worker, and some change so much that they are staged.
+ * changes are small, so the journals get patches. Some transactions name so many keys that they run on a worker, and
+ * some change so much that they are staged.
  */
 final class BoardClients {
 

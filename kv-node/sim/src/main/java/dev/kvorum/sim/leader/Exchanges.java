@@ -25,7 +25,10 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats each request of the scenario {@code queue} under its id until it is answered. Attempts may overtake each other. */
+/**
+ * Repeats each request of the scenario {@code queue} under its id until it is answered. Attempts may overtake each
+ * other.
+ */
 final class Exchanges {
 
     private static final int TIMEOUT_MS = 1_000;

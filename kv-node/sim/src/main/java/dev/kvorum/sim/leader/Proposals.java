@@ -36,7 +36,10 @@ final class Proposals {
         }
     }
 
-    /** Applies the patches, and adds the objects of staged changes. With a single replica, a base may be unknown here, and its page is then left out. */
+    /**
+     * Applies the patches, and adds the objects of staged changes. With a single replica, a base may be unknown here,
+     * and its page is then left out.
+     */
     Journal withPages(Journal journal) {
         Map<Key, StoredObject> objects = new LinkedHashMap<>();
         for (StoredObject stored : journal.objects()) {
