@@ -11,6 +11,7 @@ import java.util.Arrays;
  */
 final class Recency {
     private static final int CELLS_PER_KEY = 4;
+    private static final int MAX_CELLS_PER_KEY = 64;
     private static final int LEAST_CELLS = 1 << 10;
 
     /** In a larger cache, the keys that are not among the last million to be used are evicted in no order. */
@@ -43,6 +44,10 @@ final class Recency {
     /** Is told the size of the cache whenever that may have changed. */
     void resize(Tally cache) {
         keys = cache.keys();
+        if (cells.length > MAX_CELLS_PER_KEY * Math.max(keys, LEAST_CELLS)) {
+            // A cache that was emptied would begin a period at nearly every use, and rewrite all cells.
+            cells = new byte[LEAST_CELLS];
+        }
         while (cells.length < Math.min(MAX_CELLS, CELLS_PER_KEY * keys)) {
             int half = cells.length;
             cells = Arrays.copyOf(cells, 2 * half);

@@ -19,6 +19,9 @@ final class Victims {
     private static final int MAX_WAITING = 1_024;
     private static final int MAX_LEAVING = 512;
 
+    /** A longer key counts as several against these limits. */
+    private static final int KEY_BYTES = 256;
+
     /** Each deletion loads its value. */
     private static final int MAX_LEAVING_BYTES = 8 << 20;
 
@@ -27,6 +30,7 @@ final class Victims {
 
     record Victim(Key key, long digest, long bytes, long writtenMs, boolean hasExpired) {}
 
+    /** The time runs from the reply, because a deletion may wait long for the lock of its slot. */
     private record Leaving(long bytes, long untilMs) {}
 
     long evictedKeys;
@@ -39,6 +43,8 @@ final class Victims {
     /** A leader answers before it stores the tombstone. Until then the bytes still count, but are as good as free. */
     private final SequencedMap<Key, Leaving> leaving = new LinkedHashMap<>();
 
+    private int waitingCount;
+    private int leavingCount;
     private long waitingBytes;
     private long leavingBytes;
     private long notBeforeMs = Long.MIN_VALUE;
@@ -50,32 +56,40 @@ final class Victims {
 
     /** Whether the scan should find more, so that this many bytes can be freed. */
     boolean areTooFew(long excessBytes) {
-        return waitingBytes + leavingBytes < excessBytes && waiting.size() < MAX_WAITING;
+        return waitingBytes + leavingBytes < excessBytes && waitingCount < MAX_WAITING;
     }
 
     void add(Victim victim) {
-        if (waiting.size() < 2 * MAX_WAITING
+        if (waitingCount < 2 * MAX_WAITING
                 && !leaving.containsKey(victim.key)
                 && waiting.putIfAbsent(victim.key, victim) == null) {
             waitingBytes += victim.bytes;
+            waitingCount += weightOf(victim.key);
         }
+    }
+
+    private static int weightOf(Key key) {
+        return 1 + key.bytes().length / KEY_BYTES;
     }
 
     /** Another policy may not allow them. */
     void forgetWaiting() {
         waiting.clear();
         waitingBytes = 0;
+        waitingCount = 0;
     }
 
     void onChanged(Key key) {
         Victim victim = waiting.remove(key);
         waitingBytes -= victim == null ? 0 : victim.bytes;
+        waitingCount -= victim == null ? 0 : weightOf(key);
         end(key);
     }
 
     private void end(Key key) {
         Leaving ended = leaving.remove(key);
         leavingBytes -= ended == null ? 0 : ended.bytes;
+        leavingCount -= ended == null ? 0 : weightOf(key);
     }
 
     /** Begins deletions until they free this many bytes. A victim may have waited long, so it is judged again. */
@@ -85,12 +99,14 @@ final class Victims {
         }
         while (!waiting.isEmpty()
                 && leavingBytes < Math.min(excessBytes, MAX_LEAVING_BYTES)
-                && leaving.size() < MAX_LEAVING
+                && leavingCount < MAX_LEAVING
                 && here.nowMs() >= notBeforeMs) {
             Victim victim = waiting.pollFirstEntry().getValue();
             waitingBytes -= victim.bytes;
+            waitingCount -= weightOf(victim.key);
             if (isStillCold.test(victim)) {
-                leaving.put(victim.key, new Leaving(victim.bytes, here.nowMs() + TIMEOUT_MS));
+                leaving.put(victim.key, new Leaving(victim.bytes, Long.MAX_VALUE));
+                leavingCount += weightOf(victim.key);
                 leavingBytes += victim.bytes;
                 requests.accept(deletion(victim), reply -> onReply(victim, reply));
             }
@@ -107,6 +123,7 @@ final class Victims {
 
     /** A failed condition means that a newer object is on its way to this store, which ends the victim's leaving. */
     private void onReply(Victim victim, ClientReply reply) {
+        leaving.computeIfPresent(victim.key, (_, one) -> new Leaving(one.bytes, here.nowMs() + TIMEOUT_MS));
         if (reply instanceof ClientReply.Written written && written.result().existed()) {
             evictedKeys++;
             evictedBytes += victim.bytes;

@@ -26,6 +26,7 @@ import java.util.TreeSet;
  */
 final class PageDeletion {
     private static final int MAX_NOTED = 4_096;
+    private static final int MAX_KEY_BYTES = 1 << 20;
 
     /** No further read begins while those in progress concern so many pages. */
     private static final int MAX_PAGES = 64;
@@ -40,6 +41,7 @@ final class PageDeletion {
     private final TreeSet<Due> byTime =
             new TreeSet<>(Comparator.comparingLong(Due::wallMs).thenComparing(Due::key, Key.STORE_ORDER));
     private final List<Read> reads = new ArrayList<>();
+    private int keyBytes;
 
     PageDeletion(LaneState here, Leading leading) {
         this.here = here;
@@ -101,7 +103,8 @@ final class PageDeletion {
     private void add(Due due) {
         byKey.put(due.key, due);
         byTime.add(due);
-        if (byKey.size() > MAX_NOTED) {
+        keyBytes += due.key.bytes().length;
+        while (byKey.size() > MAX_NOTED || keyBytes > MAX_KEY_BYTES) {
             forget(byTime.last().key);
         }
     }
@@ -110,6 +113,7 @@ final class PageDeletion {
         Due due = byKey.remove(key);
         if (due != null) {
             byTime.remove(due);
+            keyBytes -= key.bytes().length;
         }
     }
 

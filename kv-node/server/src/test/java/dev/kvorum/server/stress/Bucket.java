@@ -34,7 +34,8 @@ enum Bucket {
     final int elements;
 
     Bucket(BucketSettings plain, int elements) {
-        this.settings = plain.with(new BucketTraits(plain.isLed(), false, BucketTraits.MAX_PAIR_BYTES, true));
+        int maxPairBytes = plain.isLed() ? BucketTraits.MAX_LEADER_PAIR_BYTES : BucketTraits.MAX_PAIR_BYTES;
+        this.settings = plain.with(new BucketTraits(plain.isLed(), false, maxPairBytes, true));
         this.elements = elements;
     }
 

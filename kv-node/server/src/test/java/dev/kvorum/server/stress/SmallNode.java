@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The process of a node, with the memory that it has in a container of 512 MiB. */
 final class SmallNode implements AutoCloseable {
@@ -26,17 +27,20 @@ final class SmallNode implements AutoCloseable {
     private static final Pattern ERROR = Pattern.compile("ERROR|OutOf\\w*Memory");
     private static final Pattern STALL = Pattern.compile("stalled for .* with (\\d+) ms of its own CPU time");
 
+    private static final Pattern BLOCKING_THREAD = Pattern.compile("\\((vert.x-eventloo|VM Thread)");
+
     final String host;
     private final String name;
     private final Path log;
     private final Process process;
+    private List<Path> blockingThreads = List.of();
     private int knownErrors;
 
     SmallNode(Path directory, int number) throws IOException {
         host = "127.68.0." + (number + 1);
         name = "stress-" + number;
         log = Path.of("target", name + ".log");
-        // This leaves out the optimising compiler, whose CPU time would count against a PING that does not wait for it.
+
         process = Shell.java(
                         Main.class,
                         "-Xms128m",
@@ -98,14 +102,15 @@ final class SmallNode implements AutoCloseable {
                 .toList();
     }
 
-    /** The CPU time that the node spends while a PING waits. A delay of this thread can only make it less. */
+    /** The CPU time that the event loops and the garbage collector spend while a PING waits. A delay of this thread can only make it less. */
     long pingCpuMs(Client bystander) throws IOException {
+        List<Path> threads = blockingThreads();
         bystander.send(List.of(List.of("PING")));
-        long beforeMs = cpuMs();
+        long beforeMs = cpuMs(threads);
         long waitedMs = 0;
         for (int looks = 0; looks < 1_000; looks++) {
             LockSupport.parkNanos(20_000_000);
-            long nowMs = cpuMs();
+            long nowMs = cpuMs(threads);
             if (bystander.hasReply()) {
                 break;
             }
@@ -113,6 +118,38 @@ final class SmallNode implements AutoCloseable {
         }
         assertThat(bystander.reply()).isEqualTo("+PONG");
         return waitedMs;
+    }
+
+    /** A PING waits neither for long programs nor for compactions or the compiler, which run beside it. */
+    private List<Path> blockingThreads() throws IOException {
+        if (blockingThreads.isEmpty()) {
+            try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+                blockingThreads = threads.map(thread -> thread.resolve("stat"))
+                        .filter(SmallNode::blocksPings)
+                        .toList();
+            }
+            assertThat(blockingThreads).hasSizeGreaterThan(1);
+        }
+        return blockingThreads;
+    }
+
+    private static boolean blocksPings(Path stat) {
+        try {
+            return BLOCKING_THREAD.matcher(Files.readString(stat)).find();
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+
+    /** The 12th and 13th fields behind a thread's name count hundredths of a second. */
+    private static long cpuMs(List<Path> threads) throws IOException {
+        long ticks = 0;
+        for (Path thread : threads) {
+            String stat = Files.readString(thread);
+            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+            ticks += Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
+        }
+        return 10 * ticks;
     }
 
     long cpuMs() {

@@ -123,6 +123,8 @@ record Template(String name, String text, String normalError) {
             case "$big" -> BIG;
             case "$long" -> BIG.substring(0, 1_000);
             case "$lua" -> LUA;
+            case "$spin" -> "for i = 1, 3e6 do type(i) end";
+            case "$huge" -> BIG.repeat(32);
             case "$sha" -> ScriptTexts.sha(LUA.getBytes(StandardCharsets.UTF_8));
             case "$library" ->
                 "#!lua name=stress\nredis.register_function{function_name='f', flags={'no-writes'},"

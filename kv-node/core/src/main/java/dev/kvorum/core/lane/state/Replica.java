@@ -340,13 +340,18 @@ public final class Replica {
         return false;
     }
 
+    private static long bytesOf(ReplicationMessage message) {
+        return message.valueBytes()
+                + (message instanceof WriteReplica write ? write.key().bytes().length : 0);
+    }
+
     private void park(Parked message, int shard, long epoch) {
         if (parkedCount >= MAX_PARKED || parkedBytes >= MAX_PARKED_BYTES) {
             refuse(message.from(), message.message().id(), Reason.OVERLOADED);
             return;
         }
         parkedCount++;
-        parkedBytes += message.message().valueBytes();
+        parkedBytes += bytesOf(message.message());
         parked.computeIfAbsent(shard, number -> new ArrayDeque<>()).add(message);
         here.trace(Event.EPOCH_AWAITED, shard);
         here.emit(new ReplicationEffect.RingBehind(message.from(), shard, epoch));
@@ -381,7 +386,7 @@ public final class Replica {
             for (ArrayDeque<Parked> messages : parked.values()) {
                 messages.removeIf(message -> message.deadlineMs() <= here.nowMs());
                 parkedCount += messages.size();
-                messages.forEach(message -> parkedBytes += message.message().valueBytes());
+                messages.forEach(message -> parkedBytes += bytesOf(message.message()));
             }
         }
     }
