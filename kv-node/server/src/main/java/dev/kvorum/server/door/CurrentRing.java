@@ -2,6 +2,7 @@ package dev.kvorum.server.door;
 
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.request.Levels;
@@ -37,12 +38,9 @@ public final class CurrentRing {
      * @param number its position among all buckets
      * @param keyNumber what {@link Key#bucket} is for its keys
      * @param levels the read and write quorums and the durability for requests that do not choose their own
+     * @param bounds the limits of a program on a node with ample memory
      */
-    public record Bucket(int number, int keyNumber, BucketSettings settings, Levels levels) {
-
-        public Bucket(int number, BucketSettings settings, Levels levels) {
-            this(number, settings.keyNumber(number), settings, levels);
-        }
+    public record Bucket(int number, int keyNumber, BucketSettings settings, Levels levels, Bounds bounds) {
 
         /** The key that a client means by these bytes. */
         public Key key(byte[] name) {
@@ -88,7 +86,13 @@ public final class CurrentRing {
             if (settings.isDeleted()) {
                 continue;
             }
-            Bucket bucket = new Bucket(number, settings, levels(settings));
+            boolean isWide = settings.isLed() && has(Feature.LONG_PROGRAMS);
+            Bucket bucket = new Bucket(
+                    number,
+                    settings.keyNumber(number),
+                    settings,
+                    levels(settings),
+                    isWide ? Bounds.WIDEST : Bounds.NARROW);
             byName.put(settings.name(), bucket);
             if (settings.hasDatabase()) {
                 byDatabase[settings.database()] = bucket;

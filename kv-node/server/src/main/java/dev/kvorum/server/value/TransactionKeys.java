@@ -33,16 +33,7 @@ public final class TransactionKeys {
 
     public TransactionKeys(CurrentRing.Bucket bucket) {
         this.bucket = bucket;
-        this.bounds = boundsOf(bucket);
-    }
-
-    /** The leader's own limits may be lower, with little memory or below feature level 13. */
-    private static Bounds boundsOf(CurrentRing.Bucket bucket) {
-        return bucket.isLed() ? Bounds.WIDEST : Bounds.NARROW;
-    }
-
-    public Bounds bounds() {
-        return bounds;
+        this.bounds = bucket.bounds();
     }
 
     /** Whether two keys can change atomically, given the bucket of the first. */

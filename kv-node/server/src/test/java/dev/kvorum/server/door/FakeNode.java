@@ -13,6 +13,7 @@ import dev.kvorum.core.pubsub.BrokerMessage;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -26,6 +27,8 @@ import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -229,6 +232,16 @@ public final class FakeNode implements NodeView {
                     RING.nodes().getFirst().ports());
             nodes.put(id(i), NodeEntry.expected(place).started(new VolumeStart(Seat.FOUNDING, counts[i], 0, 0), 1));
         }
+        replace(old, nodes, old.featureLevel());
+    }
+
+    /** A cluster starts at the lowest level that its buckets need. */
+    public void raiseFeatureLevel() {
+        AuthorityState old = Objects.requireNonNull(founded).state();
+        replace(old, new TreeMap<>(old.nodes()), Feature.KNOWN_LEVEL);
+    }
+
+    private void replace(AuthorityState old, SortedMap<NodeId, NodeEntry> nodes, int level) {
         var state = new AuthorityState(
                 old.charter(),
                 nodes,
@@ -239,7 +252,7 @@ public final class FakeNode implements NodeView {
                 old.buckets(),
                 old.weakestWrite(),
                 old.settings(),
-                old.featureLevel(),
+                level,
                 old.recents(),
                 old.history(),
                 old.users(),

@@ -157,7 +157,7 @@ class BucketDoorsIT {
     }
 
     @Test
-    void theKeysOfOneSlotShareARevisionAndTheLimits() throws IOException {
+    void theKeysOfOneSlotShareARevisionAndMayBeMany() throws IOException {
         assertThat(last("MSET {m}1 a m b {n}1 c {m}2 d {m}1 e; MGET {m}2 {m}1 {n}1 {m}3 m"))
                 .isEqualTo("*5 $1 d $1 e $1 c $-1 $1 b");
         assertThat(revision(send("GET", "led/keys/%7Bm%7D2", ""))).isEqualTo(revision(send("GET", "led/keys/m", "")));
@@ -165,7 +165,8 @@ class BucketDoorsIT {
         String pairs = IntStream.range(0, 1_000)
                 .mapToObj(i -> " {big}" + i + " " + "v".repeat(900))
                 .collect(Collectors.joining());
-        assertThat(last("MSET {big} v" + pairs)).startsWith("-ERR value_too_large ");
+        assertThat(last("MSET {big} v" + pairs.replace(" v", " " + "w".repeat(900))))
+                .isEqualTo("+OK");
         assertThat(last("MSET" + pairs)).isEqualTo("+OK");
         assertThat(last("MGET" + pairs.replaceAll(" v+", "") + " m"))
                 .hasSizeGreaterThan(900_000)

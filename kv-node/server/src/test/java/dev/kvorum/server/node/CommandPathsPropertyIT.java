@@ -193,6 +193,7 @@ class CommandPathsPropertyIT {
         store.bucket = (isLed ? BucketSettings.led("default") : BucketSettings.named("default"))
                 .with(new BucketTraits(isLed, false, MAX_PAIR_BYTES, true));
         fixture.node.defaultBucket(store.bucket);
+        fixture.node.raiseFeatureLevel();
     }
 
     private Map<String, KvObject> priorStates() throws IOException {
@@ -257,7 +258,10 @@ class CommandPathsPropertyIT {
     private String word(String name) {
         String max = Long.toString(Long.MAX_VALUE);
         return switch (name) {
-            case "key" -> luck.nextInt(40) == 0 ? one("", "k".repeat(Key.MAX_BYTES + 1)) : one("a", word("b"));
+            case "key" ->
+                luck.nextInt(40) == 0
+                        ? one(store.bucket.oneSlot() ? "" : "a", "k".repeat(Key.MAX_BYTES + 1))
+                        : one("a", word("b"));
             case "b" -> store.bucket.isLed() ? "b" : "a";
             case "value" -> luck.nextInt(20) == 0 ? "v".repeat(MAX_PAIR_BYTES) : one("", "1", "x\r\n\u00FF");
             case "amount" -> one("1", "-5", "0", max, Long.toString(Long.MIN_VALUE), "1.5", "01", "-0", "");

@@ -38,6 +38,11 @@ final class BoardClients {
             .mapToObj(number -> Words.of("SETBIT", "{q}bits" + number, "1000000", "1"))
             .toList();
 
+    /** At the slowest simulated rate of repair, a sweep would take a minute to read them. */
+    private static final Words DELETE_BITMAPS =
+            Words.of(Stream.concat(Stream.of("DEL"), LARGE_CHANGE.stream().map(words -> words.text(1)))
+                    .toArray(String[]::new));
+
     private final World world;
     private final Exchanges exchanges;
     private final Dice dice;
@@ -50,7 +55,7 @@ final class BoardClients {
         this.world = world;
         this.exchanges = exchanges;
         this.dice = dice;
-        this.longPerMille = world.healing().has(Feature.LONG_PROGRAMS) ? dice.of(0, 20, 60) : 0;
+        this.longPerMille = world.healing().has(Feature.LONG_PROGRAMS) ? dice.of(0, 30, 90) : 0;
     }
 
     void begin() {
@@ -66,7 +71,7 @@ final class BoardClients {
     }
 
     private void goOn() {
-        world.schedule().after(dice.between(0L, 100_000L), () -> {
+        world.schedule().after(dice.between(0L, 200_000L), () -> {
             if (!isStopped && dice.chance(100)) {
                 audit(this::goOn);
             } else if (!isStopped) {
@@ -108,12 +113,14 @@ final class BoardClients {
         if (!dice.chance(longPerMille)) {
             exchanges.send(List.of(first, second), then);
         } else {
+            List<Words> more = dice.chance(700) ? List.of(MANY_KEYS) : LARGE_CHANGE;
             exchanges.send(
-                    Stream.concat(
-                                    Stream.of(first, second),
-                                    dice.chance(700) ? Stream.of(MANY_KEYS) : LARGE_CHANGE.stream())
-                            .toList(),
-                    then);
+                    Stream.concat(Stream.of(first, second), more.stream()).toList(), answers -> {
+                        if (more.size() > 1) {
+                            exchanges.send(List.of(DELETE_BITMAPS), _ -> {});
+                        }
+                        then.accept(answers);
+                    });
         }
     }
 

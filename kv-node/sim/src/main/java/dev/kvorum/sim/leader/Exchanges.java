@@ -94,7 +94,8 @@ final class Exchanges {
         private boolean isOver;
 
         Exchange(ClientRequest request, Words first, Consumer<List<Answer>> then) {
-            this.request = request.withId(RequestId.parse("", id.getBytes(UTF_8)));
+            this.request =
+                    request.operation().onlyReads() ? request : request.withId(RequestId.parse("", id.getBytes(UTF_8)));
             this.first = first;
             this.then = then;
         }

@@ -7,7 +7,6 @@ import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketTraits;
-import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
@@ -158,12 +157,6 @@ public final class Commands implements Interpreter {
         Handler handler = handlers.getOrDefault(name, calls.handler(spec));
         Needs needs = name.equals("function") ? ScriptCommands.FUNCTION : Needs.of(need);
         return new Command(name, spec.arity(), flags, spec.places(), needs, group, spec.summary(), handler);
-    }
-
-    @Override
-    public boolean has(Feature feature) {
-        CurrentRing founded = node.founded();
-        return founded != null && founded.has(feature);
     }
 
     @Override

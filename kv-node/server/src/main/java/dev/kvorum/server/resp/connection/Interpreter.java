@@ -1,6 +1,5 @@
 package dev.kvorum.server.resp.connection;
 
-import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.access.SlowLog;
 
 /** Gives meaning to the commands that a connection has parsed. Called on the connection's event loop; never blocks. */
@@ -21,7 +20,4 @@ public interface Interpreter {
     int argumentMostBytes();
 
     SlowLog slowLog();
-
-    /** Whether the cluster's feature level has this. */
-    boolean has(Feature feature);
 }

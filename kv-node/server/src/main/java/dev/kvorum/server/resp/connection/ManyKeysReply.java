@@ -10,7 +10,6 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
-import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.CurrentRing;
@@ -122,7 +121,7 @@ public final class ManyKeysReply extends PendingReply {
     private int endOfProgram(List<Step> steps, int from) {
         TransactionKeys unit = new TransactionKeys(bucket);
         // The values of a read are sent part by part, so that they are never in memory together.
-        boolean isWide = !operations[0].isRead() && connection.loop().commands().has(Feature.LONG_PROGRAMS);
+        boolean isWide = !operations[0].isRead() && bucket.bounds().isWide();
         Bounds ofPart = isWide ? Bounds.wide(connection.loop().budget().commandBytes()) : Bounds.NARROW;
         int end = from;
         while (end < steps.size()

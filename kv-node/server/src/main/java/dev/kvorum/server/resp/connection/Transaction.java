@@ -139,7 +139,7 @@ public final class Transaction {
     }
 
     private void takeMemory(int moreSteps) {
-        Bounds bounds = unit == null ? Bounds.NARROW : unit.bounds();
+        Bounds bounds = unit == null ? Bounds.NARROW : unit.bucket().bounds();
         if (commands.size() >= bounds.steps() || replyBytes > bounds.changeBytes()) {
             throw TransactionKeys.tooLarge(bounds);
         }
