@@ -110,17 +110,11 @@ enum Api {
         }
     }
 
-    /**
-     * Must stay above 35 bytes of bytecode. The JIT's first tier would otherwise inline it with the handle's large
-     * frame into the functions that recurse, and a table nested 1,000 deep would overflow the stack.
-     */
     static long invoke(MemorySegment function, long first, long second, long third, long fourth) {
         try {
             return (long) INTEGERS.invokeExact(function, first, second, third, fourth);
-        } catch (RuntimeException | Error unchecked) {
-            throw unchecked;
         } catch (Throwable failure) {
-            throw new IllegalStateException("a call of " + function + " has failed", failure);
+            throw new IllegalStateException(failure);
         }
     }
 

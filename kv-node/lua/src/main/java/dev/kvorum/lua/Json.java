@@ -101,27 +101,39 @@ final class Json {
         expectOneArgument();
         var out = new StringBuilder();
         write(out, 0);
+        stack.checkLength(out.length());
         return stack.push(out);
     }
 
     /** Writes the value on top of the stack, and pops it. */
     private void write(StringBuilder out, int depth) {
+        int table = writeUnlessTable(out);
+        if (table > 0) {
+            writeTable(table, out, depth + 1);
+        }
+        stack.pop();
+    }
+
+    /** Returns the place of a table, or else 0. Its large frame is gone before the recursion goes deeper. */
+    private int writeUnlessTable(StringBuilder out) {
         stack.reserve();
+        stack.checkLength(out.length());
         switch (stack.type(-1)) {
             case LuaStack.NIL, LuaStack.NULL -> out.append("null");
             case LuaStack.BOOLEAN -> out.append(stack.isTrue(-1));
             case LuaStack.NUMBER -> out.append(number(stack.number(-1)));
             case LuaStack.STRING -> quote(stack.text(-1), out);
-            case LuaStack.TABLE -> writeTable(stack.top(), out, depth + 1);
+            case LuaStack.TABLE -> {
+                return stack.top();
+            }
             default -> throw refusal(-1, "type not supported");
         }
-        stack.pop();
-        stack.checkLength(out.length());
+        return 0;
     }
 
     private void writeTable(int table, StringBuilder out, int depth) {
         if (depth > get(Setting.ENCODE_MAX_DEPTH)) {
-            throw new LuaError("Cannot serialise, excessive nesting (" + depth + ")");
+            throw new LuaError(String.format(Locale.ROOT, "Cannot serialise, excessive nesting (%d)", depth));
         }
         LuaStack.Shape shape = stack.shape(table);
         boolean sparse = sparseRatio > 0 && shape.highest() > Math.max(sparseSafe, (long) shape.keys() * sparseRatio);

@@ -6,6 +6,7 @@ import dev.kvorum.core.redis.ScriptLimits;
 import java.lang.foreign.MemorySegment;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -114,12 +115,15 @@ final class Meter {
         return counted;
     }
 
+    /** The JIT would inline a concatenation, with a large frame, into functions that recurse a thousand levels deep. */
     private LimitPassed tooLong(String what) {
-        return new LimitPassed("the script needs more " + what + " " + limits.cpuMs() + " ms of CPU");
+        return new LimitPassed(
+                String.format(Locale.ROOT, "the script needs more %s %d ms of CPU", what, limits.cpuMs()));
     }
 
     private LimitPassed tooLarge(long bytes, String what) {
-        return LimitPassed.onMemory("the script needs more than " + (bytes >> 20) + " MiB of memory" + what);
+        return LimitPassed.onMemory(
+                String.format(Locale.ROOT, "the script needs more than %d MiB of memory%s", bytes >> 20, what));
     }
 
     /** Ends the script if a library function is about to make a string that is too long. */
