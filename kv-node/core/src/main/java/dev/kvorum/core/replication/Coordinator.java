@@ -188,9 +188,9 @@ public final class Coordinator implements Settling.Requests {
     }
 
     /**
-     * Called when one more replica, {@code backer}, backs this node as the shard's home. Resends to it the unfinished
-     * dependent writes. Two homes could compute such writes from the same old value, so acknowledgements that the
-     * replica sent before it backed this node were ignored.
+     * Called when the target of a move, {@code backer}, backs this node as the shard's home. Resends to it the
+     * unfinished dependent writes. Two homes could compute such writes from the same old value, so acknowledgements
+     * that the replica sent before it backed this node were ignored.
      */
     public void onBacked(Claim claim, NodeId backer) {
         for (ClientOperation operation : operations.inOrder()) {

@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.lane.state.Claim;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Levels;
@@ -29,6 +30,11 @@ final class Quorums {
         return here.disks.isAnyFull(here.nowMs())
                 && canReach(write)
                 && !canReach(write, replica -> !here.isDiskFull(replica));
+    }
+
+    /** Whether the write could succeed only with a replica that is open, but does not back this node yet. */
+    boolean needsFurtherBacker(WriteOperation write, Claim tenure) {
+        return canReach(write) && !canReach(write, replica -> replica.equals(here.self) || tenure.isBackedBy(replica));
     }
 
     private boolean canReach(WriteOperation write, Predicate<NodeId> counts) {

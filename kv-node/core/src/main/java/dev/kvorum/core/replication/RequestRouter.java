@@ -141,7 +141,10 @@ final class RequestRouter {
     }
 
     private boolean isTooEarly(WriteOperation write, Claim tenure) {
-        return (here.nowMs() < tenure.dependentFromMs || lacksBackers(write, tenure) || awaitsMove(write, tenure))
+        return (here.nowMs() < tenure.dependentFromMs
+                        || lacksBackers(write, tenure)
+                        || awaitsMove(write, tenure)
+                        || (tenure.awaitsBackers && quorums.needsFurtherBacker(write, tenure)))
                 && !write.isUnconditional();
     }
 

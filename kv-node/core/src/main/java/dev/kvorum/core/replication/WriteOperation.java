@@ -164,12 +164,12 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
     }
 
     /**
-     * Whether an acknowledgement from this replica counts towards W. For a dependent write, the replica must back this
-     * node. Otherwise another home may have read the old value there before this write arrived, and two increments
-     * would return the same number.
+     * Whether an acknowledgement from this replica counts towards W. For a dependent write, the replica must have
+     * backed this node since the key was read. Otherwise another home may have read the old value there before this
+     * write arrived, and two increments would return the same number.
      */
     boolean isFoundOn(NodeId replica) {
-        return !isDependent || tenure == null || tenure.isBackedBy(replica);
+        return !isDependent || tenure == null || tenure.isBackedSince(replica, takeOver);
     }
 
     /**

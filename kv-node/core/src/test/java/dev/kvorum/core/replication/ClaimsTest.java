@@ -185,17 +185,24 @@ class ClaimsTest {
     }
 
     @Test
-    void replicaThatBacksTheHomeLateIsSentTheIncrementAgain() {
+    void replicaThatBacksTheHomeLateCountsOnlyForIncrementsThatAreReadAfterwards() {
         node.step(new ReplicationInput.LinkClosed(id(2)));
         beginCounting();
         node.yielding = false;
         node.step(new ReplicationInput.LinkOpened(id(2)));
-        increment();
+        long early = increment();
         node.answerReads(KvObject.ABSENT);
-        int before = node.sent(WriteReplica.class).size();
+        WriteReplica sent = node.sent(WriteReplica.class).getLast().message();
         isBackedBy(2);
-        assertThat(node.sent(WriteReplica.class)).hasSize(before + 1);
-        assertThat(node.sent(WriteReplica.class).getLast().to()).isEqualTo(id(2));
+        node.step(new Received(id(2), new WriteAck(sent.id(), node.epoch)));
+        assertThat(node.replyTo(early)).isNull();
+
+        long late = increment();
+        assertThat(node.sent(WriteReplica.class).getLast().message()).isEqualTo(sent);
+        node.answerReads(KvObject.ABSENT);
+        WriteReplica next = node.sent(WriteReplica.class).getLast().message();
+        node.step(new Received(id(2), new WriteAck(next.id(), node.epoch)));
+        assertThat(node.replyTo(late)).isInstanceOf(ClientReply.Written.class);
     }
 
     @Test

@@ -4,7 +4,6 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +49,9 @@ public final class Claim {
      */
     public long dependentFromMs;
 
+    /** Whether a replica that can be reached does not back this node yet. */
+    public boolean awaitsBackers;
+
     /** The last reply in which a replica named another node as the shard's home; null if there is none. */
     public @Nullable Guide guide;
 
@@ -57,7 +59,10 @@ public final class Claim {
     public record Guide(NodeId node, NodeId home) {}
 
     private long stageEpoch;
-    private final TreeSet<NodeId> backers = new TreeSet<>();
+
+    /** Each backer, with the shard's count of take-overs from which on its acknowledgements count. */
+    private final TreeMap<NodeId, Long> backers = new TreeMap<>();
+
     private final TreeMap<NodeId, Long> askedMs = new TreeMap<>();
 
     Claim(long id, int shard, long sinceMs, @Nullable Claim former) {
@@ -78,11 +83,16 @@ public final class Claim {
 
     /** Whether the given replica backs this node. */
     public boolean isBackedBy(NodeId replica) {
-        return backers.contains(replica);
+        return backers.containsKey(replica);
     }
 
-    void add(NodeId backer) {
-        backers.add(backer);
+    /** Whether the replica backs this node, and has done so without a break since this count of take-overs. */
+    public boolean isBackedSince(NodeId replica, long takeOver) {
+        return backers.getOrDefault(replica, Long.MAX_VALUE) <= takeOver;
+    }
+
+    void add(NodeId backer, long takeOver) {
+        backers.putIfAbsent(backer, takeOver);
         guide = guide != null && guide.node.equals(backer) ? null : guide;
     }
 
@@ -132,7 +142,7 @@ public final class Claim {
      * are repeated at once, because replicas ignore those of an older epoch.
      */
     void follow(Row row) {
-        backers.retainAll(row.replicas());
+        backers.keySet().retainAll(row.replicas());
         askedMs.keySet().retainAll(row.replicas());
         if (row.move() != null && row.epoch() > stageEpoch) {
             stageEpoch = row.epoch();

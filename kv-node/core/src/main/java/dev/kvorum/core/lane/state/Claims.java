@@ -6,6 +6,7 @@ import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.Move;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -57,8 +58,8 @@ public final class Claims {
     }
 
     /**
-     * Whether this node has become the home of a shard since the last call. If so, the caller retries the client writes
-     * that were waiting for that.
+     * Whether this node has become the home of a shard since the last call, or has won a further backer. If so, the
+     * caller retries the client writes that were waiting for that.
      */
     public boolean haveBegun() {
         boolean any = begun;
@@ -149,9 +150,11 @@ public final class Claims {
         List<NodeId> replicas = here.entry(claim.shard).replicas();
         int againMs = claim.state == Claim.State.HOME ? MAX_WAIT_MS : ASK_AGAIN_MS;
         boolean isWhole = true;
+        claim.awaitsBackers = false;
         for (NodeId replica : replicas) {
             if (!replica.equals(here.self) && !claim.isBackedBy(replica)) {
                 isWhole = false;
+                claim.awaitsBackers |= links.serves(replica);
                 if (links.serves(replica) && claim.asks(replica, here.nowMs(), againMs)) {
                     here.send(
                             replica, new Yield(claim.id, here.entry(claim.shard).epoch(), claim.shard));
@@ -207,8 +210,8 @@ public final class Claims {
      * Handles a message by which another replica either backs this node as a shard's home, or resigns from that role
      * itself. A node becomes the home once a majority backs it, so the other backers answer late.
      *
-     * @return for such a late backer, this node's present claim, whose unfinished dependent writes the caller resends
-     *     to the replica; otherwise null
+     * @return for the target of a move that backs this home late, this node's claim, whose unfinished dependent writes
+     *     the caller resends to it; otherwise null
      */
     public @Nullable Claim onYielded(NodeId from, Yielded message) {
         Claim claim = here.homes.claim(message.shard());
@@ -217,12 +220,21 @@ public final class Claims {
             backing.answer();
             return null;
         }
-        boolean isHome = claim.state == Claim.State.HOME;
-        if (claim.state != Claim.State.ENDED) {
-            claim.add(from);
-            pursue(claim);
+
+        if (claim.state == Claim.State.ENDED) {
+            return null;
         }
-        return isHome ? claim : null;
+        boolean isLate = claim.state == Claim.State.HOME && !claim.isBackedBy(from);
+        Move move = here.table().row(claim.shard).move();
+        boolean isTarget = move != null && move.target().equals(from);
+        if (isLate && !isTarget) {
+            // It may have backed another home meanwhile, with a former backer whose withdrawal has not arrived.
+            here.homes.takeOverAgain(claim.shard);
+        }
+        claim.add(from, isLate && !isTarget ? here.homes.takeOver(claim.shard) : 0);
+        begun |= isLate;
+        pursue(claim);
+        return isLate && isTarget ? claim : null;
     }
 
     /**

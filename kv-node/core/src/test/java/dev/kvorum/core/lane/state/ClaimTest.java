@@ -12,7 +12,7 @@ class ClaimTest {
     private final Claim first = new Claim(0, 0, 0, null);
 
     private Claim afterSplits(int splits) {
-        first.add(BACKER);
+        first.add(BACKER, 0);
         Claim latest = first;
         for (int id = 1; id <= splits; id++) {
             latest = new Claim(id, 0, 0, latest);
