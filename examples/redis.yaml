@@ -25,5 +25,5 @@ spec:
     respUnknownOutcome: close # queue workers survive a closed connection, but some exit at an error reply
   buckets:
   - name: default
-  - {name: redis, mode: leader, oneSlot: true, database: 0, scripts: true, maxPairBytes: 4202496}
-  - {name: redis-1, mode: leader, oneSlot: true, database: 1, scripts: true, maxPairBytes: 4202496}
+  - {name: redis, mode: leader, oneSlot: true, database: 0, scripts: true, maxPairBytes: 67117056}
+  - {name: redis-1, mode: leader, oneSlot: true, database: 1, scripts: true, maxPairBytes: 67117056}

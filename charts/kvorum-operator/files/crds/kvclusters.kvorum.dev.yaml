@@ -344,7 +344,7 @@ spec:
                       description: "Maximum size of a key plus its value, in bytes.\
                         \ Defaults to 10240. More than 131072 requires mode: leader.\
                         \ Raising it cannot be undone."
-                      maximum: 4202496
+                      maximum: 67117056
                       minimum: 10240
                       type: "integer"
                     mode:

@@ -64,7 +64,7 @@ class SpecRulesTest {
     void oneSlotNeedsALeaderAndPairsHaveBounds() {
         assertThat(broken("buckets: [{name: default, oneSlot: true, maxPairBytes: 131073}]"))
                 .hasSize(2);
-        assertThat(broken("buckets: [{name: default, mode: leader, oneSlot: true, maxPairBytes: 4202496}]"))
+        assertThat(broken("buckets: [{name: default, mode: leader, oneSlot: true, maxPairBytes: 67117056}]"))
                 .isEmpty();
     }
 

@@ -98,7 +98,7 @@ public record Bucket(
         @JsonPropertyDescription("Maximum size of a key plus its value, in bytes. Defaults to 10240."
                 + " More than 131072 requires mode: leader. Raising it cannot be undone.")
         @Min(Bucket.PAIR_STANDARD_BYTES)
-        @Max(4_202_496)
+        @Max(67_117_056)
         @Nullable
         Integer maxPairBytes,
 

@@ -38,6 +38,7 @@ record Answers(LuaStack stack, int protocol) {
             case Answer.Bool(boolean value) -> typed ? stack.pushBoolean(value) : stack.push(value ? 1 : 0);
             case Answer.BigNumber(String digits) -> typed ? pushText("big_number", digits) : stack.push(digits);
             case Answer.Verbatim verbatim -> push(verbatim.text());
+            case Answer.Streamed _ -> throw new IllegalArgumentException("a script gets whole answers");
         };
     }
 

@@ -2,14 +2,17 @@ package dev.kvorum.core.command;
 
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.request.Change;
 import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** One key while Redis commands work on it. Its collection is opened once, and saved when the program ends. */
@@ -59,7 +62,7 @@ final class Cell {
     }
 
     private boolean isCollection() {
-        return exists() && !kind.isString();
+        return exists() && !kind.isAnyString();
     }
 
     /** The key as {@link WriteRules} needs it. An open collection is not saved: no plain operation reads it. */
@@ -70,20 +73,68 @@ final class Cell {
     }
 
     long sizeBytes() {
-        return isCollection() ? opened().sizeBytes() : value.length;
+        return isCollection() ? opened().sizeBytes() : length();
     }
 
-    byte @Nullable [] string() {
+    int length() {
         if (isCollection()) {
             throw CommandError.wrongType();
         }
-        cells.spend(value.length / 8);
+        ChunkedString chunked = chunked();
+        return chunked != null ? chunked.length() : exists() ? value.length : 0;
+    }
+
+    /** Null unless the value is a string in chunks. */
+    @Nullable
+    ChunkedString chunked() {
+        cells.spendInPassing(kind == Kind.CHUNKED ? value.length : 0);
+        return kind == Kind.CHUNKED ? ChunkedString.open(value) : null;
+    }
+
+    byte @Nullable [] string() {
+        int length = length();
+        if (kind == Kind.CHUNKED) {
+            byte[] string = read(0, length);
+            cells.keepForCommand(length);
+            return string;
+        }
+        cells.spend(length / 8);
         return exists() ? value : null;
+    }
+
+    byte[] read(int from, int to) {
+        ChunkedString chunked = chunked();
+        cells.spendInPassing((to - from) / 8);
+        return chunked == null ? Arrays.copyOfRange(value, from, to) : cells.read(chunked, from, to);
     }
 
     void put(byte[] string) {
         admit(string, exists());
-        become(Kind.BYTES, Change.CONTENT_TYPE, string);
+        if (string.length > BucketTraits.MAX_PIECE_BYTES) {
+            become(
+                    Kind.CHUNKED,
+                    Change.CONTENT_TYPE,
+                    ChunkedString.EMPTY.written(cells.pages, 0, string).toValue());
+        } else {
+            become(Kind.BYTES, Change.CONTENT_TYPE, string);
+        }
+    }
+
+    void write(int offset, byte[] part) {
+        int length = Math.max(length(), offset + part.length);
+        byte[] piece = exists() ? value : NOTHING;
+        ChunkedString chunked = chunked();
+        if (chunked == null && length <= BucketTraits.MAX_PIECE_BYTES) {
+            byte[] whole = Arrays.copyOf(piece, length);
+            System.arraycopy(part, 0, whole, offset, part.length);
+            put(whole);
+            return;
+        }
+        cells.requireFit("key and value", (long) key.bytes().length + length);
+        ChunkedString former = chunked != null ? chunked : ChunkedString.EMPTY.written(cells.pages, 0, piece);
+        byte[] links = former.written(cells.pages, offset, part).toValue();
+        onChange(exists(), 0);
+        become(Kind.CHUNKED, Change.CONTENT_TYPE, links);
     }
 
     /**
@@ -132,12 +183,17 @@ final class Cell {
             throw new LimitPassed("COPY may change at most " + cells.bounds.changeBytes() + " bytes, but the value has "
                     + sizeBytes() + ": use RENAME, or scan it and write it in parts");
         }
+        ChunkedString chunked = chunked();
+        byte[] links = chunked == null ? null : chunked.copy(cells.pages).toValue();
         giveTo(target, isCollection() ? opened().copy() : null);
+        if (links != null) {
+            target.value = links;
+        }
     }
 
     private void giveTo(Cell target, @Nullable PagedTree elements) {
         if (elements == null) {
-            cells.requireFit("key and value", (long) target.key.bytes().length + value.length);
+            cells.requireFit("key and value", (long) target.key.bytes().length + length());
         }
         target.onChange(target.exists(), elements == null ? 0 : elements.size());
         target.become(kind, contentType, value);
@@ -181,7 +237,7 @@ final class Cell {
         return switch (kind) {
             case LIST, STREAM -> entries;
             case SORTED_SET -> entries / 2;
-            case TOMBSTONE, BYTES, JSON, MAP, COUNTER, SET -> 0;
+            case TOMBSTONE, BYTES, JSON, MAP, COUNTER, SET, CHUNKED -> 0;
         };
     }
 

@@ -7,6 +7,8 @@ import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.version.Kind;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +29,22 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
     }
 
     @Override
+    public <T> void loadFor(List<T> items, Consumer<T> read) {
+        if (!cells.pages.spills()) {
+            Tree.super.loadFor(items, read);
+        }
+    }
+
+    @Override
     public byte @Nullable [] get(byte[] name) {
         try {
             byte[] value = tree.get(name);
-            search(name.length + (value == null ? 0 : value.length));
+            search(name.length);
+            // The command may keep the value for its answer, unless it is a score.
+            cells.spend(value == null || (value.length <= Long.BYTES && cells.pages.spills()) ? 0 : value.length / 2);
             return value;
         } catch (NotLoaded lacking) {
-            if (tree.sizeBytes() <= MAX_READ_AHEAD_BYTES && cells.takeReadAhead()) {
+            if (tree.sizeBytes() <= MAX_READ_AHEAD_BYTES && !cells.pages.spills() && cells.takeReadAhead()) {
                 // Asks for all pages, and so ends the run too.
                 tree.range(0, size());
             }
@@ -83,11 +94,44 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
     public List<Entry> range(long fromRank, long toRank) {
         cells.spend(SEARCH_STEPS + Math.max(0, toRank - fromRank) * ENTRY_STEPS);
         cells.draft.effort.expect(Math.max(0, toRank - fromRank) * ENTRY_BYTES);
+        cells.pages.makeRoom();
         List<Entry> entries = tree.range(fromRank, toRank);
         for (Entry entry : entries) {
             cells.spend((entry.name().length + entry.value().length) / 2);
         }
         return entries;
+    }
+
+    /** A run that cannot spill asks for all pages at once. It would otherwise be repeated for each. */
+    @Override
+    public List<Entry> firstOf(long fromRank, long toRank) {
+        return cells.pages.spills() ? passing(tree.firstOf(fromRank, toRank)) : range(fromRank, toRank);
+    }
+
+    @Override
+    public List<Entry> lastOf(long fromRank, long toRank) {
+        return cells.pages.spills() ? passing(tree.lastOf(fromRank, toRank)) : range(fromRank, toRank);
+    }
+
+    private List<Entry> passing(List<Entry> portion) {
+        cells.spendInPassing(SEARCH_STEPS + (long) portion.size() * ENTRY_STEPS);
+        cells.pages.makeRoom();
+        return portion;
+    }
+
+    @Override
+    public void removeIf(long fromRank, long toRank, Predicate<Entry> test) {
+        if (!cells.pages.spills()) {
+            cells.spend(4 * (toRank - fromRank));
+            tree.range(fromRank, toRank);
+        }
+        tree.removeIf(fromRank, toRank, entry -> {
+            boolean isRemoved = test.test(entry);
+            if (isRemoved) {
+                cell.onChange(true, 0);
+            }
+            return isRemoved;
+        });
     }
 
     @Override
@@ -114,12 +158,12 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
     }
 
     private void admit(int bytes) {
-        cells.requireFit("an element", (long) bytes - ORDER_BYTES);
-        cells.draft.effort.keep(bytes);
+        cells.requireFitInPiece("an element", (long) bytes - ORDER_BYTES);
         search(bytes);
     }
 
     private void search(int bytes) {
-        cells.spend(SEARCH_STEPS + bytes / 2L);
+        cells.spendInPassing(SEARCH_STEPS + bytes / 2L);
+        cells.pages.makeRoom();
     }
 }

@@ -3,6 +3,7 @@ package dev.kvorum.core.command;
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Sizes;
+import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketSettings;
@@ -19,6 +20,9 @@ final class Cells {
 
     /** About the heap for a cell and its changed object, without the value. */
     private static final int CELL_BYTES = 256;
+
+    /** A run that spills may pass over so many times as much as its limit on work says: some minutes' worth. */
+    private static final int SPILLING_FACTOR = 32;
 
     private static final int MISSES_BEFORE_GUESSING = 3;
     private static final int MISSES_BEFORE_READ_AHEAD = 16;
@@ -43,6 +47,7 @@ final class Cells {
     private int guessedKeys;
     private long steps;
     private long commandSteps;
+    private long commandBytes;
     private long revision;
 
     Cells(Draft draft, Key first) {
@@ -140,8 +145,19 @@ final class Cells {
         return hasGuessed;
     }
 
+    int hiddenBucket() {
+        return first.hidden(new byte[0]).bucket();
+    }
+
     void beginCommand() {
         commandSteps = 0;
+        keepForCommand(-commandBytes);
+    }
+
+    /** Charges or frees memory that is free again when the command ends. */
+    void keepForCommand(long bytes) {
+        commandBytes += bytes;
+        draft.effort.keep(bytes);
     }
 
     void spend(long more) {
@@ -149,16 +165,39 @@ final class Cells {
             throw LimitPassed.onMemory(Effort.tooMuchWork().reason());
         }
         commandSteps += more;
-        spendOnPages(more);
+        count(more);
     }
 
     /** This work leaves only garbage, because the pages that stay are charged. */
-    void spendOnPages(long more) {
+    void spendInPassing(long more) {
+        count(pages.spills() ? Math.ceilDiv(more, SPILLING_FACTOR) : more);
+    }
+
+    private void count(long more) {
         if (more > bounds.work() - steps) {
             throw Effort.tooMuchWork();
         }
         steps += more;
         draft.effort.spend(more);
+    }
+
+    /** For an element or a message, which is never stored in chunks. */
+    void requireFitInPiece(String what, long bytes) {
+        requireFit(what, bytes);
+        if (bytes > bucket.maxElementBytes()) {
+            throw new CommandError("ERR value_too_large " + what + " would have " + bytes
+                    + " bytes, but only a string may have more than " + bucket.maxElementBytes());
+        }
+    }
+
+    /** Copies a part of a string into memory. */
+    byte[] read(ChunkedString string, int from, int to) {
+        // A brief run thus ends before it allocates much.
+        spend(bounds.isWide() ? 0 : to - from);
+        keepForCommand(to - from);
+        byte[] part = string.read(pages, from, to);
+        keepForCommand(from - to);
+        return part;
     }
 
     void requireFit(String what, long bytes) {
@@ -209,5 +248,6 @@ final class Cells {
     void saveAll() {
         beginCommand();
         open.values().forEach(Cell::save);
+        pages.end();
     }
 }

@@ -18,6 +18,7 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
 import dev.kvorum.core.wire.WireWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -62,6 +63,9 @@ public final class Draft {
     /** Null until the first Redis command. */
     private @Nullable DraftKeyspace keyspace;
 
+    /** A receipt would outlive the scratch file of its answer. */
+    boolean mayStreamLists;
+
     public Draft(Keys keys, long nowMs, Host host, Effort effort) {
         this.keys = keys;
         this.nowMs = nowMs;
@@ -77,12 +81,15 @@ public final class Draft {
     /** Runs the request. Throws {@link NotLoaded} after {@link Keys#load} has said no. */
     public ClientReply run(ClientRequest request, long horizonMs) {
         if (!Programs.isProgram(request.operation())) {
-            return runPlain(request.key(), request.operation());
+            ClientReply reply = runPlain(request.key(), request.operation());
+            saveAll();
+            return reply;
         }
         if (!host.settings(request.key()).isLed()
                 && !Programs.named(request.key(), request.operation()).stream().allMatch(request.key()::equals)) {
             return Programs.CROSS_SLOT;
         }
+        mayStreamLists = request.id() == null;
         ClientReply reply;
         do {
             reply = attempt(request, horizonMs);
@@ -111,6 +118,8 @@ public final class Draft {
             return discard.failed;
         } catch (LimitPassed passed) {
             return discarded(effort.refusal(passed));
+        } catch (UncheckedIOException _) {
+            return discarded(Spill.NO_ROOM);
         } catch (RuntimeException | StackOverflowError bug) {
             return discarded(unexpected(bug));
         }
@@ -121,10 +130,14 @@ public final class Draft {
                 ? runSteps(program, horizonMs)
                 : runStep(request.key(), request.operation());
         endIfGuessed();
+        saveAll();
+        return reply;
+    }
+
+    private void saveAll() {
         if (keyspace != null) {
             keyspace.cells.saveAll();
         }
-        return reply;
     }
 
     /** A draft has touched no state of the lane, so the node can go on. The exception's message might show a value. */
@@ -164,15 +177,27 @@ public final class Draft {
 
     private ClientReply runStep(Key key, Operation operation) {
         if (operation instanceof Operation.Call call) {
-            if (keyspace == null) {
-                keyspace = new DraftKeyspace(new Cells(this, key));
-            }
-            return keyspace.run(call);
+            return keyspace(key).run(call);
         }
         if (keyspace != null) {
             keyspace.cells.close(key);
         }
-        return runPlain(key, operation);
+        ClientReply reply = runPlain(key, operation);
+        if (keyspace != null && !(reply instanceof ClientReply.Written && operation instanceof Operation.Append)) {
+            keyspace.cells.pages.onShown();
+        }
+        return reply;
+    }
+
+    private DraftKeyspace keyspace(Key inSlot) {
+        if (keyspace == null) {
+            keyspace = new DraftKeyspace(new Cells(this, inSlot));
+        }
+        return keyspace;
+    }
+
+    DraftPages pages(Key inSlot) {
+        return keyspace(inSlot).cells.pages;
     }
 
     /** The object of a loaded key, with the changes so far. */
@@ -193,7 +218,7 @@ public final class Draft {
         if (write.plain() instanceof Operation.Modify) {
             effort.spend(before.valueBytes() / 8);
         }
-        Edit edit = WriteRules.of(write, key, before, nowMs, host);
+        Edit edit = ChunkedWrites.of(this, write, key, before);
         if (edit == null) {
             return new ClientReply.ConditionFailed(before.withoutReceipts(), nowMs, Achieved.NOTHING);
         }
@@ -229,6 +254,10 @@ public final class Draft {
 
     private void forget() {
         changed.clear();
+        Spill spill = host.spill();
+        if (spill != null) {
+            spill.close();
+        }
         keyspace = keyspace == null ? null : keyspace.anew();
     }
 

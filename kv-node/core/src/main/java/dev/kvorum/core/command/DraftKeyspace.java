@@ -1,15 +1,18 @@
 package dev.kvorum.core.command;
 
+import dev.kvorum.core.redis.AnswerList;
 import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.ScriptLimits;
 import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.redis.Sorter;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.strings.Options;
 import dev.kvorum.core.redis.strings.PlainCommand;
 import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Grant;
@@ -25,8 +28,10 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +58,7 @@ final class DraftKeyspace implements Keyspace {
     private long draws;
     private long shownBytes;
     private boolean wouldBlock;
+    private boolean isInScript;
 
     DraftKeyspace(Cells cells) {
         this.cells = cells;
@@ -79,12 +85,14 @@ final class DraftKeyspace implements Keyspace {
         grant = call.grant();
         libraries.onCall(call);
         cells.isReadOnly = call.onlyReads();
+        isInScript = false;
         Spec spec = Specs.named(call.words().name());
         Answer answer = spec == null ? Answer.error("ERR unknown command") : execute(spec, call.words());
         wouldBlock = spec != null
                 && spec.blocking() != null
                 && (answer instanceof Answer.Nil || answer instanceof Answer.NilArray);
 
+        cells.beginCommand();
         show(Answer.sizeBytes(answer), Answer.heapBytes(answer));
         return new ClientReply.Answered(answer, notices, cells.revision(), Achieved.NOTHING);
     }
@@ -94,6 +102,7 @@ final class DraftKeyspace implements Keyspace {
         if (cells.isReadOnly && !spec.onlyReads()) {
             return Answer.error(Cells.READ_ONLY);
         }
+        isInScript = true;
         return execute(spec, words);
     }
 
@@ -212,6 +221,39 @@ final class DraftKeyspace implements Keyspace {
     }
 
     @Override
+    public int length(byte[] key) {
+        return cell(key).length();
+    }
+
+    @Override
+    public byte[] read(byte[] key, int from, int to) {
+        requireRead(key);
+        return cell(key).read(from, to);
+    }
+
+    @Override
+    public Answer show(byte[] key, int from, int to) {
+        requireRead(key);
+        ChunkedString chunked = cell(key).chunked();
+        return chunked != null && to - from > chunked.chunkBytes()
+                ? shown(chunked, from, to)
+                : Answer.bulk(read(key, from, to));
+    }
+
+    private Answer shown(ChunkedString string, int from, int to) {
+        if (isInScript) {
+            return Answer.bulk(cells.read(string, from, to));
+        }
+        cells.pages.onShown();
+        return string.streamed(from, to).in(cells.hiddenBucket());
+    }
+
+    @Override
+    public void write(byte[] key, int offset, byte[] part) {
+        cell(key).write(offset, part);
+    }
+
+    @Override
     public void requireRead(byte[] key) {
         require(grant.mayRead(key), "keys");
     }
@@ -228,7 +270,7 @@ final class DraftKeyspace implements Keyspace {
         Sibling shown = before.newest(draft.nowMs);
         Result result = null;
         if (operation instanceof Operation.Write write) {
-            Edit edit = WriteRules.of(write, cell.key, before, draft.nowMs, draft.host);
+            Edit edit = ChunkedWrites.of(draft, write, cell.key, before);
             if (edit != null) {
                 cell.apply(edit);
                 result = WriteRules.result(write, edit, before, draft.nowMs);
@@ -237,6 +279,10 @@ final class DraftKeyspace implements Keyspace {
             }
         }
         Answer answer = shape.of(shown, draft.nowMs, result);
+        if (answer instanceof Answer.Streamed && shown != null) {
+            ChunkedString string = ChunkedString.open(shown.value());
+            return shown(string, 0, string.length());
+        }
         spend(Answer.sizeBytes(answer) / 8);
         return answer;
     }
@@ -288,7 +334,7 @@ final class DraftKeyspace implements Keyspace {
     @Override
     public long publish(byte[] channel, byte[] message) {
         require(grant.mayWrite(channel), "channels");
-        cells.requireFit("channel and message", (long) channel.length + message.length);
+        cells.requireFitInPiece("channel and message", (long) channel.length + message.length);
         show((long) NOTICE_BYTES + channel.length + message.length);
         spend((16L + channel.length) * draft.host.patternSteps(cells.first.baseBucket()));
         notices.add(new Notice.Message(channel, message));
@@ -314,6 +360,26 @@ final class DraftKeyspace implements Keyspace {
     @Override
     public void spend(long steps) {
         cells.spend(steps);
+    }
+
+    @Override
+    public void spendInPassing(long steps) {
+        cells.spendInPassing(steps);
+    }
+
+    @Override
+    public Sorter sorter(Comparator<Tree.Entry> order) {
+        Spill spill = draft.host.spill();
+        return new Sorter(
+                order,
+                spill == null ? Long.MAX_VALUE : spill.memoryBytes / 2,
+                () -> Objects.requireNonNull(spill).scratch(),
+                cells::keepForCommand);
+    }
+
+    @Override
+    public AnswerList answers() {
+        return new DraftAnswers(cells, isInScript || !draft.mayStreamLists ? null : draft.host.spill(), shownBytes);
     }
 
     @Override

@@ -5,9 +5,12 @@ import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.redis.tree.Pages;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,15 +19,31 @@ final class DraftPages implements Pages {
 
     private static final byte[] ABSENT = {};
 
+    /** About the heap for a page's key, object and offsets. */
+    private static final int PAGE_BYTES = 512;
+
     private final Cells cells;
     private final Draft draft;
+    private final @Nullable Spill spill;
     private final Set<Key> read = new LinkedHashSet<>();
     private long readBytes;
     private int made;
 
+    /** What closes each tree that has pages in memory. */
+    private final List<Runnable> open = new ArrayList<>(0);
+
+    /** The changed pages that are in the draft. */
+    private final Set<PageId> written = new LinkedHashSet<>(0);
+
+    private long heldBytes;
+
+    /** Pages from this number on were made after the last answer that may name chunks. */
+    private int firstUnshown;
+
     DraftPages(Cells cells) {
         this.cells = cells;
         this.draft = cells.draft;
+        this.spill = draft.host.spill();
     }
 
     @Override
@@ -35,13 +54,14 @@ final class DraftPages implements Pages {
     @Override
     public byte @Nullable [] read(PageId id) {
         Key key = key(id);
-        byte[] page = null;
-        if (draft.changed().containsKey(key) || draft.keys.load(List.of(key))) {
+        byte[] page =
+                spill == null || written.contains(id) ? null : spill.pages().get(id);
+        if (page == null && (draft.changed().containsKey(key) || draft.keys.load(List.of(key)))) {
             Sibling value = draft.object(key).newest(draft.nowMs);
             page = value == null ? ABSENT : value.value();
         }
         if (read.add(key) && page != null) {
-            expect(page.length);
+            expect(page.length + (cells.bounds.isWide() ? (long) PAGE_BYTES : 0));
         }
         return page;
     }
@@ -53,18 +73,30 @@ final class DraftPages implements Pages {
             throw new LimitPassed("a command or transaction may read at most " + cells.bounds.pages() + " pages and "
                     + cells.bounds.pageBytes() + " bytes of collections: use smaller ranges, or a scan");
         }
+        heldBytes += bytes;
         draft.effort.holdPage(bytes);
     }
 
     @Override
     public void write(PageId id, byte[] page) {
         spend(page.length / 8);
-        draft.change(key(id), new Edit(Kind.LIST, "", page, 0, Edit.Basis.NONE, 0));
+        change(id, editOf(page));
+    }
+
+    static Edit editOf(byte[] page) {
+        return new Edit(Kind.LIST, "", page, 0, Edit.Basis.NONE, 0);
     }
 
     @Override
     public void drop(PageId id) {
-        draft.change(key(id), Edit.DELETION);
+        change(id, Edit.DELETION);
+    }
+
+    private void change(PageId id, Edit edit) {
+        draft.change(key(id), edit);
+        if (spill != null) {
+            written.add(id);
+        }
     }
 
     @Override
@@ -76,7 +108,64 @@ final class DraftPages implements Pages {
 
     @Override
     public void keep(long bytes) {
+        heldBytes += bytes;
         draft.effort.keep(bytes);
+    }
+
+    @Override
+    public void keepInValue(long bytes) {
+        draft.effort.keep(bytes);
+    }
+
+    @Override
+    public boolean spills() {
+        return spill != null;
+    }
+
+    @Override
+    public void onOpened(Runnable close) {
+        if (spill != null) {
+            open.add(close);
+        }
+    }
+
+    /** Forgets all pages at once. Those near the top of a tree are soon read again, which costs little. */
+    @Override
+    public void makeRoom() {
+        if (spill != null && heldBytes > spill.memoryBytes) {
+            open.forEach(Runnable::run);
+            open.clear();
+            read.clear();
+            draft.effort.keep(-heldBytes);
+            heldBytes = 0;
+            moveTo(spill.pages());
+        }
+    }
+
+    /** Leaves all changed pages in one place. */
+    void end() {
+        if (spill != null && !spill.pages().isEmpty()) {
+            moveTo(spill.pages());
+        }
+    }
+
+    private void moveTo(SpilledPages spilled) {
+        int before = spilled.ids().size();
+        for (PageId id : written) {
+            KvObject object = Objects.requireNonNull(draft.changed().remove(key(id)));
+            spilled.put(id, Objects.requireNonNull(object.latest()).value());
+        }
+        written.clear();
+        draft.effort.keep((long) SpilledPages.PLACE_BYTES * (spilled.ids().size() - before));
+    }
+
+    @Override
+    public boolean isUnshown(PageId chunk) {
+        return chunk.revision() == draft.keys.unique() && chunk.index() >= firstUnshown;
+    }
+
+    void onShown() {
+        firstUnshown = made;
     }
 
     @Override
@@ -86,7 +175,7 @@ final class DraftPages implements Pages {
 
     @Override
     public void spend(long steps) {
-        cells.spendOnPages(steps);
+        cells.spendInPassing(steps);
     }
 
     private Key key(PageId id) {

@@ -3,6 +3,7 @@ package dev.kvorum.core.command;
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
+import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /** What the runs of one request share. A leader keeps it while it loads the keys that a run has lacked. */
@@ -94,6 +95,7 @@ public final class Effort {
         return switch (ending) {
             case LimitPassed passed -> refusal(passed);
             case ProgramAborted aborted when aborted.failed != null -> aborted.failed;
+            case UncheckedIOException _ -> Spill.NO_ROOM;
             default -> Draft.unexpected(ending);
         };
     }

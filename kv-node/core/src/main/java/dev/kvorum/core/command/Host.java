@@ -4,7 +4,9 @@ import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
+import org.jspecify.annotations.Nullable;
 
 /** What a request needs of the lane in which it runs. */
 public interface Host {
@@ -21,6 +23,11 @@ public interface Host {
 
     default KeyLimit keyLimit() {
         return KeyLimit.WIDE;
+    }
+
+    /** Null unless the run is on a worker thread that reads the store, and all nodes know {@link Feature#SPILLING}. */
+    default @Nullable Spill spill() {
+        return null;
     }
 
     /** See {@link Audience#patternSteps}. */

@@ -1,5 +1,6 @@
 package dev.kvorum.core.command;
 
+import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
@@ -43,9 +44,14 @@ final class LeaderKeys implements Draft.Keys {
         this.nowMs = Hlc.millis(revision);
     }
 
-    /** The object before the request, even if it has expired. A new page has none. */
+    /** The object before the request, even if it has expired. A run may have forgotten a page that it has read. */
     KvObject stored(Key key) {
-        return Objects.requireNonNullElse(loaded.apply(key), KvObject.ABSENT);
+        KvObject object = loaded.apply(key);
+        if (object == null) {
+            missing.add(key);
+            throw new NotLoaded();
+        }
+        return object;
     }
 
     void require(Key key) {

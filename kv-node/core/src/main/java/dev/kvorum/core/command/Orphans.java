@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the pages that a request has cut off, by comparing the links in its objects before and after. They are named in
  * <b>orphan lists</b>, hidden keys written in the same round, so that each page has exactly one link at any time. A
- * list has expired from the start. A read deletes it with its pages, whose own links then go into new lists.
+ * list has expired from the start, unless it names chunks of strings, which a client may still be reading. A read
+ * deletes it with its pages, whose own links then go into new lists.
  */
 public final class Orphans {
     private static final int PAGES_PER_LIST = 32;
 
     private static final long LONG_AGO_MS = 1;
+    private static final long CHUNKS_KEPT_MS = 60_000;
 
     private Orphans() {}
 
@@ -46,10 +48,14 @@ public final class Orphans {
         return key.isHidden() && PageId.named(key.bytes()) != null;
     }
 
-    /** Whether a changed object is an orphan list. Nothing else is stored after it has expired. */
-    static boolean isList(KvObject changed) {
-        Sibling value = changed.latest();
-        return value != null && value.expiresAtMs() == LONG_AGO_MS;
+    /** The same for a changed key, which may also be a page. */
+    static boolean isListOfOrphans(Key key) {
+        PageId id = pageOf(key);
+        return id != null && id.number() < 0;
+    }
+
+    private static @Nullable PageId pageOf(Key key) {
+        return key.isHidden() ? PageId.named(key.bytes()) : null;
     }
 
     /**
@@ -67,57 +73,82 @@ public final class Orphans {
 
     /** Runs the read of an orphan list. */
     static Programs.Done delete(Key list, LeaderKeys keys) {
-        List<Key> pages = linksOf(keys.stored(list)).stream()
-                .map(id -> list.hidden(id.name()))
-                .toList();
-        pages.forEach(keys::require);
+        List<PageId> pages = linksOf(keys.stored(list));
+        pages.stream().filter(id -> !id.isChunk()).forEach(id -> keys.require(list.hidden(id.name())));
         if (!keys.missing.isEmpty()) {
             throw new NotLoaded();
         }
         KvObject tombstone = keys.object(list);
         Map<Key, KvObject> changed = new LinkedHashMap<>(keys.expired);
         if (!changed.isEmpty()) {
-            pages.forEach(page -> changed.put(page, tombstone));
+            pages.forEach(id -> changed.put(list.hidden(id.name()), tombstone));
         }
-        return listed(changed, new ClientReply.Value(tombstone, keys.nowMs, Achieved.NOTHING), keys);
+        return listed(changed, null, new ClientReply.Value(tombstone, keys.nowMs, Achieved.NOTHING), keys);
     }
 
     /** Ends a run, and adds the lists to its changes. */
-    static Programs.Done listed(Map<Key, KvObject> changed, ClientReply reply, LeaderKeys keys) {
-        List<PageId> orphans = keys.hasSeenCollection ? find(changed, keys) : List.of();
+    static Programs.Done listed(
+            Map<Key, KvObject> changed, @Nullable SpilledPages spilled, ClientReply reply, LeaderKeys keys) {
+        List<PageId> orphans = keys.hasSeenCollection && !changed.isEmpty() ? find(changed, spilled, keys) : List.of();
         if (orphans.size() > keys.bounds.orphans()) {
             throw Draft.tooLarge("change", keys.bounds.changeBytes());
         }
-        for (int from = 0; from < orphans.size(); from += PAGES_PER_LIST) {
-            byte[] links = PagedTree.linking(orphans.subList(from, Math.min(orphans.size(), from + PAGES_PER_LIST)));
-            Edit edit = new Edit(Kind.LIST, "", links, LONG_AGO_MS, Edit.Basis.NONE, 0);
-            // No page has a negative number.
-            Key list = changed.keySet().iterator().next().hidden(new PageId(keys.revision, ~from).name());
-            changed.put(list, keys.holding(edit.sibling(new Dot(0, keys.revision), keys.revision)));
+        if (!orphans.isEmpty()) {
+            List<PageId> pages = orphans.stream().filter(id -> !id.isChunk()).toList();
+            list(pages, 0, LONG_AGO_MS, changed, keys);
+            list(
+                    orphans.stream().filter(PageId::isChunk).toList(),
+                    pages.size(),
+                    keys.nowMs + CHUNKS_KEPT_MS,
+                    changed,
+                    keys);
         }
         return new Programs.Done(changed, reply);
     }
 
-    private static List<PageId> find(Map<Key, KvObject> changed, LeaderKeys keys) {
+    private static void list(
+            List<PageId> orphans, int firstNumber, long dueMs, Map<Key, KvObject> changed, LeaderKeys keys) {
+        for (int from = 0; from < orphans.size(); from += PAGES_PER_LIST) {
+            byte[] links = PagedTree.linking(orphans.subList(from, Math.min(orphans.size(), from + PAGES_PER_LIST)));
+            Edit edit = new Edit(Kind.LIST, "", links, dueMs, Edit.Basis.NONE, 0);
+            // No page has a negative number.
+            Key list =
+                    changed.keySet().iterator().next().hidden(new PageId(keys.revision, ~(firstNumber + from)).name());
+            changed.put(list, keys.holding(edit.sibling(new Dot(0, keys.revision), keys.revision)));
+        }
+    }
+
+    private static List<PageId> find(Map<Key, KvObject> changed, @Nullable SpilledPages spilled, LeaderKeys keys) {
         Set<PageId> orphans = new LinkedHashSet<>();
         List<KvObject> relinked = new ArrayList<>(0);
         changed.forEach((key, object) -> {
-            KvObject former = keys.stored(key);
+            KvObject former = former(key, keys);
             if (!haveSameLinks(former.latest(), object.latest())) {
                 orphans.addAll(linksOf(former));
                 relinked.add(object);
             }
         });
         changed.forEach((key, object) -> {
-            PageId id = key.isHidden() ? PageId.named(key.bytes()) : null;
+            PageId id = pageOf(key);
             if (id != null && object.newest(keys.nowMs) == null) {
                 orphans.remove(id);
             } else if (id != null && id.revision() == keys.revision) {
                 orphans.add(id);
             }
         });
+        if (spilled != null && !spilled.isEmpty()) {
+            Key inSlot = changed.keySet().iterator().next();
+            return spilled.orphans(
+                    orphans, relinked, keys.revision, id -> linksOf(former(inSlot.hidden(id.name()), keys)));
+        }
         relinked.forEach(object -> linksOf(object).forEach(orphans::remove));
         return List.copyOf(orphans);
+    }
+
+    /** As far as its links matter. A chunk has none, and a new page has had none. */
+    private static KvObject former(Key key, LeaderKeys keys) {
+        PageId id = pageOf(key);
+        return id != null && (id.isChunk() || id.revision() == keys.revision) ? KvObject.ABSENT : keys.stored(key);
     }
 
     private static boolean haveSameLinks(@Nullable Sibling one, @Nullable Sibling other) {

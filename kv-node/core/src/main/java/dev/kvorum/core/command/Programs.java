@@ -20,6 +20,7 @@ import dev.kvorum.core.version.Limits;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -85,7 +86,7 @@ public final class Programs {
             ClientRequest request, Function<Key, @Nullable KvObject> loaded, Times times, Host host, Effort effort) {
         try {
             return runWithin(request, loaded, times, host, effort);
-        } catch (LimitPassed | ProgramAborted ending) {
+        } catch (LimitPassed | ProgramAborted | UncheckedIOException ending) {
             return unchanged(effort.replyTo(ending));
         }
     }
@@ -246,7 +247,8 @@ public final class Programs {
         }
         requireFit(keys, draft.changed());
         keys.expired.forEach(draft.changed()::putIfAbsent);
-        return Orphans.listed(draft.changed(), reply, keys);
+        Spill spill = draft.host.spill();
+        return Orphans.listed(draft.changed(), spill == null ? null : spill.pages(), reply, keys);
     }
 
     /** A failed condition gets a receipt too. Otherwise a delayed first attempt could succeed after the "no". */
@@ -271,7 +273,7 @@ public final class Programs {
         }
         WireWriter content = new WireWriter().putLong(fingerprint);
         RequestCodec.write(done.reply(), content);
-        int pairBytes = draft.host.settings(receipt).maxPairBytes();
+        int pairBytes = draft.host.settings(receipt).maxElementBytes();
         int maxBytes = MAX_RECEIPT_BYTES + (pairBytes > BucketTraits.MAX_PAIR_BYTES ? pairBytes : 0);
         if (content.size() > maxBytes) {
             return unchanged(Receipts.tooLarge(maxBytes));

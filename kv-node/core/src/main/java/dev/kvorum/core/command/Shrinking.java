@@ -58,7 +58,7 @@ public final class Shrinking {
         boolean holdsForEach = true;
         for (var change : changed.entrySet()) {
             KvObject after = change.getValue();
-            if (!change.getKey().equals(receipt) && !Orphans.isList(after)) {
+            if (!change.getKey().equals(receipt) && !Orphans.isListOfOrphans(change.getKey())) {
                 KvObject before = Objects.requireNonNullElse(loaded.apply(change.getKey()), KvObject.ABSENT);
                 growth += after.valueBytes() - before.valueBytes();
                 holdsForEach &= holds(before, after);

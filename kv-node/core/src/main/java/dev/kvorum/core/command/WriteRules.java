@@ -30,7 +30,7 @@ public final class WriteRules {
             case Operation.Expire expire -> current == null ? null : expire(expire, current, nowMs);
             case Operation.Modify modify -> modify(modify, key, current, host);
             case Operation.WithPrevious(Operation.Write plain) ->
-                current == null || current.kind().isString() ? of(plain, key, object, nowMs, host) : null;
+                current == null || current.kind().isAnyString() ? of(plain, key, object, nowMs, host) : null;
             case Operation.Program _, Operation.Call _ -> throw new IllegalArgumentException("only a draft runs this");
         };
     }

@@ -1,5 +1,6 @@
 package dev.kvorum.core.lane;
 
+import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
@@ -19,10 +20,18 @@ public interface WorkerTask {
 
         /** The script engine of this thread. From the first call on, {@code SCRIPT KILL} applies to the task. */
         Scripts scripts(int bucket);
+
+        /** An empty file. Throws {@link java.io.UncheckedIOException} if the node can make none. */
+        Scratch newScratch();
     }
 
     /** Never throws an exception. */
     void run(Worker worker);
+
+    /** Whether it only reads a little of a scratch file, and so needs nothing of the store. */
+    default boolean isBrief() {
+        return false;
+    }
 
     /** Ends the task soon, without an effect. May be called from any thread. */
     void kill();

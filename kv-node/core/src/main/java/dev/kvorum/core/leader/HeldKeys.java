@@ -176,7 +176,7 @@ final class HeldKeys {
     private void onTooLarge(LeaderRequest job) {
         if (job.isLong) {
             release(job);
-            job.call.answer(leader.longRuns.tooLarge());
+            job.call.answer(leader.longRuns.tooLarge(job));
         } else {
             leader.longRuns.add(job);
         }

@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.command.SpilledAnswer;
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
@@ -103,6 +104,10 @@ public final class Leaders implements Leading {
         Key key = call.request().key();
         if (here.table().isDeleted(key)) {
             call.answer(Failed.deleted(here.table().settings(key)));
+            return;
+        }
+        if (SpilledAnswer.isPart(key)) {
+            shared.answers.read(call);
             return;
         }
         Objects.requireNonNull(byShard.get(shard)).take(new LeaderRequest(call, here.explanations.of(call.origin())));
@@ -210,6 +215,7 @@ public final class Leaders implements Leading {
     public void onTick() {
         reconsider();
         handovers.onTick();
+        shared.answers.onTick();
         here.charges.memory().onPagesHeld(shared.room.heldBytes());
         byShard.values().forEach(Leader::onTick);
     }

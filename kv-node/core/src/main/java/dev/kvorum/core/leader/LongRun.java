@@ -6,9 +6,11 @@ import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Shrinking;
+import dev.kvorum.core.command.Spill;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.WorkerTask;
 import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
@@ -19,6 +21,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +48,7 @@ final class LongRun implements WorkerTask, Host {
     enum Need {
         /** The leader has caught up in the slot, so its store has all that is not in its memory. */
         READ_STORE,
+        SPILL,
         FIND_EXPIRED,
         JUDGE_SHRINKING
     }
@@ -64,6 +68,15 @@ final class LongRun implements WorkerTask, Host {
     private @Nullable StoredObject lastString;
     private long loadedBytes;
 
+    /** The pages that were read last, if the run spills. */
+    private final Map<Key, KvObject> pages = new HashMap<>(0);
+
+    private long pageBytes;
+    private final long maxPageBytes;
+
+    /** Closed by the lane, once the run has ended and its changes are staged. */
+    final Spill spill;
+
     Programs.@Nullable Run result;
     List<Notice> expired = List.of();
     boolean shrinks;
@@ -82,6 +95,11 @@ final class LongRun implements WorkerTask, Host {
         this.keyLimit = leader.here.keyLimit();
         this.memoryBytes = bounds.memoryBytes();
         this.effort = new Effort(this::fits, bounds);
+        this.maxPageBytes = leader.here.charges.memory().spillBytes();
+        this.spill = new Spill(
+                maxPageBytes,
+                leader.here.nextId(),
+                () -> Objects.requireNonNull(worker).newScratch());
     }
 
     boolean has(Need need) {
@@ -99,13 +117,19 @@ final class LongRun implements WorkerTask, Host {
         } catch (RuntimeException failure) {
             result = new Programs.Done(Collections.emptyMap(), effort.replyTo(failure));
         }
+        if (!(result instanceof Programs.Done done) || done.reply().failure() != null) {
+            spill.close();
+        }
         worker = null;
     }
 
     private void measure(Programs.Done done) {
         journalBytes = Programs.journalBytes(done.changed(), this::before);
         heldBytes = Programs.journalBytes(done.changed(), _ -> KvObject.ABSENT);
-        shrinks = has(Need.JUDGE_SHRINKING) && Shrinking.holds(request, done.changed(), this::load);
+        shrinks = has(Need.JUDGE_SHRINKING)
+                && (spill.pages().isEmpty()
+                        ? Shrinking.holds(request, done.changed(), this::load)
+                        : Shrinking.onlyRemoves(request.operation()));
         if (has(Need.FIND_EXPIRED)) {
             expired = Leader.expired(done, this::load, times.revision());
         }
@@ -113,11 +137,11 @@ final class LongRun implements WorkerTask, Host {
 
     /** The object before the run, if it is a page that the run has read. */
     KvObject before(Key key) {
-        return objects.getOrDefault(key, KvObject.ABSENT);
+        return objects.getOrDefault(key, pages.getOrDefault(key, KvObject.ABSENT));
     }
 
     private @Nullable KvObject load(Key key) {
-        KvObject object = objects.get(key);
+        KvObject object = objects.getOrDefault(key, pages.get(key));
         if (object != null || !has(Need.READ_STORE)) {
             return object;
         }
@@ -134,6 +158,10 @@ final class LongRun implements WorkerTask, Host {
     private void onRead(Key key, KvObject object) {
         object.forgetEncoded();
         highestRevision = Math.max(highestRevision, object.highestHlc());
+        if (has(Need.SPILL) && key.isHidden() && PageId.named(key.bytes()) != null) {
+            onPageRead(key, object);
+            return;
+        }
         effort.spend(effort.isWide() ? READ_STEPS + object.valueBytes() / 4L : 0);
         if (key.isHidden() || object.valueBytes() <= MAX_KEPT_STRING_BYTES) {
             objects.put(key, object);
@@ -143,6 +171,21 @@ final class LongRun implements WorkerTask, Host {
         } else {
             lastString = new StoredObject(key, object);
         }
+    }
+
+    /** The program charges the pages that it reads, and forgets them about as often. */
+    private void onPageRead(Key key, KvObject page) {
+        if (pageBytes > maxPageBytes) {
+            pages.clear();
+            pageBytes = 0;
+        }
+        pages.put(key, page);
+        pageBytes += KEY_BYTES + page.valueBytes();
+    }
+
+    @Override
+    public @Nullable Spill spill() {
+        return has(Need.SPILL) ? spill : null;
     }
 
     private boolean fits(long bytes, long expectedBytes) {

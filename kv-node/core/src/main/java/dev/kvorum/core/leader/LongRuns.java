@@ -1,15 +1,11 @@
 package dev.kvorum.core.leader;
 
 import dev.kvorum.core.command.Bounds;
-import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Programs;
-import dev.kvorum.core.command.Restamp;
-import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.ClientReply.Failed;
-import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Feature;
@@ -29,12 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LongRuns {
 
-    /** A larger change is staged. Each election would have to carry it in one piece, and might cause the next one. */
-    private static final int MAX_JOURNAL_BYTES = 1 << 20;
-
-    /** The same for the whole pages of a change whose patches are small. */
-    private static final int MAX_HELD_BYTES = 8 << 20;
-
     private static final int FIRST_MEMORY_BYTES = 2 << 20;
     private static final int STEP_BYTES = 1_024;
 
@@ -44,9 +34,9 @@ final class LongRuns {
     /** Those who wait get more time only behind a run this long. A crowd of shorter runs is an overload. */
     private static final int LONG_MS = 100;
 
-    private static final int LEAST_LEFT_MS = 1_500;
+    static final int LEAST_LEFT_MS = 1_500;
     private static final int MAX_WAIT_MS = 15_000;
-    private static final int MAX_RUN_MS = 60_000;
+    private static final int MAX_RUN_MS = 600_000;
 
     private static final Failed ABANDONED = Failed.notApplied(ErrorCode.TIMEOUT, "nobody waits for the reply");
 
@@ -80,11 +70,10 @@ final class LongRuns {
         @Nullable
         LongRun run;
 
-        long taskId;
         boolean hasEnded;
 
         @Nullable
-        Staging staging;
+        LongCommit commit;
 
         /** While this is set, the slot is closed to reads too. */
         @Nullable
@@ -179,16 +168,17 @@ final class LongRuns {
         run.effort.continueAfter(job.effort);
         lock.run = run;
         lock.hasEnded = false;
-        lock.taskId = here.nextId();
-        leader.shared.tasks.put(lock.taskId, () -> onEnded(lock, job, run));
         here.trace(Event.LONG_RUN, leader.shard);
-        here.emit(new ReplicationEffect.RunOnWorker(lock.taskId, run));
+        leader.shared.onWorker(run, () -> onEnded(lock, job, run));
     }
 
     private EnumSet<LongRun.Need> needs(LeaderRequest job) {
         EnumSet<LongRun.Need> needs = EnumSet.noneOf(LongRun.Need.class);
         if (leader.keys.isCaughtUp(job.call.request().key().slot())) {
             needs.add(LongRun.Need.READ_STORE);
+            if (here.table().has(Feature.SPILLING) && here.table().has(Feature.LONG_PROGRAMS)) {
+                needs.add(LongRun.Need.SPILL);
+            }
         }
         if (here.audience.wantsEvents()) {
             needs.add(LongRun.Need.FIND_EXPIRED);
@@ -200,6 +190,10 @@ final class LongRuns {
     }
 
     private void onEnded(Lock lock, LeaderRequest job, LongRun run) {
+        if (lock.run != run) {
+            run.spill.close();
+            return;
+        }
         lock.hasEnded = true;
         leader.becomeDue();
         if (run.result instanceof Programs.Missing(List<Key> missing)) {
@@ -216,7 +210,14 @@ final class LongRuns {
         return Math.max(LEAST_NODE_BYTES, here.charges.memory().programBytes());
     }
 
-    Failed tooLarge() {
+    /** Until rule 7 has ended for the slot, a run keeps all that it reads in memory. */
+    Failed tooLarge(LeaderRequest job) {
+        if (here.table().has(Feature.SPILLING)
+                && !leader.keys.isCaughtUp(job.call.request().key().slot())) {
+            return Failed.notApplied(
+                    ErrorCode.OVERLOADED,
+                    "the leader of shard " + leader.shard + " must catch up before it can run so large a command");
+        }
         return Failed.notApplied(
                 ErrorCode.VALUE_TOO_LARGE,
                 "a command or transaction may take at most " + maxMemoryBytes()
@@ -225,15 +226,21 @@ final class LongRuns {
 
     /** The agreed hashes may have included an object that the disk has refused, so what was read is in doubt. */
     void onStoreFailed() {
-        locks.values().stream().filter(lock -> lock.staging == null).forEach(this::abandonRun);
+        locks.values().stream()
+                .filter(lock -> lock.commit == null || !lock.commit.isStaging())
+                .forEach(this::abandonRun);
     }
 
+    /** The files of a run that has not ended are closed when it does. */
     private void abandonRun(Lock lock) {
         if (lock.run != null) {
             lock.run.effort.interrupt(ABANDONED);
-            leader.shared.tasks.remove(lock.taskId);
-            lock.run = null;
+            if (lock.hasEnded) {
+                lock.run.spill.close();
+            }
         }
+        lock.run = null;
+        lock.commit = null;
     }
 
     void resume() {
@@ -264,10 +271,9 @@ final class LongRuns {
             leader.run(owner);
         }
         if (isDone || owner.isAnswered()) {
-            if (!isDone && lock.staging != null) {
-                lock.staging.abandon();
+            if (!isDone && lock.commit != null) {
+                lock.commit.abandon();
             }
-            lock.staging = null;
             abandonRun(lock);
             lock.owner = null;
             leader.keys.release(owner);
@@ -301,75 +307,14 @@ final class LongRuns {
 
     /** Returns false if the changes must wait for room, or if the program must run again. */
     private boolean commit(Lock lock, LeaderRequest job, LongRun run) {
-        ClientRequest request = job.call.request();
-        Programs.Done done = (Programs.Done) Objects.requireNonNull(run.result);
-        if (lock.staging == null && mustRunAgain(request, run, done)) {
-            lock.run = null;
+        if (lock.commit == null) {
+            lock.commit = new LongCommit(leader, job, run);
+        }
+        if (lock.commit.mustRunAgain()) {
+            abandonRun(lock);
             return false;
         }
-        boolean needsRound = Leader.needsRound(job, done);
-        if (here.table().isDeleted(request.key())) {
-            job.call.answer(Failed.deleted(here.table().settings(request.key())));
-            return false;
-        }
-        if (needsRound
-                && !(leader.hasDiskFor(job, done, () -> run.shrinks)
-                        && stage(lock, request, run, done)
-                        && leader.rounds.room.hasRoom())) {
-            return false;
-        }
-        job.call.prolong(LEAST_LEFT_MS + 2 * Retry.carryingMs(done.reply().heapBytes()));
-        if (needsRound) {
-            job.expired = run.expired;
-            leader.rounds.reach(run.highestRevision);
-            journal(lock, job, run, done);
-        } else {
-            job.reply = done.reply().equals(Effort.CROWDED) ? tooLarge() : done.reply();
-            leader.confirms.await(job);
-        }
-        return true;
-    }
-
-    private boolean mustRunAgain(ClientRequest request, LongRun run, Programs.Done done) {
-        return mayHaveMissedAWatch(request, run)
-                || (leader.majority.lacksRoom() && !done.changed().isEmpty() && !run.has(LongRun.Need.JUDGE_SHRINKING));
-    }
-
-    /** Returns true once all chunks are written, or if the change needs none. */
-    private boolean stage(Lock lock, ClientRequest request, LongRun run, Programs.Done done) {
-        boolean isLarge = run.journalBytes > MAX_JOURNAL_BYTES || run.heldBytes > MAX_HELD_BYTES;
-        if (lock.staging == null && isLarge && run.effort.isWide()) {
-            lock.staging = new Staging(leader, request.key(), done.changed(), Programs.receiptKey(request));
-        }
-        return lock.staging == null || lock.staging.goOn();
-    }
-
-    /** The receipt holds the reply, whose revision is known only now, so it is never staged. */
-    private void journal(Lock lock, LeaderRequest job, LongRun run, Programs.Done done) {
-        ClientRequest request = job.call.request();
-        var restamp = new Restamp(run.times.revision(), leader.rounds.nextTime());
-        if (lock.staging == null) {
-            leader.journal(job, restamp.of(request, done), run::before);
-            return;
-        }
-        Key receipt = Programs.receiptKey(request);
-        Programs.Done small = restamp.of(
-                request, done, receipt != null && done.changed().containsKey(receipt) ? List.of(receipt) : List.of());
-        StoredObject commit = lock.staging.commitAt(restamp.to());
-        small.changed().put(commit.key(), commit.object());
-        leader.journal(job, small, run::before);
-        leader.rounds.addStaged(done.changed().entrySet().stream()
-                .filter(each -> !each.getKey().isHidden())
-                .map(each -> new StoredObject(each.getKey(), Restamp.at(restamp.to(), each.getValue())))
-                .toList());
-        close(commit);
-    }
-
-    /** A watched key may have been written, deleted and removed since the run has noted the horizon. */
-    private boolean mayHaveMissedAWatch(ClientRequest request, LongRun run) {
-        return here.horizons.ms(leader.shard) != run.times.horizonMs()
-                && request.operation() instanceof Operation.Program program
-                && !program.watched().isEmpty();
+        return lock.commit.goOn();
     }
 
     void onTick() {
@@ -393,7 +338,9 @@ final class LongRuns {
 
     /** Whether the owner waits for a worker, or for replicas that make progress. */
     private boolean mayGoOn(Lock lock) {
-        return (lock.run != null && !lock.hasEnded) || here.nowMs() - leader.progressMs < LEAST_LEFT_MS;
+        return (lock.run != null && !lock.hasEnded)
+                || (lock.commit != null && lock.commit.waitsForWorker())
+                || here.nowMs() - leader.progressMs < LEAST_LEFT_MS;
     }
 
     void end() {

@@ -2,14 +2,20 @@ package dev.kvorum.core.leader;
 
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.WorkerTask;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.lane.state.Replica;
 import dev.kvorum.core.ring.NodeId;
+import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** What the leaders of one lane share: the ways to replicas and to the disk, and the bound on their journals. */
 final class Shared {
@@ -29,6 +35,7 @@ final class Shared {
     final ArrayDeque<Leader> due = new ArrayDeque<>();
 
     final JournalRoom room;
+    final SpilledAnswers answers = new SpilledAnswers(this);
 
     long publishingBytes;
     long completionBytes;
@@ -56,6 +63,40 @@ final class Shared {
     }
 
     /** Whether a shard number from another node is one of this lane. */
+    void onWorker(WorkerTask task, Runnable then) {
+        long id = here.nextId();
+        tasks.put(id, then);
+        here.emit(new ReplicationEffect.RunOnWorker(id, task));
+    }
+
+    /** Reads a scratch file on a worker thread. The lane then gets the result, or null if the file has failed. */
+    <T> void onScratch(Supplier<T> read, Consumer<@Nullable T> then) {
+        var task = new WorkerTask() {
+            @Nullable
+            T result;
+
+            @Override
+            public void run(Worker worker) {
+                try {
+                    result = read.get();
+                } catch (UncheckedIOException _) {
+                    result = null;
+                }
+            }
+
+            @Override
+            public boolean isBrief() {
+                return true;
+            }
+
+            @Override
+            public void kill() {
+                // It ends soon anyway.
+            }
+        };
+        onWorker(task, () -> then.accept(task.result));
+    }
+
     boolean hasShard(int shard) {
         return here.table().hasShard(shard) && here.lane.owns(shard);
     }

@@ -1,6 +1,7 @@
 package dev.kvorum.core.leader;
 
 import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.command.SpilledPages;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.redis.tree.PagedTree;
@@ -10,6 +11,7 @@ import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,26 +32,77 @@ final class Staging {
     private final long name;
     private final StagedChange.Writer writer;
     private final List<PageId> chunks = new ArrayList<>();
+    private final boolean isOnDisk;
+
+    /** The chunks that wait for room in the journal. */
+    private final ArrayDeque<byte[]> cut = new ArrayDeque<>();
+
+    private boolean isAllCut;
+
+    /** While this is set, a worker thread uses the writer. */
+    boolean isCutting;
+
+    /** Whether the scratch file could not be read. */
+    boolean hasFailed;
+
+    private record Cut(List<byte[]> chunks, boolean isLast) {}
 
     /** @param later the key, if any, whose object goes into the round of the commit record instead */
-    Staging(Leader leader, Key inSlot, Map<Key, KvObject> changed, @Nullable Key later) {
+    Staging(Leader leader, Key inSlot, Map<Key, KvObject> changed, SpilledPages spilled, @Nullable Key later) {
         this.leader = leader;
         this.name = leader.rounds.nextTime();
         this.anchor = Orphans.anchor(inSlot, name);
-        this.writer = new StagedChange.Writer(changed.entrySet().stream()
-                .filter(entry -> !entry.getKey().equals(later))
+        this.isOnDisk = !spilled.isEmpty();
+        this.writer = new StagedChange.Writer(Stream.concat(
+                        spilled.objects(inSlot, name),
+                        changed.entrySet().stream()
+                                .filter(entry -> !entry.getKey().equals(later)))
                 .iterator());
     }
 
     /** Writes what has room, and returns whether the commit record can follow. */
     boolean goOn() {
-        while (writer.hasNext() && leader.rounds.room.hasRoom() && isPublished(chunks.size() - MAX_UNPUBLISHED)) {
+        cutMore();
+        while (!cut.isEmpty() && leader.rounds.room.hasRoom() && isPublished(chunks.size() - MAX_UNPUBLISHED)) {
             long revision = leader.rounds.nextTime();
             chunks.add(new PageId(name, chunks.size()));
-            change(anchor.hidden(chunks.getLast().name()), object(revision, "", 0, writer.next()));
+            change(anchor.hidden(chunks.getLast().name()), object(revision, "", 0, cut.remove()));
             change(anchor, object(revision, "", Hlc.millis(revision) + ANCHOR_MS, PagedTree.linking(chunks)));
+            cutMore();
         }
-        return !writer.hasNext();
+        return isAllCut && cut.isEmpty();
+    }
+
+    private void cutMore() {
+        if (isAllCut || isCutting || hasFailed || cut.size() >= (isOnDisk ? MAX_UNPUBLISHED : 1)) {
+            return;
+        }
+        if (!isOnDisk) {
+            onCut(next(1));
+            return;
+        }
+        isCutting = true;
+        leader.shared.onScratch(() -> next(MAX_UNPUBLISHED), more -> {
+            isCutting = false;
+            onCut(more);
+            leader.onProgress();
+        });
+    }
+
+    private Cut next(int most) {
+        List<byte[]> more = new ArrayList<>();
+        while (more.size() < most && writer.hasNext()) {
+            more.add(writer.next());
+        }
+        return new Cut(more, !writer.hasNext());
+    }
+
+    private void onCut(@Nullable Cut more) {
+        hasFailed = more == null;
+        if (more != null) {
+            cut.addAll(more.chunks);
+            isAllCut = more.isLast;
+        }
     }
 
     private boolean isPublished(int chunk) {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.zip.CRC32;
 
 /**
@@ -41,6 +42,13 @@ public final class Elements {
     /** The entries of a hash or set under their plain names, sorted by those. */
     public static List<Tree.Entry> all(Tree tree) {
         return plain(tree.range(0, tree.size()), 0);
+    }
+
+    /** The same for a collection of any size. */
+    public static void each(Keyspace keyspace, Tree tree, Consumer<Tree.Entry> sink) {
+        Sorter sorter = keyspace.sorter(Sorter.BY_BYTES);
+        tree.each(0, tree.size(), entry -> sorter.add(member(entry.name()), entry.value()));
+        sorter.drain(sink);
     }
 
     static List<Tree.Entry> plain(List<Tree.Entry> entries, int prefixBytes) {

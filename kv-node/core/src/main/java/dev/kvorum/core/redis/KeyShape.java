@@ -3,18 +3,12 @@ package dev.kvorum.core.redis;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Result;
 import dev.kvorum.core.resp.Answer;
-import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.version.Sibling;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the result of a plain operation into a command's answer. If the key has siblings, the newest is used. */
 @FunctionalInterface
 public interface KeyShape {
-
-    /** The key's string, or nil if it has no value. */
-    KeyShape VALUE = (newest, _, _) -> newest == null || newest.kind().isString()
-            ? Answer.bulk(newest == null ? null : newest.value())
-            : CommandError.wrongType().answer();
 
     /** OK if the value was written, nil if the condition did not hold. */
     KeyShape OK_IF_MET = (_, _, result) -> result != null ? Answer.OK : Answer.NIL;
@@ -28,7 +22,8 @@ public interface KeyShape {
     /**
      * The answer for one key.
      *
-     * @param newest the key's live value. After a write it is the former value, and only given to {@link #VALUE}
+     * @param newest the key's live value. After a write it is the former value, and only given if the write has asked
+     *     for it
      * @param nowMs the time that decides whether values have expired
      * @param result null unless the operation has written
      */

@@ -6,6 +6,7 @@ import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,20 @@ public interface Keyspace {
 
     /** The key's string, or null if it is absent. Fails with WRONGTYPE for a collection. */
     byte @Nullable [] get(byte[] key);
+
+    /**
+     * The length of the key's string, which is 0 if it is absent. Like the next three, it fails as {@link #get} does.
+     */
+    int length(byte[] key);
+
+    /** The bytes between two offsets within the string. Of a string in chunks, it loads only those. */
+    byte[] read(byte[] key, int from, int to);
+
+    /** The same as the command's answer, which need not fit into memory. */
+    Answer show(byte[] key, int from, int to);
+
+    /** Overwrites a part of the string, which is first padded with zeros up to the offset. */
+    void write(byte[] key, int offset, byte[] part);
 
     /** Fails unless the user may read the key. For a write that shows what was stored only with some option. */
     void requireRead(byte[] key);
@@ -90,6 +105,15 @@ public interface Keyspace {
 
     /** Counts work before it is done, and throws {@link LimitPassed} if that is too much. */
     void spend(long steps);
+
+    /** The same for work that keeps no memory, of which a long program may do far more. */
+    void spendInPassing(long steps);
+
+    /** A sorter for the present command. */
+    Sorter sorter(Comparator<Tree.Entry> order);
+
+    /** Begins the present command's answer, or a list within it. */
+    AnswerList answers();
 
     /** Counts instructions of scripts, and returns their sum over all runs of this request. */
     long instructions(long more);

@@ -6,11 +6,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Random elements of a collection, for {@code SRANDMEMBER} and its like. */
 public final class Samples {
 
     private static final int STEPS_OF_DRAW = 256;
+
+    /** More distinct entries are chosen in one pass over all, which needs no memory. */
+    public static final int MAX_DRAWS = 65_536;
 
     private Samples() {}
 
@@ -27,15 +33,28 @@ public final class Samples {
         return count;
     }
 
+    /** One entry between two ranks, if there is any. */
+    public static Optional<Tree.Entry> one(Keyspace keyspace, Tree tree, long fromRank, long toRank) {
+        List<Tree.Entry> drawn = new ArrayList<>(1);
+        draw(keyspace, tree, fromRank, toRank, 1, drawn::add);
+        return drawn.stream().findFirst();
+    }
+
     /** Up to {@code count} distinct entries between two ranks; for a negative count exactly so many, with repeats. */
-    public static List<Tree.Entry> draw(Keyspace keyspace, Tree tree, long fromRank, long toRank, long count) {
+    public static void draw(
+            Keyspace keyspace, Tree tree, long fromRank, long toRank, long count, Consumer<Tree.Entry> sink) {
         long size = toRank - fromRank;
-        if (size == 0 || count >= size) {
-            return tree.range(fromRank, toRank);
+        if (size == 0 || count >= size || count > MAX_DRAWS) {
+            Predicate<Tree.Entry> isChosen = choosing(keyspace, count, size);
+            tree.each(fromRank, toRank, entry -> {
+                if (isChosen.test(entry)) {
+                    sink.accept(entry);
+                }
+            });
+            return;
         }
         long draws = Math.min(Math.abs(count), Keyspace.MAX_STEPS);
         keyspace.spend(draws * STEPS_OF_DRAW);
-        List<Tree.Entry> drawn = new ArrayList<>();
         Map<Long, Long> swapped = new HashMap<>();
         List<Long> ranks = new ArrayList<>();
         for (long i = 0; i < draws; i++) {
@@ -43,11 +62,29 @@ public final class Samples {
         }
         tree.loadFor(ranks, rank -> tree.range(rank, rank + 1));
         for (long rank : ranks) {
-            Tree.Entry entry = tree.range(rank, rank + 1).getFirst();
-            keyspace.spend((long) entry.name().length + entry.value().length);
-            drawn.add(entry);
+            Tree.Entry entry = tree.firstOf(rank, rank + 1).getFirst();
+            keyspace.spendInPassing((long) entry.name().length + entry.value().length);
+            sink.accept(entry);
         }
-        return drawn;
+    }
+
+    /**
+     * A test that chooses {@code count} of the next {@code size} entries, each set as likely as any other (Knuth's
+     * Algorithm S).
+     */
+    public static Predicate<Tree.Entry> choosing(Keyspace keyspace, long count, long size) {
+        return new Predicate<>() {
+            private long wanted = count;
+            private long left = size;
+
+            @Override
+            public boolean test(Tree.Entry entry) {
+                boolean isChosen = wanted >= left || keyspace.random(left) < wanted;
+                wanted -= isChosen ? 1 : 0;
+                left--;
+                return isChosen;
+            }
+        };
     }
 
     /** One step of a Fisher-Yates shuffle that keeps only the places that it has changed. */

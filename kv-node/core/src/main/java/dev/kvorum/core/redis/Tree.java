@@ -2,6 +2,7 @@ package dev.kvorum.core.redis;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +50,29 @@ public interface Tree {
      */
     List<Entry> range(long fromRank, long toRank);
 
+    /** The first entries of a range that is not empty: all, or as many as keep the program's memory bounded. */
+    List<Entry> firstOf(long fromRank, long toRank);
+
+    /** The same for the last entries. They are in ascending order too. */
+    List<Entry> lastOf(long fromRank, long toRank);
+
+    /** Shows a range of any size in portions. The tree must not change meanwhile. */
+    default void eachPortion(long fromRank, long toRank, Consumer<List<Entry>> sink) {
+        for (long rank = fromRank; rank < toRank; ) {
+            List<Entry> portion = firstOf(rank, toRank);
+            sink.accept(portion);
+            rank += portion.size();
+        }
+    }
+
+    default void each(long fromRank, long toRank, Consumer<Entry> sink) {
+        eachPortion(fromRank, toRank, portion -> portion.forEach(sink));
+    }
+
     void removeRange(long fromRank, long toRank);
+
+    /** Asks the test once about each entry of the range, in their order, and removes those that it chooses. */
+    void removeIf(long fromRank, long toRank, Predicate<Entry> test);
 
     /** Adds an entry with an empty name, which then has this rank. */
     void insertAt(long rank, byte[] value);

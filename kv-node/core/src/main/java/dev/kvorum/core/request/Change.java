@@ -33,6 +33,14 @@ public sealed interface Change {
      * @param newest the newest live value, or null if the key has none
      */
     static Change of(Operation.Modify operation, @Nullable Sibling newest, int maxValueBytes) {
+        if (newest != null && newest.kind() == Kind.CHUNKED) {
+            // The leader appends to chunks itself, unless the string would grow too large.
+            return new Refused(
+                    operation instanceof Operation.Add
+                            ? Numbers.NO_INTEGER
+                            : "ERR value_too_large with this key the value may have at most " + maxValueBytes
+                                    + " bytes");
+        }
         if (newest != null && !newest.kind().isString()) {
             return new Refused(CommandError.wrongType().line());
         }

@@ -30,6 +30,10 @@ public record ClientRequest(
         this(key, operation, levels, context, contextHlc, timeoutMs, null, false, 0);
     }
 
+    public ClientRequest withOperation(Operation other) {
+        return new ClientRequest(key, other, levels, context, contextHlc, timeoutMs, id, explain, connection);
+    }
+
     public ClientRequest withId(@Nullable RequestId given) {
         return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, given, explain, connection);
     }

@@ -85,6 +85,10 @@ public final class RequestCodec {
                     .toList();
             return new Operation.Program(steps, List.of(), program.onUnmet());
         }
+        Uploaded large = Uploaded.of(operation);
+        if (large != null) {
+            return large.withId(0).in(operation);
+        }
         return operation instanceof Operation.Call call
                 ? new Operation.Call(call.words(), List.of(), false, Grant.ALL)
                 : operation;

@@ -78,6 +78,25 @@ public sealed interface Answer {
     /** A text with a format of three letters; in RESP2 a bulk string. */
     record Verbatim(String format, Bulk text) implements Answer {}
 
+    /**
+     * A bulk string or a list that is too large for a reply. The client's node reads it in parts from the leader, and
+     * passes them on.
+     *
+     * @param type its first byte in RESP3
+     * @param count the bytes of the string, or the elements of the list
+     * @param skippedBytes how much of the first part precedes the string
+     * @param bucket the bucket number of the parts, which are hidden keys; 0 until the answer is placed {@link #in} one
+     */
+    record Streamed(char type, long count, int skippedBytes, int bucket, List<byte[]> parts) implements Answer {
+        public boolean isString() {
+            return type == '$';
+        }
+
+        public Streamed in(int hiddenBucket) {
+            return new Streamed(type, count, skippedBytes, hiddenBucket, parts);
+        }
+    }
+
     static Answer integer(long value) {
         return new Int(value);
     }
@@ -118,6 +137,7 @@ public sealed interface Answer {
             case Array(List<Answer> elements) -> sizeOf(elements);
             case Members(List<Answer> elements) -> sizeOf(elements);
             case Pairs(List<Answer> elements) -> sizeOf(elements);
+            case Streamed it -> 32L * (1 + it.parts.size());
             case Int _, Real _, Nil _, NilArray _, Bool _ -> 9;
         };
     }
@@ -151,6 +171,16 @@ public sealed interface Answer {
             case BigNumber(String digits) -> out.putByte('(').putText(digits);
             case Verbatim(String format, Bulk text) ->
                 out.putByte('=').putText(format).putBytes(text.bytes());
+            case Streamed it -> {
+                out.putByte('>')
+                        .putByte(it.type)
+                        .putVar(it.count)
+                        .putVar(it.skippedBytes)
+                        .putVar(it.bucket)
+                        .putVar(it.parts.size());
+                it.parts.forEach(out::putBytes);
+                yield out;
+            }
         };
     }
 
@@ -174,8 +204,18 @@ public sealed interface Answer {
             case '#' -> new Bool(in.getByte() != 0);
             case '(' -> new BigNumber(in.getText());
             case '=' -> new Verbatim(in.getText(), new Bulk(in.getBytes()));
+            case '>' ->
+                new Streamed((char) in.getByte(), in.getVar(), (int) in.getVar(), (int) in.getVar(), readParts(in));
             default -> throw new MalformedException("unknown type of answer " + type);
         };
+    }
+
+    private static List<byte[]> readParts(WireReader in) {
+        List<byte[]> parts = new ArrayList<>();
+        for (int left = in.getCount(1); left > 0; left--) {
+            parts.add(in.getBytes());
+        }
+        return parts;
     }
 
     private static List<Answer> readAll(WireReader in, int depth) {

@@ -178,6 +178,11 @@ public record BucketSettings(
         return traits.maxPairBytes();
     }
 
+    /** The most bytes of an element of a collection, or of a channel with its message. */
+    public int maxElementBytes() {
+        return Math.min(maxPairBytes(), BucketTraits.MAX_PIECE_BYTES);
+    }
+
     public boolean scripts() {
         return traits.scripts();
     }
@@ -211,6 +216,9 @@ public record BucketSettings(
 
     /** The feature that a build must know to read the binary form; null if every build can. */
     public @Nullable Feature neededFeature() {
+        if (maxPairBytes() > BucketTraits.MAX_PIECE_BYTES) {
+            return Feature.CHUNKED_STRINGS;
+        }
         if (cacheLimit() != null) {
             return Feature.EVICTION;
         }

@@ -26,8 +26,11 @@ public record BucketTraits(
     /** The highest {@code maxPairBytes} of a quorum bucket, and of any bucket below {@link Feature#LARGE_VALUES}. */
     public static final int MAX_PAIR_BYTES = 131_072;
 
-    /** The highest {@code maxPairBytes} of a leader bucket: a value of 4 MiB fits beside a key of 8 KiB. */
-    public static final int MAX_LEADER_PAIR_BYTES = 4_202_496;
+    /** The most bytes of an element, a message, or a string in one piece: 4 MiB fit beside a key of 8 KiB. */
+    public static final int MAX_PIECE_BYTES = 4_202_496;
+
+    /** The highest {@code maxPairBytes} of a leader bucket: a string of 64 MiB fits beside a key of 8 KiB. */
+    public static final int MAX_LEADER_PAIR_BYTES = 67_117_056;
 
     public static final BucketTraits STANDARD = new BucketTraits(false, false, PAIR_STANDARD_BYTES, false);
 

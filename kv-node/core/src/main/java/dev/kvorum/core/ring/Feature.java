@@ -56,10 +56,16 @@ public enum Feature {
     /** A node tells its peers when a subscriber is behind with its events, so that they expire keys more slowly. */
     PACED_EXPIRIES(13),
     /** A bucket may have a size above which its keys are evicted. */
-    EVICTION(13);
+    EVICTION(13),
+    /**
+     * A command may keep pages and its answer on the leader's disk, from where the client's node fetches the answer.
+     */
+    SPILLING(14),
+    /** A leader bucket may allow strings that are stored in chunks. */
+    CHUNKED_STRINGS(14);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 13;
+    public static final int KNOWN_LEVEL = 14;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;

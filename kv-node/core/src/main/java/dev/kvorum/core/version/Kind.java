@@ -14,7 +14,9 @@ public enum Kind {
     COUNTER(5),
     SET(6),
     SORTED_SET(7),
-    STREAM(8);
+    STREAM(8),
+    /** A string that is too large for one object. The value links its chunks. */
+    CHUNKED(9);
 
     private static final Kind[] BY_CODE = values();
 
@@ -28,9 +30,14 @@ public enum Kind {
         return code;
     }
 
-    /** Whether the string commands of Redis, such as {@code GET}, can read a value of this kind. */
+    /** Whether the value is a string in one piece. */
     public boolean isString() {
         return this == BYTES || this == JSON;
+    }
+
+    /** Whether the string commands of Redis, such as {@code GET}, can read a value of this kind. */
+    public boolean isAnyString() {
+        return isString() || this == CHUNKED;
     }
 
     /**

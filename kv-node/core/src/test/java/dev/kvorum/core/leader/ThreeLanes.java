@@ -2,7 +2,10 @@ package dev.kvorum.core.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.command.HeapScratch;
 import dev.kvorum.core.command.Host;
+import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.command.SpilledAnswer;
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
@@ -16,14 +19,19 @@ import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.lane.WorkerTask;
 import dev.kvorum.core.node.lane.LaneMachine;
+import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.redis.tree.ChunkedString;
+import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Step;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
@@ -37,15 +45,21 @@ import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.core.wire.WireWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -53,6 +67,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The lanes of three nodes, each a replica of all shards, on instant disks and links. Node 0 is the preferred home. */
 final class ThreeLanes {
@@ -68,9 +83,11 @@ final class ThreeLanes {
     static final class Disk implements WorkerTask.Worker {
         final Map<Key, KvObject> objects = new HashMap<>();
         final HashTree tree = new HashTree();
+        final List<HeapScratch> files = new ArrayList<>();
         final TreeMap<byte[], Note> notes = new TreeMap<>(Arrays::compareUnsigned);
         boolean refusesObjects;
         boolean refusesNotes;
+        boolean refusesScratch;
         int writes;
         long noteBytes;
 
@@ -82,6 +99,15 @@ final class ThreeLanes {
         @Override
         public Scripts scripts(int bucket) {
             return Host.PLAIN.scripts(bucket);
+        }
+
+        @Override
+        public Scratch newScratch() {
+            if (refusesScratch) {
+                throw new UncheckedIOException(new IOException("the disk is full"));
+            }
+            files.add(new HeapScratch());
+            return files.getLast();
         }
     }
 
@@ -156,7 +182,8 @@ final class ThreeLanes {
                         Feature.REDIS,
                         Feature.FAILOVER,
                         Feature.PARTIAL_ROUNDS,
-                        Feature.LONG_PROGRAMS));
+                        Feature.LONG_PROGRAMS,
+                        Feature.SPILLING));
     }
 
     void renewEpochs(int splits) {
@@ -232,6 +259,76 @@ final class ThreeLanes {
     long number(long request) {
         assertThat(reply(request).failure()).isNull();
         return ((ClientReply.Written) reply(request)).result().number();
+    }
+
+    /** Runs the commands as one transaction, and returns their answers, with all parts of the streamed ones. */
+    List<Answer> exec(int node, List<Operation> operations) {
+        var program = new Operation.Program(
+                operations.stream().map(each -> new Step(KEY, each)).toList(),
+                List.of(),
+                Operation.Program.OnUnmet.GO_ON);
+        ClientReply reply = reply(submit(node, KEY, program));
+        assertThat(reply.failure()).isNull();
+        return ((ClientReply.Ran) reply)
+                .steps().stream()
+                        .map(step -> whole(node, ((ClientReply.Answered) step).answer()))
+                        .toList();
+    }
+
+    /** Fetches the parts of a streamed answer, as the client's node does. */
+    Answer whole(int node, Answer answer) {
+        if (!(answer instanceof Answer.Streamed streamed)) {
+            return answer instanceof Answer.Array(List<Answer> all)
+                    ? Answer.array(all.stream().map(each -> whole(node, each)).toList())
+                    : answer;
+        }
+        List<byte[]> parts = streamed.parts().stream()
+                .map(name -> Objects.requireNonNull(part(node, streamed, name)).value())
+                .toList();
+        if (streamed.isString()) {
+            WireWriter string = new WireWriter();
+            parts.forEach(page -> string.putRaw(ChunkedString.content(page)));
+            return Answer.bulk(Arrays.copyOfRange(
+                    string.toBytes(), streamed.skippedBytes(), streamed.skippedBytes() + (int) streamed.count()));
+        }
+        assertThat(part(node, streamed, SpilledAnswer.endOf(streamed))).isNull();
+        List<Answer> all = parts.stream()
+                .flatMap(part -> SpilledAnswer.elements(part).stream())
+                .toList();
+        assertThat(all).hasSize((int) streamed.count());
+        return streamed.type() == '*'
+                ? Answer.array(all)
+                : streamed.type() == '~' ? new Answer.Members(all) : new Answer.Pairs(all);
+    }
+
+    @Nullable
+    Sibling part(int node, Answer.Streamed answer, byte[] name) {
+        return ((ClientReply.Value) reply(submit(node, new Key(answer.bucket(), name), new Operation.Read())))
+                .object()
+                .newest(0);
+    }
+
+    /** The pages on this node's disk that no key links, and the links that lead to no page. */
+    Set<PageId> strayPages(int node) {
+        Set<PageId> pages = new HashSet<>();
+        ArrayDeque<PageId> linked = new ArrayDeque<>();
+        disks.get(node).objects.forEach((key, object) -> {
+            if (!key.isHidden()) {
+                linked.addAll(Orphans.linksOf(object));
+            } else if (object.newest(0) != null && PageId.named(key.bytes()) != null) {
+                pages.add(PageId.named(key.bytes()));
+            }
+        });
+        Set<PageId> strays = new HashSet<>();
+        for (PageId id = linked.poll(); id != null; id = linked.poll()) {
+            if (pages.remove(id)) {
+                linked.addAll(Orphans.linksOf(disks.get(node).read(KEY.hidden(id.name()))));
+            } else {
+                strays.add(id);
+            }
+        }
+        strays.addAll(pages);
+        return strays;
     }
 
     /** Answers a scan of this node's disk with a single page. */

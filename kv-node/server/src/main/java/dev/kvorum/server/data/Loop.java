@@ -36,6 +36,7 @@ import dev.kvorum.server.memory.LaneMemory;
 import dev.kvorum.server.peer.Outbox;
 import dev.kvorum.server.peer.PeerLink;
 import dev.kvorum.server.peer.PeerLinks;
+import dev.kvorum.server.scratch.ScratchFiles;
 import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.stream.Streams;
 import dev.kvorum.server.thread.Clock;
@@ -115,6 +116,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         BrokerShell broker();
 
         NodeScripts scripts();
+
+        ScratchFiles scratch();
     }
 
     private final Vertx vertx;
@@ -182,7 +185,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
                 .forEach(machine ->
                         machine.chargeTo(new LaneMemory(budget, outbox::waitingBytes, key -> store().cached(key))));
         store = new StoreAccess(vertx, storage, cache, this);
-        programs = new ProgramThreads(storage, node.scripts(), this);
+        programs = new ProgramThreads(storage, node, this);
         onTick();
     }
 

@@ -2,11 +2,13 @@ package dev.kvorum.server.data;
 
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.WorkerTask;
+import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.server.scratch.ScratchFiles;
 import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Read;
@@ -42,11 +44,13 @@ final class ProgramThreads implements CommitListener {
     private final NodeStorage storage;
     private final NodeScripts scripts;
     private final Loop loop;
+    private final ScratchFiles scratch;
     private final Map<Long, WorkerTask> tasks = new ConcurrentHashMap<>();
 
-    ProgramThreads(NodeStorage storage, NodeScripts scripts, Loop loop) {
+    ProgramThreads(NodeStorage storage, Loop.Node node, Loop loop) {
         this.storage = storage;
-        this.scripts = scripts;
+        this.scripts = node.scripts();
+        this.scratch = node.scratch();
         this.loop = loop;
     }
 
@@ -63,8 +67,9 @@ final class ProgramThreads implements CommitListener {
     /** An empty write goes first, so that the store has all objects that are so far only in the object cache. */
     void run(long id, WorkerTask task) {
         tasks.put(id, task);
-        if (storage.queueAnyway(new WriteOp(StoreNotes.change(List.of()), Durability.OS, id, this))
-                == Submitted.ACCEPTED) {
+        if (!task.isBrief()
+                && storage.queueAnyway(new WriteOp(StoreNotes.change(List.of()), Durability.OS, id, this))
+                        == Submitted.ACCEPTED) {
             storage.wake();
         } else {
             start(id, false);
@@ -131,6 +136,11 @@ final class ProgramThreads implements CommitListener {
         @Override
         public Scripts scripts(int bucket) {
             return scripts.forWorker(bucket, task);
+        }
+
+        @Override
+        public Scratch newScratch() {
+            return scratch.newFile();
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.access.AccessControl;
+import dev.kvorum.server.scratch.ScratchFiles;
 import dev.kvorum.server.script.NodeScripts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -103,4 +104,6 @@ public interface NodeView {
     List<Reading> readings();
 
     NodeScripts scripts();
+
+    ScratchFiles scratch();
 }

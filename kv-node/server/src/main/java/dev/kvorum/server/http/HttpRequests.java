@@ -50,7 +50,7 @@ final class HttpRequests {
         this.watches = new Watches(node, config);
         this.requests = requests;
         this.meter = meter;
-        this.data = new KeyRequests(requests, meter, config);
+        this.data = new KeyRequests(requests, node, meter, config);
         this.plain = new PlainApi(requests, meter, config);
         this.batches = new Batches(requests, meter, config);
     }

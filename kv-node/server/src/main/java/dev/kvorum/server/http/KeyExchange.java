@@ -1,5 +1,6 @@
 package dev.kvorum.server.http;
 
+import dev.kvorum.core.redis.strings.StoredString;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.redis.tree.Pages;
 import dev.kvorum.core.request.Achieved;
@@ -109,6 +110,10 @@ final class KeyExchange implements ReplySink {
     }
 
     private void only(Sibling value, @Nullable Answer listed) {
+        if (StoredString.at(asked.key(), StoredString.answer(value)) instanceof Answer.Streamed chunks) {
+            new LargeAnswer(request, ContentTypes.ofString(value), chunks.count(), door.download(chunks)).send();
+            return;
+        }
         CollectionKind kind = CollectionKind.of(value);
         if (kind == null) {
             Answers.send(request, 200, ContentTypes.shown(value), value.value());
@@ -117,7 +122,8 @@ final class KeyExchange implements ReplySink {
         header("Kvorum-Kind", kind.word());
         if (!PagedTree.isPaged(value.value())) {
             Answers.json(request, CollectionText.shown(value));
-        } else if (PagedTree.open(value.value(), Pages.NONE).sizeBytes() > MAX_COLLECTION_BYTES) {
+        } else if (PagedTree.open(value.value(), Pages.NONE).sizeBytes() > MAX_COLLECTION_BYTES
+                || listed instanceof Answer.Streamed) {
             fail(ErrorCode.VALUE_TOO_LARGE, "the collection has over 1 MiB; read it in parts with Redis commands");
         } else if (listed == null) {
             readPages(kind);

@@ -6,15 +6,19 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.server.config.DoorSettings;
+import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.value.CollectionBody;
 import dev.kvorum.server.value.ContentTypes;
+import dev.kvorum.server.value.Download;
 import dev.kvorum.server.value.Options;
 import dev.kvorum.server.value.Target;
 import dev.kvorum.server.web.Answers;
@@ -25,6 +29,7 @@ import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/buckets/{bucket}/keys/{key}}: reads, writes and deletes one value. */
@@ -35,11 +40,17 @@ final class KeyRequests {
     final Requests requests;
     final RequestMeter meter;
     private final DoorSettings config;
+    private final NodeView node;
 
-    KeyRequests(Requests requests, RequestMeter meter, DoorSettings config) {
+    KeyRequests(Requests requests, NodeView node, RequestMeter meter, DoorSettings config) {
+        this.node = node;
         this.requests = requests;
         this.meter = meter;
         this.config = config;
+    }
+
+    Download download(Answer.Streamed chunks) {
+        return new Download(chunks, requests, node, config);
     }
 
     /** Answers a request whose path names a key. */
@@ -81,19 +92,40 @@ final class KeyRequests {
     private void put(HttpServerRequest request, Target target, Options asked, KeyHeaders headers) {
         String contentType = KeyHeaders.contentType(request);
         int roomBytes = target.bucket().maxPairBytes() - target.key().length;
+        Consumer<byte[]> whole = body -> {
+            try {
+                checkWhole(request.getHeader("Content-Range"), body.length);
+                submit(request, target, asked, headers, operation(target, contentType, body, headers));
+            } catch (Refused refused) {
+                refuse(request, refused);
+            }
+        };
+        if (headers.kind() != null) {
+            // JSON may write each byte of an element as an escape of six characters. A collection is parsed
+            // into a tree of objects, for which a body of megabytes would be too much.
+            BodyReader.read(
+                    request,
+                    6 * Math.min(roomBytes, BucketTraits.MAX_PAIR_BYTES),
+                    whole,
+                    refused -> refuse(request, refused));
+            return;
+        }
+        BodyReader.Overflow overflow = new BodyReader.Overflow(node.scratch(), config.budget(), (file, value) -> {
+            try {
+                checkWhole(request.getHeader("Content-Range"), value.length());
+                var put = new Operation.Put(
+                        Kind.CHUNKED, contentType, value.toBytes(), headers.expiry(), headers.condition());
+                submit(request, target, asked, headers, put, file::release);
+            } catch (Refused refused) {
+                file.release();
+                refuse(request, refused);
+            }
+        });
         BodyReader.read(
                 request,
-                // JSON may write each byte of an element as an escape of six characters. A collection is parsed
-                // into a tree of objects, for which a body of megabytes would be too much.
-                headers.kind() == null ? roomBytes : 6 * Math.min(roomBytes, BucketTraits.MAX_PAIR_BYTES),
-                body -> {
-                    try {
-                        checkWhole(request.getHeader("Content-Range"), body.length);
-                        submit(request, target, asked, headers, operation(target, contentType, body, headers));
-                    } catch (Refused refused) {
-                        refuse(request, refused);
-                    }
-                },
+                roomBytes,
+                whole,
+                roomBytes > BucketTraits.MAX_PIECE_BYTES ? overflow : null,
                 refused -> refuse(request, refused));
     }
 
@@ -117,8 +149,22 @@ final class KeyRequests {
 
     private void submit(
             HttpServerRequest request, Target target, Options asked, KeyHeaders headers, Operation operation) {
+        submit(request, target, asked, headers, operation, () -> {});
+    }
+
+    private void submit(
+            HttpServerRequest request,
+            Target target,
+            Options asked,
+            KeyHeaders headers,
+            Operation operation,
+            Runnable onAnswered) {
         ClientRequest first = asked(target, asked, operation);
-        ReplySink answer = new KeyExchange(request, target, first, headers.ifNoneMatch(), this);
+        ReplySink exchange = new KeyExchange(request, target, first, headers.ifNoneMatch(), this);
+        ReplySink answer = reply -> {
+            onAnswered.run();
+            exchange.reply(reply);
+        };
         Guard guard = new Guard(request);
         if (headers.tags().size() > 1) {
             answer = new AnyTag(

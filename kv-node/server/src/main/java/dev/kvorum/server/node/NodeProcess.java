@@ -52,6 +52,7 @@ import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.peer.Addresses;
 import dev.kvorum.server.peer.PeerLinks;
 import dev.kvorum.server.scan.HomeScan;
+import dev.kvorum.server.scratch.ScratchFiles;
 import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.stream.StreamLimits;
 import dev.kvorum.server.stream.Streams;
@@ -102,6 +103,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private final ControlLoop control;
     private final OwnCluster ownCluster;
     private final AccessControl access;
+    private final ScratchFiles scratch;
     private final BrokerShell broker;
     private volatile NodeStanding standing;
     private volatile boolean fenced;
@@ -122,6 +124,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.vertx = vertx;
         this.config = config;
         this.halt = halt;
+        this.scratch = new ScratchFiles(config.node().dataDir(), this::isFull);
         this.background = new BackgroundShell(config.repair().minBackgroundPercent());
         this.access = new AccessControl(config.doors()::policy, this::users, this::clusterMs, Clock::nowMs);
         Budget budget = config.doors().budget();
@@ -241,6 +244,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
                     tell(new NodeInput.MergeKept());
                     LOG.info("all shards have caught up: this node counts towards quorums again");
                 });
+    }
+
+    @Override
+    public ScratchFiles scratch() {
+        return scratch;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.kvorum.server.admin.AdminDoor;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.door.GatedRequests;
+import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.http.HttpDoor;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.metrics.SlotMeter;
@@ -13,6 +14,7 @@ import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.server.resp.RespDoors;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
+import dev.kvorum.server.value.Uploads;
 import dev.kvorum.server.volume.ClosedMark;
 import io.netty.channel.epoll.Epoll;
 import io.vertx.core.Context;
@@ -168,10 +170,11 @@ public final class NodeServer {
     private Future<Void> openClientDoors(Loop loop) {
         SlotMeter slots = metrics.slotMeter();
 
-        var requests = new GatedRequests(config.doors().now().gate(), (request, sink) -> {
+        Requests store = (request, sink) -> {
             slots.asked(request.key());
             loop.submit(request, sink);
-        });
+        };
+        var requests = new GatedRequests(config.doors().now().gate(), new Uploads(store, process.scratch()));
         HttpDoor http = new HttpDoor(vertx, config.doors(), requests, process, metrics.meter("http"));
         RespDoor resp = new RespDoor(vertx, config.doors(), requests, process, metrics.meter("resp"));
         metrics.overload().watch(requests.gate(), resp::inputBytes);

@@ -3,10 +3,12 @@ package dev.kvorum.server.value;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.redis.strings.StoredString;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.redis.tree.Pages;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.json.JsonText;
 import java.util.Arrays;
@@ -18,10 +20,19 @@ import java.util.stream.IntStream;
 /** Shows collections as JSON. {@link CollectionBody} reads the same forms. */
 public final class CollectionText {
 
+    /** The kind in the summary of a string. */
+    static final String STRING = "string";
+
     private CollectionText() {}
 
-    /** The bytes that a client gets: a string as it is, a collection as JSON, and of a paged one only a summary. */
+    /**
+     * The bytes that a client gets: a string as it is, a collection as JSON, and of a paged one or a string in chunks
+     * only a summary.
+     */
     public static byte[] shown(Sibling value) {
+        if (value.kind() == Kind.CHUNKED) {
+            return summary(STRING, StoredString.length(value));
+        }
         CollectionKind kind = CollectionKind.of(value);
         if (kind == null) {
             return value.value();
@@ -30,10 +41,14 @@ public final class CollectionText {
         if (!PagedTree.isPaged(value.value())) {
             return json(kind, kind.listed(tree));
         }
+        return summary(kind.word(), kind.size(tree));
+    }
+
+    private static byte[] summary(String kind, long size) {
         return new JsonText()
                 .beginObject()
-                .field("kind", kind.word())
-                .field("size", kind.size(tree))
+                .field("kind", kind)
+                .field("size", size)
                 .endObject()
                 .toBytes();
     }

@@ -17,7 +17,7 @@ public final class ContentTypes {
 
     public static final String JSON = "application/json";
 
-    /** Of what stands for a paged collection where its pages are not read. */
+    /** Of what stands for a paged collection or a string in chunks where its pages are not read. */
     private static final String SUMMARY = "application/vnd.kvorum.summary+json";
 
     private ContentTypes() {}
@@ -65,6 +65,11 @@ public final class ContentTypes {
         if (CollectionKind.of(value) != null) {
             return PagedTree.isPaged(value.value()) ? SUMMARY : JSON;
         }
+        return value.kind() == Kind.CHUNKED ? SUMMARY : ofString(value);
+    }
+
+    /** The same where even a string in chunks is sent whole. */
+    public static String ofString(Sibling value) {
         String type = value.contentType();
         return fitsHeader(type) ? type.strip() : OCTETS;
     }

@@ -55,7 +55,7 @@ public final class ValueText {
     /** Appends the field {@code value} or {@code valueBase64}, and for a collection {@code kind}. */
     public static void field(Sibling sibling, JsonText json) {
         kind(sibling, json);
-        if (sibling.kind() == Kind.JSON || CollectionKind.of(sibling) != null) {
+        if (sibling.kind() == Kind.JSON || sibling.kind() == Kind.CHUNKED || CollectionKind.of(sibling) != null) {
             byte[] utf8 = JsonDocument.utf8(CollectionText.shown(sibling));
             if (utf8.length > Budget.LARGE_VALUE_BYTES) {
                 json.name("value").raw(utf8);
@@ -75,8 +75,8 @@ public final class ValueText {
 
     private static void kind(Sibling sibling, JsonText json) {
         CollectionKind kind = CollectionKind.of(sibling);
-        if (kind != null) {
-            json.field("kind", kind.word());
+        if (kind != null || sibling.kind() == Kind.CHUNKED) {
+            json.field("kind", kind == null ? CollectionText.STRING : kind.word());
         }
     }
 

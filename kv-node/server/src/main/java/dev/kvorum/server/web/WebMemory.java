@@ -39,6 +39,7 @@ final class WebMemory {
     private final Holding answers;
     private final Holding direct;
     private long movedAtMs;
+    private long bodyMovedAtMs = Long.MIN_VALUE;
     private boolean closed;
 
     private WebMemory(Channel channel, Budget budget) {
@@ -86,6 +87,15 @@ final class WebMemory {
     boolean addToBodies(int bytes) {
         long allBytes = bodies.bytes() + bytes;
         return closed || (bytes > MAX_RESERVE_BYTES ? bodies.tryResize(allBytes) : bodies.tryResizeFully(allBytes));
+    }
+
+    void onBodyMoved() {
+        bodyMovedAtMs = WebPeer.nowMs();
+    }
+
+    /** When a body that goes into a file has last made good progress. */
+    long bodyMovedAtMs() {
+        return bodyMovedAtMs;
     }
 
     /** What a long body is charged for the copies that its parsing makes. */

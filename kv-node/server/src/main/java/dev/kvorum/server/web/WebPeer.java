@@ -221,7 +221,8 @@ final class WebPeer extends ChannelDuplexHandler {
     boolean isHalfFor(long ms) {
         long nowMs = nowMs();
         begun.removeIf(before -> before.request().isEnded());
-        boolean body = begun.stream().anyMatch(request -> nowMs - request.atMs() > ms);
+        boolean body =
+                begun.stream().anyMatch(request -> nowMs - Math.max(request.atMs(), memory.bodyMovedAtMs()) > ms);
         return body || (halfSinceMs != 0 && nowMs - halfSinceMs > ms);
     }
 

@@ -16,6 +16,7 @@ import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.background.BackgroundShell;
 import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.scratch.ScratchFiles;
 import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.stream.Streams;
 import dev.kvorum.server.thread.Contexts;
@@ -84,6 +85,12 @@ class StoreAccessIT {
 
     /** The node of a loop that runs no lanes. */
     private static final class Idle implements Loop.Node {
+
+        @Override
+        public ScratchFiles scratch() {
+            return new ScratchFiles(Path.of(""), () -> true);
+        }
+
         @Override
         public NodeScripts scripts() {
             return new NodeScripts();

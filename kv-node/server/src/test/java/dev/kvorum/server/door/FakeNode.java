@@ -22,9 +22,11 @@ import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.server.access.AccessControl;
 import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.scratch.ScratchFiles;
 import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A fake node in a cluster of three, with 16 shards whose homes are assigned round-robin. Tests can set its state. */
 public final class FakeNode implements NodeView {
+
+    private final ScratchFiles scratch = new ScratchFiles(Path.of(System.getProperty("java.io.tmpdir")), () -> false);
 
     public static final Bootstrap DOCUMENT = document();
     public static final Ring RING = ring(DOCUMENT);
@@ -381,6 +385,11 @@ public final class FakeNode implements NodeView {
 
     public void clusterKeys(ClusterKeys next) {
         clusterKeys = next;
+    }
+
+    @Override
+    public ScratchFiles scratch() {
+        return scratch;
     }
 
     @Override

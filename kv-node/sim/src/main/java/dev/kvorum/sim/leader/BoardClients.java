@@ -43,6 +43,13 @@ final class BoardClients {
             Words.of(Stream.concat(Stream.of("DEL"), LARGE_CHANGE.stream().map(words -> words.text(1)))
                     .toArray(String[]::new));
 
+    /** Builds the board anew, and trims a copy. A leader with little memory for pages moves them to its disk. */
+    private static final List<Words> REBUILD = List.of(
+            Words.of("ZUNIONSTORE", BOARD, "1", BOARD),
+            Words.of("COPY", BOARD, "{q}copy", "REPLACE"),
+            Words.of("ZREMRANGEBYRANK", "{q}copy", "10", "70"),
+            MANY_KEYS);
+
     private final World world;
     private final Exchanges exchanges;
     private final Dice dice;
@@ -110,18 +117,20 @@ final class BoardClients {
     }
 
     private void send(Words first, Words second, Consumer<List<Answer>> then) {
-        if (!dice.chance(longPerMille)) {
+        if (!dice.chance(first.name().equals("ZRANGE") ? 4 * longPerMille : longPerMille)) {
             exchanges.send(List.of(first, second), then);
-        } else {
-            List<Words> more = dice.chance(700) ? List.of(MANY_KEYS) : LARGE_CHANGE;
-            exchanges.send(
-                    Stream.concat(Stream.of(first, second), more.stream()).toList(), answers -> {
-                        if (more.size() > 1) {
-                            exchanges.send(List.of(DELETE_BITMAPS), _ -> {});
-                        }
-                        then.accept(answers);
-                    });
+            return;
         }
+        // A read must stay one, because the answer to a write with an id is never streamed.
+        List<Words> more = first.name().equals("ZRANGE") || dice.chance(400)
+                ? List.of(MANY_KEYS)
+                : dice.chance(600) ? REBUILD : LARGE_CHANGE;
+        exchanges.send(Stream.concat(Stream.of(first, second), more.stream()).toList(), answers -> {
+            if (more.equals(LARGE_CHANGE)) {
+                exchanges.send(List.of(DELETE_BITMAPS), _ -> {});
+            }
+            then.accept(answers);
+        });
     }
 
     private static long number(Answer answer) {

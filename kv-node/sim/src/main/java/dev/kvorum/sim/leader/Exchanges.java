@@ -2,8 +2,11 @@ package dev.kvorum.sim.leader;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.core.command.SpilledAnswer;
+import dev.kvorum.core.command.Upload;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Grant;
@@ -15,6 +18,9 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Hlc;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
@@ -23,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,13 +78,39 @@ final class Exchanges {
         Operation operation = steps.size() == 1
                 ? steps.getFirst().operation()
                 : new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
-        int majority = world.settings().factor() / 2 + 1;
-        var levels = new Levels(majority, majority, Durability.FSYNC, 1);
+        ClientRequest request = request(steps.getFirst().key(), operation);
         new Exchange(
-                        new ClientRequest(steps.getFirst().key(), operation, levels, null, 0, TIMEOUT_MS),
-                        commands.getFirst(),
-                        then)
-                .attempt();
+                request, commands.getFirst().name() + " " + commands.getFirst().text(1)) {
+            @Override
+            void onReply(ClientReply reply) {
+                if (reply.failure() == null) {
+                    fetch(answers(reply), reply.revision(), answers -> end(() -> then.accept(answers)));
+                }
+            }
+        }.attempt();
+    }
+
+    /** Puts a string whose chunks were sent. It is given up if the leader says that they have expired. */
+    void put(Key key, Operation.Put put, Runnable then) {
+        new Exchange(request(key, put), "put " + key) {
+            @Override
+            void onReply(ClientReply reply) {
+                if (reply.failure() == null || reply.equals(Upload.LOST)) {
+                    end(then);
+                }
+            }
+        }.attempt();
+    }
+
+    /** One attempt through any node. The sink gets null if that node crashes. */
+    void submit(Key key, Operation operation, Consumer<@Nullable ClientReply> then) {
+        dice.pick(world.nodes()).submit(request(key, operation), then);
+    }
+
+    private ClientRequest request(Key key, Operation operation) {
+        int majority = world.settings().factor() / 2 + 1;
+        return new ClientRequest(
+                key, operation, new Levels(majority, majority, Durability.FSYNC, 1), null, 0, TIMEOUT_MS);
     }
 
     private Step step(Words words) {
@@ -86,43 +119,110 @@ final class Exchanges {
         return new Step(keys.getFirst(), new Operation.Call(words, keys, spec.onlyReads(), Grant.ALL));
     }
 
-    private final class Exchange {
-        private final String id = "queue-" + asked++;
-        private final ClientRequest request;
-        private final Words first;
-        private final Consumer<List<Answer>> then;
-        private boolean isOver;
+    private List<Answer> answers(ClientReply reply) {
+        List<Answer> answers = (reply instanceof ClientReply.Ran ran ? ran.steps() : List.of(reply))
+                .stream().map(step -> ((ClientReply.Answered) step).answer()).toList();
+        boolean isDamaged = answers.stream()
+                .anyMatch(answer -> answer instanceof Answer.Failure(String line) && line.contains("damaged"));
+        Violation.unless(!isDamaged || isExcused(), "L6: a command misses a page");
+        return answers;
+    }
 
-        Exchange(ClientRequest request, Words first, Consumer<List<Answer>> then) {
-            this.request =
-                    request.operation().onlyReads() ? request : request.withId(RequestId.parse("", id.getBytes(UTF_8)));
-            this.first = first;
+    /**
+     * Only the first answer of a read is ever streamed. If a part fails, the sink is not called, and the read is
+     * repeated.
+     */
+    private void fetch(List<Answer> answers, long revision, Consumer<List<Answer>> then) {
+        if (answers.getFirst() instanceof Answer.Streamed streamed) {
+            new Download(
+                            streamed,
+                            revision,
+                            whole -> then.accept(Stream.concat(
+                                            Stream.of(whole), answers.stream().skip(1))
+                                    .toList()))
+                    .goOn();
+        } else {
+            then.accept(answers);
+        }
+    }
+
+    private final class Download {
+
+        private final Answer.Streamed answer;
+        private final long revision;
+        private final Consumer<Answer> then;
+        private final WireWriter bytes = new WireWriter();
+        private int parts;
+
+        Download(Answer.Streamed answer, long revision, Consumer<Answer> then) {
+            this.revision = revision;
+            this.answer = answer;
             this.then = then;
         }
 
-        void attempt() {
+        void goOn() {
+            if (parts < answer.parts().size()) {
+                submit(new Key(answer.bucket(), answer.parts().get(parts++)), new Operation.Read(), this::onPart);
+            } else {
+                then.accept(
+                        answer.isString()
+                                ? Answer.bulk(bytes.toBytes())
+                                : Answer.array(SpilledAnswer.elements(bytes.toBytes())));
+            }
+        }
+
+        /**
+         * A list's parts are lost with its leader. A chunk must stay for a minute of the shard's time after its string.
+         */
+        private void onPart(@Nullable ClientReply reply) {
+            if (reply instanceof ClientReply.Value read) {
+                Sibling part = read.object().newest(0);
+                if (part != null) {
+                    bytes.putRaw(answer.isString() ? ChunkedString.content(part.value()) : part.value());
+                    goOn();
+                } else if (answer.isString() && !isExcused()) {
+                    Violation.unless(
+                            read.nowHlcMs() - Hlc.millis(revision) >= 60_000,
+                            "L10: a chunk is gone while its string is read");
+                }
+            }
+        }
+    }
+
+    private abstract class Exchange {
+
+        private final String id = "queue-" + asked++;
+        private final ClientRequest request;
+        private final String name;
+        private boolean isOver;
+
+        Exchange(ClientRequest request, String name) {
+            this.request =
+                    request.operation().onlyReads() ? request : request.withId(RequestId.parse("", id.getBytes(UTF_8)));
+            this.name = name;
+        }
+
+        final void attempt() {
             if (!isOver) {
                 Node node = dice.pick(world.nodes());
-                world.tellClient(() -> id + " " + first.name() + " " + first.text(1) + " to " + node);
-                node.submit(request, this::onReply);
+                world.tellClient(() -> id + " " + name + " to " + node);
+                node.submit(request, reply -> {
+                    if (!isOver && reply != null) {
+                        onReply(reply);
+                    }
+                });
                 world.schedule().after(dice.of(2_000, 100_000, 300_000, 600_000), this::attempt);
             }
         }
 
-        private void onReply(@Nullable ClientReply reply) {
-            if (isOver || reply == null || reply.failure() != null) {
-                return;
+        abstract void onReply(ClientReply reply);
+
+        final void end(Runnable then) {
+            if (!isOver) {
+                isOver = true;
+                answered++;
+                then.run();
             }
-            List<Answer> answers = (reply instanceof ClientReply.Ran ran ? ran.steps() : List.of(reply))
-                    .stream()
-                            .map(step -> ((ClientReply.Answered) step).answer())
-                            .toList();
-            boolean isDamaged = answers.stream()
-                    .anyMatch(answer -> answer instanceof Answer.Failure(String line) && line.contains("damaged"));
-            Violation.unless(!isDamaged || isExcused(), "L6: %s misses a page", id);
-            isOver = true;
-            answered++;
-            then.accept(answers);
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.Kind;
@@ -39,6 +40,7 @@ final class QueueClients {
     private final World world;
     private final Exchanges exchanges;
     private final BoardClients board;
+    private final StringClients strings;
     private final Dice dice;
     private final BitSet taken = new BitSet();
     private int jobs;
@@ -50,11 +52,16 @@ final class QueueClients {
         this.world = world;
         this.exchanges = new Exchanges(world, excusedUntilUs, dice);
         this.board = new BoardClients(world, exchanges, dice.split());
+        this.strings = new StringClients(world, exchanges, dice.split());
         this.dice = dice;
     }
 
     void begin() {
         board.begin();
+        // The last chunks are deleted only after a minute, which would prolong every run.
+        if (world.healing().has(Feature.SPILLING) && dice.chance(150)) {
+            strings.begin();
+        }
         for (int pair = 0; pair < 2; pair++) {
             repeat(this::push, _ -> {});
             repeat(() -> Words.of(dice.chance(800) ? "LPOP" : "RPOP", QUEUE, "4"), this::onPopped);
@@ -65,6 +72,7 @@ final class QueueClients {
     void stop() {
         isStopped = true;
         board.stop();
+        strings.stop();
     }
 
     int succeeded() {

@@ -42,7 +42,8 @@ public record Healing(
      * node keeps hints, and there is no anti-entropy and no sweep. A cluster runs like this after an upgrade from an
      * old build, until these features are switched on.
      */
-    static final List<Feature> OF_LEADERS = List.of(Feature.FAILOVER, Feature.PARTIAL_ROUNDS, Feature.LONG_PROGRAMS);
+    static final List<Feature> OF_LEADERS =
+            List.of(Feature.FAILOVER, Feature.PARTIAL_ROUNDS, Feature.LONG_PROGRAMS, Feature.SPILLING);
 
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false, 0);
 

@@ -3,10 +3,17 @@ package dev.kvorum.sim.world;
 import dev.kvorum.core.command.Host;
 import dev.kvorum.core.lane.WorkerTask;
 import dev.kvorum.core.lane.state.memory.NodeMemory;
+import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Action;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -14,23 +21,29 @@ import org.jspecify.annotations.Nullable;
 final class Workers implements WorkerTask.Worker, NodeMemory {
 
     private static final long[] PAGE_BYTES = {8 << 20, 32 << 10, 32 << 10, 256};
+    private static final long[] SPILL_BYTES = {12 << 20, 1 << 20, 24 << 10, 6 << 10};
     private static final long[] TASK_US = {100, 100, 2_000, 30_000, 30_000, 300_000, 1_800_000};
+
+    /** So many of these durations are those of reading a file. */
+    private static final int BRIEF_TASKS = 4;
 
     private final Node node;
     private final SplittableRandom luck;
     private final long pageBytes;
     private final int cachedQuarters;
+    private final long spillBytes;
 
     Workers(Node node, SplittableRandom luck) {
         this.node = node;
         this.luck = luck;
         this.cachedQuarters = luck.nextInt(5);
         this.pageBytes = PAGE_BYTES[luck.nextInt(PAGE_BYTES.length)];
+        this.spillBytes = SPILL_BYTES[luck.nextInt(SPILL_BYTES.length)];
     }
 
     /** The task reads the store at some moment between its start and its end. */
     void run(WorkerTask task, Action then) {
-        long us = TASK_US[luck.nextInt(TASK_US.length)];
+        long us = TASK_US[luck.nextInt(task.isBrief() ? BRIEF_TASKS : TASK_US.length)];
         long readsAtUs = luck.nextLong(us);
         node.later(readsAtUs, () -> {
             task.run(this);
@@ -56,5 +69,55 @@ final class Workers implements WorkerTask.Worker, NodeMemory {
     @Override
     public long pageBytes() {
         return pageBytes;
+    }
+
+    @Override
+    public long spillBytes() {
+        return spillBytes;
+    }
+
+    @Override
+    public Scratch newScratch() {
+        return new File();
+    }
+
+    /** A scratch file, which fails whenever a read of the node's disk would. */
+    private final class File implements Scratch {
+
+        private final Map<Long, byte[]> extents = new HashMap<>();
+        private long sizeBytes;
+        private boolean isClosed;
+
+        @Override
+        public Extent append(byte[] bytes) {
+            var extent = new Extent(sizeBytes, bytes.length);
+            overwrite(sizeBytes, bytes);
+            sizeBytes += bytes.length;
+            return extent;
+        }
+
+        @Override
+        public void overwrite(long offset, byte[] bytes) {
+            requireIntact();
+            extents.put(offset, bytes);
+        }
+
+        @Override
+        public byte[] read(Extent extent) {
+            requireIntact();
+            return Arrays.copyOf(Objects.requireNonNull(extents.get(extent.offset())), extent.length());
+        }
+
+        private void requireIntact() {
+            if (isClosed || node.disk().failsRead()) {
+                throw new UncheckedIOException(new IOException("the scratch file has failed"));
+            }
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+            extents.clear();
+        }
     }
 }

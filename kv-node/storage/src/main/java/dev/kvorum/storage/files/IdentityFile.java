@@ -36,8 +36,11 @@ public final class IdentityFile {
     /** The format that may hold journals in several notes, longer keys, larger values, and buckets with eviction. */
     public static final int LARGE_DATA = 9;
 
+    /** The format that may hold strings in chunks. */
+    public static final int CHUNKED_STRINGS = 10;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = LARGE_DATA;
+    public static final int FORMAT = CHUNKED_STRINGS;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;

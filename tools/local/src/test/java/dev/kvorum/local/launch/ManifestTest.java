@@ -15,8 +15,8 @@ class ManifestTest {
 
     private static final String HELD = """
             {"buckets":[{"name":"default","mode":"quorum"},
-            {"name":"redis","mode":"leader","oneSlot":true,"database":0,"scripts":true,"maxPairBytes":4202496},
-            {"name":"redis-1","mode":"leader","oneSlot":true,"database":1,"scripts":true,"maxPairBytes":4202496}]}""";
+            {"name":"redis","mode":"leader","oneSlot":true,"database":0,"scripts":true,"maxPairBytes":67117056},
+            {"name":"redis-1","mode":"leader","oneSlot":true,"database":1,"scripts":true,"maxPairBytes":67117056}]}""";
 
     @Test
     void theExampleIsInForceOnlyWithAllItsBucketsAndSettings() throws Exception {

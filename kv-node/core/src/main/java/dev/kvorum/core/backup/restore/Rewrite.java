@@ -3,6 +3,7 @@ package dev.kvorum.core.backup.restore;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.redis.tree.Pages;
@@ -109,6 +110,9 @@ public final class Rewrite {
      * @param pages of the key's slot in the backup; gives no bytes for one that does not exist
      */
     public Plan plan(Key key, Sibling value, BucketSettings target, Function<PageId, byte[]> pages) {
+        if (value.kind() == Kind.CHUNKED) {
+            return chunked(key, value, target, pages);
+        }
         boolean isCollection = value.kind() != Kind.BYTES && value.kind() != Kind.JSON;
         if (isCollection && PagedTree.isPaged(value.value())) {
             try {
@@ -121,6 +125,20 @@ public final class Rewrite {
         return bytes <= target.maxPairBytes() || takesAll(target)
                 ? new Single(put(value, value.value()))
                 : tooLarge(key, bytes, target);
+    }
+
+    private Plan chunked(Key key, Sibling value, BucketSettings target, Function<PageId, byte[]> pages) {
+        try {
+            ChunkedString string = ChunkedString.open(value.value());
+            long bytes = (long) key.bytes().length + string.length();
+            if (bytes > target.maxPairBytes()) {
+                return tooLarge(key, bytes, target);
+            }
+            string.chunks().forEach(id -> ChunkedString.content(pages.apply(id)));
+            return new Paged(put(value, value.value()));
+        } catch (CommandError _) {
+            return new Skipped(Tally.ofUnfit(key, "the string is damaged or lacks a chunk"));
+        }
     }
 
     private boolean takesAll(BucketSettings target) {

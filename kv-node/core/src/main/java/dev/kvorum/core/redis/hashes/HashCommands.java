@@ -2,6 +2,7 @@ package dev.kvorum.core.redis.hashes;
 
 import static dev.kvorum.core.redis.Spec.Group.HASH;
 
+import dev.kvorum.core.redis.AnswerList;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Samples;
@@ -13,11 +14,9 @@ import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The commands for hashes. An entry of the tree is a field with its value. */
@@ -119,16 +118,20 @@ public final class HashCommands {
     }
 
     private static Answer hgetall(Keyspace keyspace, Words words) {
-        return new Answer.Pairs(Elements.all(hash(keyspace, words)).stream()
-                .flatMap(entry -> Stream.of(Answer.bulk(entry.name()), Answer.bulk(entry.value())))
-                .toList());
+        AnswerList all = keyspace.answers();
+        Elements.each(keyspace, hash(keyspace, words), entry -> {
+            all.add(Answer.bulk(entry.name()));
+            all.add(Answer.bulk(entry.value()));
+        });
+        return all.pairs();
     }
 
     private static Spec.Body listing(Function<Tree.Entry, byte[]> part) {
-        return (keyspace, words) -> Answer.array(Elements.all(hash(keyspace, words)).stream()
-                .map(part)
-                .map(Answer::bulk)
-                .toList());
+        return (keyspace, words) -> {
+            AnswerList all = keyspace.answers();
+            Elements.each(keyspace, hash(keyspace, words), entry -> all.add(Answer.bulk(part.apply(entry))));
+            return all.array();
+        };
     }
 
     private static Answer hrandfield(Keyspace keyspace, Words words) {
@@ -138,12 +141,17 @@ public final class HashCommands {
             throw CommandError.syntax();
         }
         Tree hash = hash(keyspace, words);
-        List<Answer> shown = new ArrayList<>();
-        for (Tree.Entry entry : Samples.draw(keyspace, hash, 0, hash.size(), count)) {
+        if (words.size() == 2) {
+            return Answer.bulk(Samples.one(keyspace, hash, 0, hash.size())
+                    .map(entry -> Elements.member(entry.name()))
+                    .orElse(null));
+        }
+        AnswerList shown = keyspace.answers();
+        Samples.draw(keyspace, hash, 0, hash.size(), count, entry -> {
             Answer field = Answer.bulk(Elements.member(entry.name()));
             List<Answer> parts = withValues ? List.of(field, Answer.bulk(entry.value())) : List.of(field);
-            shown.addAll(withValues && words.protocol() == 3 ? List.of(Answer.array(parts)) : parts);
-        }
-        return words.size() == 2 ? SetCommands.firstOrNil(shown) : Answer.array(shown);
+            (withValues && words.protocol() == 3 ? List.of(Answer.array(parts)) : parts).forEach(shown::add);
+        });
+        return shown.array();
     }
 }

@@ -2,11 +2,13 @@ package dev.kvorum.core.redis.hashes;
 
 import static dev.kvorum.core.redis.Spec.Group.SET;
 
+import dev.kvorum.core.redis.AnswerList;
 import dev.kvorum.core.redis.ElementScan;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Samples;
+import dev.kvorum.core.redis.Sorter;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.resp.Answer;
@@ -18,7 +20,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The commands for sets. An entry of the tree is a member with an empty value. */
 public final class SetCommands {
@@ -29,10 +32,10 @@ public final class SetCommands {
     /** {@code SINTERCARD} reads so many members first, so that its limit saves work. Further batches double. */
     private static final int BATCH = 1024;
 
-    /** Combines sets, and returns the names of the result's entries. */
+    /** Combines sets, and gives the sink the names of the result's entries, each once. */
     @FunctionalInterface
     private interface Algebra {
-        List<byte[]> of(Keyspace keyspace, List<Tree> sets);
+        void of(Keyspace keyspace, List<Tree> sets, Consumer<byte[]> sink);
     }
 
     private static final List<Spec> SPECS = List.of(
@@ -45,7 +48,7 @@ public final class SetCommands {
             SET.read("SCARD", 2, "Counts the members.", SetCommands::scard),
             SET.read("SISMEMBER", 3, "Tells whether a member exists.", SetCommands::sismember),
             SET.read("SMISMEMBER", -3, "Tells which members exist.", SetCommands::sismember),
-            SET.read("SMEMBERS", 2, "Lists the members.", showing((_, sets) -> names(sets.getFirst()))),
+            SET.read("SMEMBERS", 2, "Lists the members.", showing((_, sets, sink) -> names(sets.getFirst(), sink))),
             SET.read("SSCAN", -3, "Iterates over the members.", scanning(Kind.SET)),
             SET.read("SUNION", -2, "Lists the union of sets.", showing(SetCommands::union))
                     .on(KeyPlaces.ALL),
@@ -81,22 +84,22 @@ public final class SetCommands {
         };
     }
 
-    static Answer firstOrNil(List<Answer> answers) {
-        return answers.isEmpty() ? Answer.NIL : answers.getFirst();
-    }
-
     private static long remove(
             Keyspace keyspace, byte[] key, Tree tree, List<byte[]> members, char group, String event) {
         Elements.load(tree, members);
         long before = tree.size();
         members.forEach(member -> tree.remove(Elements.name(member)));
         if (tree.size() < before) {
-            keyspace.notify(group, event, key);
-            if (tree.size() == 0) {
-                keyspace.notify('g', "del", key);
-            }
+            onRemoved(keyspace, key, tree, group, event);
         }
         return before - tree.size();
+    }
+
+    private static void onRemoved(Keyspace keyspace, byte[] key, Tree tree, char group, String event) {
+        keyspace.notify(group, event, key);
+        if (tree.size() == 0) {
+            keyspace.notify('g', "del", key);
+        }
     }
 
     private static long add(Keyspace keyspace, byte[] key, List<byte[]> members) {
@@ -135,28 +138,53 @@ public final class SetCommands {
     }
 
     private static Answer spop(Keyspace keyspace, Words words) {
-        List<byte[]> drawn = draw(keyspace, words, words.size() == 3 ? words.count(2) : 1);
-        remove(keyspace, words.get(1), keyspace.tree(words.get(1), Kind.SET), drawn, 's', "spop");
-        return words.size() == 2 ? firstOrNil(bulks(drawn)) : new Answer.Members(bulks(drawn));
+        long count = words.size() == 3 ? words.count(2) : 1;
+        Tree set = drawnFrom(keyspace, words);
+        AnswerList popped = keyspace.answers();
+        if (count > Samples.MAX_DRAWS && set.size() > 0) {
+            Predicate<Tree.Entry> isChosen = Samples.choosing(keyspace, count, set.size());
+            set.removeIf(0, set.size(), entry -> {
+                boolean goes = isChosen.test(entry);
+                if (goes) {
+                    popped.add(Answer.bulk(Elements.member(entry.name())));
+                }
+                return goes;
+            });
+            onRemoved(keyspace, words.get(1), set, 's', "spop");
+            return popped.members();
+        }
+        List<byte[]> drawn = new ArrayList<>();
+        Samples.draw(keyspace, set, 0, set.size(), count, entry -> {
+            keyspace.spend(entry.name().length / 2);
+            drawn.add(Elements.member(entry.name()));
+        });
+        remove(keyspace, words.get(1), set, drawn, 's', "spop");
+        if (words.size() == 2) {
+            return Answer.bulk(drawn.isEmpty() ? null : drawn.getFirst());
+        }
+        drawn.forEach(member -> popped.add(Answer.bulk(member)));
+        return popped.members();
     }
 
     private static Answer srandmember(Keyspace keyspace, Words words) {
-        List<Answer> drawn = bulks(draw(keyspace, words, words.size() == 3 ? Samples.count(words, 2) : 1));
-        return words.size() == 2 ? firstOrNil(drawn) : Answer.array(drawn);
+        long count = words.size() == 3 ? Samples.count(words, 2) : 1;
+        Tree set = drawnFrom(keyspace, words);
+        if (words.size() == 2) {
+            return Answer.bulk(Samples.one(keyspace, set, 0, set.size())
+                    .map(entry -> Elements.member(entry.name()))
+                    .orElse(null));
+        }
+        AnswerList drawn = keyspace.answers();
+        Samples.draw(
+                keyspace, set, 0, set.size(), count, entry -> drawn.add(Answer.bulk(Elements.member(entry.name()))));
+        return drawn.array();
     }
 
-    private static List<byte[]> draw(Keyspace keyspace, Words words, long count) {
+    private static Tree drawnFrom(Keyspace keyspace, Words words) {
         if (words.size() > 3) {
             throw CommandError.syntax();
         }
-        Tree set = keyspace.tree(words.get(1), Kind.SET);
-        return Samples.draw(keyspace, set, 0, set.size(), count).stream()
-                .map(entry -> Elements.member(entry.name()))
-                .toList();
-    }
-
-    private static List<Answer> bulks(List<byte[]> members) {
-        return members.stream().map(Answer::bulk).toList();
+        return keyspace.tree(words.get(1), Kind.SET);
     }
 
     private static Answer scard(Keyspace keyspace, Words words) {
@@ -173,21 +201,24 @@ public final class SetCommands {
     }
 
     private static Spec.Body showing(Algebra algebra) {
-        return (keyspace, words) -> new Answer.Members(algebra.of(keyspace, sets(keyspace, words.from(1))).stream()
-                .map(Elements::member)
-                .sorted(Arrays::compareUnsigned)
-                .map(Answer::bulk)
-                .toList());
+        return (keyspace, words) -> {
+            Sorter members = keyspace.sorter(Sorter.BY_BYTES);
+            algebra.of(keyspace, sets(keyspace, words.from(1)), name -> members.add(Elements.member(name), NOTHING));
+            AnswerList all = keyspace.answers();
+            members.drain(entry -> all.add(Answer.bulk(entry.name())));
+            return all.members();
+        };
     }
 
     private static Spec.Body storing(Algebra algebra) {
         return (keyspace, words) -> {
-            List<byte[]> names = algebra.of(keyspace, sets(keyspace, words.from(2)));
+            Sorter names = keyspace.sorter(Sorter.BY_BYTES);
+            algebra.of(keyspace, sets(keyspace, words.from(2)), name -> names.add(name, NOTHING));
             byte[] key = words.get(1);
             boolean existed = keyspace.delete(key);
-            if (!names.isEmpty()) {
+            if (names.size() > 0) {
                 Tree target = keyspace.tree(key, Kind.SET);
-                names.forEach(name -> target.put(name, NOTHING));
+                names.drain(entry -> target.put(entry.name(), NOTHING));
                 keyspace.notify('s', words.name().toLowerCase(Locale.ROOT), key);
             } else if (existed) {
                 keyspace.notify('g', "del", key);
@@ -210,55 +241,60 @@ public final class SetCommands {
             limit = words.integer(at + 1, 0, Long.MAX_VALUE, "ERR LIMIT can't be negative");
         }
         List<Tree> sets = sets(keyspace, words.all().subList(2, end));
-        return Answer.integer(
-                common(keyspace, sets, limit == 0 ? Long.MAX_VALUE : limit).size());
+        return Answer.integer(common(keyspace, sets, limit == 0 ? Long.MAX_VALUE : limit, _ -> {}));
     }
 
     private static List<Tree> sets(Keyspace keyspace, List<byte[]> keys) {
         return keys.stream().map(key -> keyspace.tree(key, Kind.SET)).toList();
     }
 
-    private static List<byte[]> names(Tree set) {
-        return set.range(0, set.size()).stream().map(Tree.Entry::name).toList();
+    private static void names(Tree set, Consumer<byte[]> sink) {
+        set.each(0, set.size(), entry -> sink.accept(entry.name()));
     }
 
-    private static List<byte[]> union(Keyspace keyspace, List<Tree> sets) {
-        TreeSet<byte[]> union = new TreeSet<>(Arrays::compareUnsigned);
+    private static void union(Keyspace keyspace, List<Tree> sets, Consumer<byte[]> sink) {
+        Sorter all = keyspace.sorter(Sorter.BY_BYTES);
         for (Tree set : sets) {
-            keyspace.spend(STEPS_OF_MEMBER * set.size());
-            union.addAll(names(set));
+            keyspace.spendInPassing(STEPS_OF_MEMBER * set.size());
+            names(set, name -> all.add(name, NOTHING));
         }
-        return new ArrayList<>(union);
+        all.drainByName(same -> sink.accept(same.getFirst().name()));
     }
 
-    private static List<byte[]> difference(Keyspace keyspace, List<Tree> sets) {
-        keyspace.spend(STEPS_OF_MEMBER * sets.getFirst().size());
-        List<byte[]> names = names(sets.getFirst());
-        sets.stream().skip(1).forEach(set -> set.loadFor(names, set::rank));
-        return names.stream()
-                .filter(name -> sets.stream().skip(1).allMatch(set -> set.get(name) == null))
-                .toList();
+    private static void difference(Keyspace keyspace, List<Tree> sets, Consumer<byte[]> sink) {
+        keyspace.spendInPassing(STEPS_OF_MEMBER * sets.getFirst().size());
+        List<Tree> others = sets.subList(1, sets.size());
+        sets.getFirst().eachPortion(0, sets.getFirst().size(), portion -> {
+            others.forEach(set -> set.loadFor(portion, entry -> set.rank(entry.name())));
+            portion.stream()
+                    .map(Tree.Entry::name)
+                    .filter(name -> others.stream().allMatch(set -> set.get(name) == null))
+                    .forEach(sink);
+        });
     }
 
-    private static List<byte[]> intersection(Keyspace keyspace, List<Tree> sets) {
-        return common(keyspace, sets, Long.MAX_VALUE);
+    private static void intersection(Keyspace keyspace, List<Tree> sets, Consumer<byte[]> sink) {
+        common(keyspace, sets, Long.MAX_VALUE, sink);
     }
 
-    private static List<byte[]> common(Keyspace keyspace, List<Tree> sets, long most) {
+    /** Returns the number of names that it has found. */
+    private static long common(Keyspace keyspace, List<Tree> sets, long most, Consumer<byte[]> sink) {
         List<Tree> bySize =
                 sets.stream().sorted(Comparator.comparingLong(Tree::size)).toList();
         Tree smallest = bySize.getFirst();
-        List<byte[]> common = new ArrayList<>();
-        for (long from = 0; from < smallest.size() && common.size() < most; from = 2 * from + BATCH) {
-            List<Tree.Entry> batch = smallest.range(from, Math.min(smallest.size(), 2 * from + BATCH));
+        long found = 0;
+        for (long from = 0; from < smallest.size() && found < most; ) {
+            List<Tree.Entry> batch = smallest.firstOf(from, Math.min(smallest.size(), 2 * from + BATCH));
             bySize.stream().skip(1).forEach(set -> set.loadFor(batch, entry -> set.rank(entry.name())));
             for (Tree.Entry entry : batch) {
-                keyspace.spend(STEPS_OF_MEMBER);
-                if (common.size() < most && bySize.stream().skip(1).allMatch(set -> set.get(entry.name()) != null)) {
-                    common.add(entry.name());
+                keyspace.spendInPassing(STEPS_OF_MEMBER);
+                if (found < most && bySize.stream().skip(1).allMatch(set -> set.get(entry.name()) != null)) {
+                    found++;
+                    sink.accept(entry.name());
                 }
             }
+            from += batch.size();
         }
-        return common;
+        return found;
     }
 }

@@ -2,7 +2,6 @@ package dev.kvorum.core.redis.ordered;
 
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Words;
-import java.util.List;
 
 /** One end of a collection: for a list left or right, for a sorted set the lowest or highest score. */
 enum End {
@@ -15,10 +14,5 @@ enum End {
             throw CommandError.syntax();
         }
         return words.is(at, first) ? FIRST : LAST;
-    }
-
-    /** Ascending elements in the order in which they are met from this end. */
-    <T> List<T> order(List<T> ascending) {
-        return this == FIRST ? ascending : ascending.reversed();
     }
 }

@@ -2,6 +2,7 @@ package dev.kvorum.core.redis.ordered;
 
 import static dev.kvorum.core.redis.Spec.Group.LIST;
 
+import dev.kvorum.core.redis.AnswerList;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Spec;
@@ -73,8 +74,7 @@ public final class ListCommands {
             if (!keyspace.exists(words.get(1))) {
                 return isCounted ? Answer.NIL_ARRAY : Answer.NIL;
             }
-            List<Answer> popped = pop(keyspace, words.get(1), end, count);
-            return isCounted ? Answer.array(popped) : popped.getFirst();
+            return isCounted ? pop(keyspace, words.get(1), end, count) : pop(keyspace, words.get(1), end);
         };
     }
 
@@ -83,7 +83,7 @@ public final class ListCommands {
                 keyspace,
                 PopWait.KEYS.keys(words),
                 Kind.LIST,
-                key -> Answer.array(Answer.bulk(key), pop(keyspace, key, end, 1).getFirst()));
+                key -> Answer.array(Answer.bulk(key), pop(keyspace, key, end)));
     }
 
     private static Spec.Body poppingMany(int countAt) {
@@ -93,25 +93,34 @@ public final class ListCommands {
                     keyspace,
                     asked.keys(),
                     Kind.LIST,
-                    key -> Answer.array(
-                            Answer.bulk(key), Answer.array(pop(keyspace, key, asked.end(), asked.count()))));
+                    key -> Answer.array(Answer.bulk(key), pop(keyspace, key, asked.end(), asked.count())));
         };
     }
 
-    private static List<Answer> pop(Keyspace keyspace, byte[] key, End end, long count) {
+    /** The list must have an element. */
+    private static Answer pop(Keyspace keyspace, byte[] key, End end) {
         Tree list = keyspace.tree(key, Kind.LIST);
-        List<Tree.Entry> popped = take(list, end, count);
-        if (!popped.isEmpty()) {
-            Events.removed(keyspace, 'l', popEvent(end), key, list.size());
-        }
-        return shown(popped);
+        byte[] element = take(list, end);
+        Events.removed(keyspace, 'l', popEvent(end), key, list.size());
+        return Answer.bulk(element);
     }
 
-    private static List<Tree.Entry> take(Tree list, End end, long count) {
+    private static Answer pop(Keyspace keyspace, byte[] key, End end, long count) {
+        Tree list = keyspace.tree(key, Kind.LIST);
         Ranks ranks = new Ranks(0, list.size()).take(end, count);
-        List<Tree.Entry> taken = end.order(ranks.in(list));
+        Answer popped = shown(keyspace, list, ranks, end);
         ranks.removeFrom(list);
-        return taken;
+        if (ranks.size() > 0) {
+            Events.removed(keyspace, 'l', popEvent(end), key, list.size());
+        }
+        return popped;
+    }
+
+    private static byte[] take(Tree list, End end) {
+        Ranks ranks = new Ranks(0, list.size()).take(end, 1);
+        byte[] element = ranks.in(list).getFirst().value();
+        ranks.removeFrom(list);
+        return element;
     }
 
     private static String popEvent(End end) {
@@ -132,7 +141,7 @@ public final class ListCommands {
             return Answer.NIL;
         }
         Tree target = keyspace.tree(words.get(2), Kind.LIST);
-        byte[] element = take(source, from, 1).getFirst().value();
+        byte[] element = take(source, from);
         target.insertAt(to == End.FIRST ? 0 : target.size(), element);
         keyspace.notify('l', to == End.FIRST ? "lpush" : "rpush", words.get(2));
         Events.removed(keyspace, 'l', popEvent(from), words.get(1), source.size());
@@ -146,15 +155,15 @@ public final class ListCommands {
     private static Answer lindex(Keyspace keyspace, Words words) {
         Tree list = keyspace.tree(words.get(1), Kind.LIST);
         long index = list.size() == 0 ? 0 : words.integer(2);
-        List<Answer> found = shown(Ranks.between(index, index, list.size()).in(list));
-        return found.isEmpty() ? Answer.NIL : found.getFirst();
+        List<Tree.Entry> found = Ranks.between(index, index, list.size()).in(list);
+        return Answer.bulk(found.isEmpty() ? null : found.getFirst().value());
     }
 
     private static Answer lrange(Keyspace keyspace, Words words) {
         long start = words.integer(2);
         long stop = words.integer(3);
         Tree list = keyspace.tree(words.get(1), Kind.LIST);
-        return Answer.array(shown(Ranks.between(start, stop, list.size()).in(list)));
+        return shown(keyspace, list, Ranks.between(start, stop, list.size()), End.FIRST);
     }
 
     private static Answer lset(Keyspace keyspace, Words words) {
@@ -190,7 +199,9 @@ public final class ListCommands {
         return Answer.OK;
     }
 
-    private static List<Answer> shown(List<Tree.Entry> entries) {
-        return entries.stream().map(entry -> Answer.bulk(entry.value())).toList();
+    private static Answer shown(Keyspace keyspace, Tree list, Ranks ranks, End end) {
+        AnswerList all = keyspace.answers();
+        ranks.each(list, end, entry -> all.add(Answer.bulk(entry.value())));
+        return all.array();
     }
 }

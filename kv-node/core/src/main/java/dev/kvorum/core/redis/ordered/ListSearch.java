@@ -1,28 +1,33 @@
 package dev.kvorum.core.redis.ordered;
 
+import dev.kvorum.core.redis.AnswerList;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.function.LongConsumer;
 
 /** The commands that look for an element in a list. Each stops reading when it has found enough. */
 final class ListSearch {
+
+    /** Passes over some matches and then wants some, among the {@code length} elements at one end. */
+    private record Search(long skipped, long wanted, long length) {}
 
     private ListSearch() {}
 
     static Answer linsert(Keyspace keyspace, Words words) {
         End side = End.of(words, 2, "BEFORE", "AFTER");
         Tree list = keyspace.tree(words.get(1), Kind.LIST);
-        List<Long> found = find(list, words.get(3), End.FIRST, 1, list.size());
-        if (found.isEmpty()) {
+        var found = new LongSummaryStatistics();
+        find(list, words.get(3), End.FIRST, new Search(0, 1, list.size()), found);
+        if (found.getCount() == 0) {
             return Answer.integer(list.size() == 0 ? 0 : -1);
         }
-        list.insertAt(found.getFirst() + (side == End.FIRST ? 0 : 1), words.get(4));
+        list.insertAt(found.getMin() + (side == End.FIRST ? 0 : 1), words.get(4));
         keyspace.notify('l', "linsert", words.get(1));
         return Answer.integer(list.size());
     }
@@ -31,12 +36,13 @@ final class ListSearch {
         long count = negatable(words, 2);
         Tree list = keyspace.tree(words.get(1), Kind.LIST);
         End end = count < 0 ? End.LAST : End.FIRST;
-        List<Long> found = find(list, words.get(3), end, orAll(Math.abs(count), list), list.size());
-        end.order(found).reversed().forEach(rank -> list.removeRange(rank, rank + 1));
-        if (!found.isEmpty()) {
+        var found = new LongSummaryStatistics();
+        find(list, words.get(3), end, new Search(0, orAll(Math.abs(count), list), list.size()), found);
+        if (found.getCount() > 0) {
+            list.removeIf(found.getMin(), found.getMax() + 1, entry -> Arrays.equals(entry.value(), words.get(3)));
             Events.removed(keyspace, 'l', "lrem", words.get(1), list.size());
         }
-        return Answer.integer(found.size());
+        return Answer.integer(found.getCount());
     }
 
     static Answer lpos(Keyspace keyspace, Words words) {
@@ -53,13 +59,16 @@ final class ListSearch {
         }
         Tree list = keyspace.tree(words.get(1), Kind.LIST);
         long skipped = Math.min(Math.abs(match) - 1, list.size());
-        long wanted = skipped + (count < 0 ? 1 : orAll(count, list));
-        List<Long> found = find(list, words.get(2), match < 0 ? End.LAST : End.FIRST, wanted, orAll(length, list));
-        List<Answer> shown = found.stream().skip(skipped).map(Answer::integer).toList();
+        var search = new Search(skipped, count < 0 ? 1 : orAll(count, list), orAll(length, list));
+        End end = match < 0 ? End.LAST : End.FIRST;
         if (count >= 0) {
-            return Answer.array(shown);
+            AnswerList ranks = keyspace.answers();
+            find(list, words.get(2), end, search, rank -> ranks.add(Answer.integer(rank)));
+            return ranks.array();
         }
-        return shown.isEmpty() ? Answer.NIL : shown.getFirst();
+        var found = new LongSummaryStatistics();
+        find(list, words.get(2), end, search, found);
+        return found.getCount() == 0 ? Answer.NIL : Answer.integer(found.getMin());
     }
 
     private static long firstMatch(Words words, int at) {
@@ -84,19 +93,19 @@ final class ListSearch {
         return count == 0 ? list.size() : Math.min(count, list.size());
     }
 
-    /** The ranks of up to {@code wanted} matches among the {@code length} elements at one end, the nearest first. */
-    private static List<Long> find(Tree list, byte[] element, End end, long wanted, long length) {
-        Ranks searched = new Ranks(0, list.size()).take(end, length);
-        List<Long> found = new ArrayList<>();
+    /** Gives the sink the ranks of the matches, the nearest first. */
+    private static void find(Tree list, byte[] element, End end, Search search, LongConsumer sink) {
+        Ranks searched = new Ranks(0, list.size()).take(end, search.length);
+        long last = search.skipped + search.wanted;
+        long matches = 0;
         long seen = 0;
-        while (seen < searched.size() && found.size() < wanted) {
-            for (Tree.Entry entry : end.order(searched.batchAfter(end, seen).in(list))) {
-                if (found.size() < wanted && Arrays.equals(entry.value(), element)) {
-                    found.add(end == End.FIRST ? seen : list.size() - 1 - seen);
+        while (seen < searched.size() && matches < last) {
+            for (Tree.Entry entry : searched.batchAfter(list, end, seen)) {
+                if (matches < last && Arrays.equals(entry.value(), element) && matches++ >= search.skipped) {
+                    sink.accept(end == End.FIRST ? seen : list.size() - 1 - seen);
                 }
                 seen++;
             }
         }
-        return found;
     }
 }

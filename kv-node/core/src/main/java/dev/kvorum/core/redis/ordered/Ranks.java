@@ -2,6 +2,7 @@ package dev.kvorum.core.redis.ordered;
 
 import dev.kvorum.core.redis.Tree;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The ranks from one to just before the other. There are none if the bounds are the wrong way round. */
 record Ranks(long from, long to) {
@@ -31,11 +32,24 @@ record Ranks(long from, long to) {
     }
 
     /**
-     * The next ranks of a search that has seen so many. Batches double, so an early find loads few pages, and a late
-     * one needs few runs, each of which starts over.
+     * The next entries of a search that has seen so many, the nearest first. Batches double, so an early find loads few
+     * pages, and a late one needs few runs, each of which starts over.
      */
-    Ranks batchAfter(End end, long seen) {
-        return skip(end, seen).take(end, Math.max(seen, 1));
+    List<Tree.Entry> batchAfter(Tree tree, End end, long seen) {
+        return skip(end, seen).take(end, Math.max(seen, 1)).portion(tree, end);
+    }
+
+    /** Shows any number of entries, from one end on. */
+    void each(Tree tree, End end, Consumer<Tree.Entry> sink) {
+        for (Ranks left = this; left.size() > 0; ) {
+            List<Tree.Entry> portion = left.portion(tree, end);
+            portion.forEach(sink);
+            left = left.skip(end, portion.size());
+        }
+    }
+
+    private List<Tree.Entry> portion(Tree tree, End end) {
+        return end == End.FIRST ? tree.firstOf(from, to) : tree.lastOf(from, to).reversed();
     }
 
     List<Tree.Entry> in(Tree tree) {

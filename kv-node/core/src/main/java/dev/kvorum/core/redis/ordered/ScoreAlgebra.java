@@ -3,6 +3,7 @@ package dev.kvorum.core.redis.ordered;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.Sorter;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.resp.Answer;
@@ -10,19 +11,18 @@ import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One union, intersection or difference of sorted sets. A plain set counts as one whose scores are all 1. */
 final class ScoreAlgebra {
 
-    /** The cost of keeping one member in a sorted map or sorting it. */
+    /** The cost of sorting one member. */
     private static final int STEPS_OF_MEMBER = 128;
 
     private record Source(Tree tree, Kind kind, double weight) {
@@ -31,13 +31,15 @@ final class ScoreAlgebra {
             return kind == Kind.SET ? tree.size() : new Scores(tree).size();
         }
 
-        List<Scored> range(Ranks ranks) {
-            if (kind == Kind.SORTED_SET) {
-                return new Scores(tree).range(ranks);
-            }
-            return ranks.in(tree).stream()
-                    .map(entry -> new Scored(Elements.member(entry.name()), 1))
-                    .toList();
+        /**
+         * Both kinds begin with their members in the order of hashes, so a search in another source stays on its page.
+         */
+        Ranks ranks() {
+            return new Ranks(0, size());
+        }
+
+        Scored scored(Tree.Entry entry) {
+            return kind == Kind.SORTED_SET ? Scores.byHash(entry) : new Scored(Elements.member(entry.name()), 1);
         }
 
         @Nullable
@@ -58,6 +60,7 @@ final class ScoreAlgebra {
     private String aggregate = "SUM";
     private boolean showsScores;
     private long limit;
+    private long kept;
 
     private ScoreAlgebra(Keyspace keyspace, Words words) {
         this.keyspace = keyspace;
@@ -85,15 +88,16 @@ final class ScoreAlgebra {
             // Redis adds the scores in this order too, and the order decides how the sum is rounded.
             sources.sort(Comparator.comparingLong(Source::size));
         }
-        List<Scored> result = words.name().startsWith("ZUNION") ? union() : keptOfFirst();
+        Consumer<Consumer<Scored>> result = words.name().startsWith("ZUNION") ? this::union : this::keptOfFirst;
         if (counts) {
-            return Answer.integer(limit == 0 ? result.size() : Math.min(limit, result.size()));
+            result.accept(_ -> {});
+            return Answer.integer(limit == 0 ? kept : Math.min(limit, kept));
         }
-        result.sort(Scored.ORDER);
         if (stores) {
             return Scores.store(keyspace, words, result);
         }
-        return showsScores ? Scored.withScores(result, words) : Scored.members(result);
+        return (showsScores ? Scored.Form.withScores(words) : Scored.Form.MEMBERS)
+                .of(keyspace, sink -> Scores.sort(keyspace, End.FIRST, result, sink));
     }
 
     /** Returns the place of the first option. */
@@ -135,48 +139,60 @@ final class ScoreAlgebra {
         }
     }
 
-    private List<Scored> union() {
-        Map<byte[], Double> scores = new TreeMap<>(Arrays::compareUnsigned);
-        for (Source source : sources) {
-            keyspace.spend(source.size() * STEPS_OF_MEMBER);
-            for (Scored scored : source.range(new Ranks(0, source.size()))) {
-                scores.merge(scored.member(), orZero(scored.score() * source.weight), this::combine);
-            }
+    /** Each score follows the number of its source, so that they are combined in that order. */
+    private void union(Consumer<Scored> sink) {
+        Sorter all = keyspace.sorter(Sorter.BY_BYTES);
+        for (int at = 0; at < sources.size(); at++) {
+            Source source = sources.get(at);
+            int number = at;
+            keyspace.spendInPassing(source.size() * STEPS_OF_MEMBER);
+            source.ranks().each(source.tree, End.FIRST, entry -> {
+                Scored scored = source.scored(entry);
+                all.add(
+                        scored.member(),
+                        ByteBuffer.allocate(Integer.BYTES + Double.BYTES)
+                                .putInt(number)
+                                .putDouble(orZero(scored.score() * source.weight))
+                                .array());
+            });
         }
-        List<Scored> result = new ArrayList<>();
-        scores.forEach((member, score) -> result.add(new Scored(member, score)));
-        return result;
+        all.drainByName(same -> sink.accept(new Scored(
+                same.getFirst().name(),
+                same.stream()
+                        .mapToDouble(entry -> ByteBuffer.wrap(entry.value()).getDouble(Integer.BYTES))
+                        .reduce(this::combine)
+                        .orElseThrow())));
     }
 
     /** The members of the first source that all others have, or for a difference that none has. */
-    private List<Scored> keptOfFirst() {
-        Ranks all = new Ranks(0, sources.getFirst().size());
-        List<Scored> kept = new ArrayList<>();
+    private void keptOfFirst(Consumer<Scored> sink) {
+        Source first = sources.getFirst();
         long seen = 0;
-        while (seen < all.size() && (limit == 0 || kept.size() < limit)) {
-            Ranks batch = all.batchAfter(End.FIRST, seen);
-            keyspace.spend(batch.size() * STEPS_OF_MEMBER);
-            List<Scored> candidates = sources.getFirst().range(batch);
+        while (seen < first.size() && (limit == 0 || kept < limit)) {
+            List<Scored> candidates = first.ranks().batchAfter(first.tree, End.FIRST, seen).stream()
+                    .map(first::scored)
+                    .toList();
+            keyspace.spendInPassing((long) candidates.size() * STEPS_OF_MEMBER);
             sources.stream()
                     .skip(1)
                     .forEach(other -> other.tree.loadFor(candidates, scored -> other.score(scored.member())));
-            candidates.forEach(scored -> sift(scored, kept));
-            seen += batch.size();
+            candidates.forEach(scored -> sift(scored, sink));
+            seen += candidates.size();
         }
-        return kept;
     }
 
-    private void sift(Scored candidate, List<Scored> kept) {
+    private void sift(Scored candidate, Consumer<Scored> sink) {
         double score = orZero(candidate.score() * sources.getFirst().weight);
         for (Source other : sources.subList(1, sources.size())) {
-            keyspace.spend((long) STEPS_OF_MEMBER + candidate.member().length);
+            keyspace.spendInPassing((long) STEPS_OF_MEMBER + candidate.member().length);
             Double theirs = other.score(candidate.member());
             if ((theirs != null) == subtracts) {
                 return;
             }
             score = theirs == null ? score : combine(score, theirs * other.weight);
         }
-        kept.add(new Scored(candidate.member(), score));
+        kept++;
+        sink.accept(new Scored(candidate.member(), score));
     }
 
     /** The second score is NaN after infinity times zero. Unlike {@code Math.min}, Redis then keeps the first. */

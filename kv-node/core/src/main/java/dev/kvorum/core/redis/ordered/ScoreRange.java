@@ -5,7 +5,7 @@ import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Words;
-import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** One call of {@code ZRANGE}, of {@code ZRANGESTORE}, or of an older form whose name fixes bounds and direction. */
@@ -47,11 +47,12 @@ final class ScoreRange {
         if (bounds != Bounds.RANK) {
             ranks = ranks.skip(end, offset < 0 ? set.size() : offset).take(end, count < 0 ? set.size() : count);
         }
-        List<Scored> found = end.order(set.range(ranks));
+        Ranks chosen = ranks;
+        Consumer<Consumer<Scored>> found = sink -> set.each(chosen, end, sink);
         if (stores) {
             return Scores.store(keyspace, words, found);
         }
-        return showsScores ? Scored.withScores(found, words) : Scored.members(found);
+        return (showsScores ? Scored.Form.withScores(words) : Scored.Form.MEMBERS).of(keyspace, found);
     }
 
     private void readOptions() {

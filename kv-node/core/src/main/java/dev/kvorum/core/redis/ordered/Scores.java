@@ -4,6 +4,7 @@ import dev.kvorum.core.redis.ElementScan;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Samples;
+import dev.kvorum.core.redis.Sorter;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Numbers;
@@ -16,6 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,16 +31,38 @@ public record Scores(Tree tree) {
     private static final byte BY_SCORE = 1;
     private static final byte[] NOTHING = {};
 
+    /** For fewer than one member in so many, a search for each costs less than a pass over all. */
+    private static final int FEW = 8;
+
     static Scores of(Keyspace keyspace, byte[] key) {
         return new Scores(keyspace.tree(key, Kind.SORTED_SET));
     }
 
-    /** Replaces the key in word 1 by these members, and answers their number. */
-    static Answer store(Keyspace keyspace, Words words, List<Scored> members) {
-        Events.replace(keyspace, 'z', words.name().toLowerCase(Locale.ROOT), words.get(1), members.size());
-        Scores target = of(keyspace, words.get(1));
-        members.forEach(scored -> target.put(scored.member(), scored.score()));
-        return Answer.integer(members.size());
+    /** Replaces the key in word 1 by the distinct members that the source gives, and answers their number. */
+    static Answer store(Keyspace keyspace, Words words, Consumer<Consumer<Scored>> source) {
+        Sorter entries = keyspace.sorter(Sorter.BY_BYTES);
+        source.accept(scored -> {
+            entries.add(byMember(scored.member()), coded(scored.score()));
+            entries.add(byScore(scored.score(), scored.member()), NOTHING);
+        });
+        long size = entries.size() / 2;
+        Events.replace(keyspace, 'z', words.name().toLowerCase(Locale.ROOT), words.get(1), size);
+        Tree target = keyspace.tree(words.get(1), Kind.SORTED_SET);
+        entries.drain(entry -> target.put(entry.name(), entry.value()));
+        return Answer.integer(size);
+    }
+
+    /** Gives the sink the members of the source in Redis's order from one end. */
+    static void sort(Keyspace keyspace, End end, Consumer<Consumer<Scored>> source, Consumer<Scored> sink) {
+        Sorter names = keyspace.sorter(end == End.FIRST ? Sorter.BY_BYTES : Sorter.BY_BYTES.reversed());
+        // The name has no negative zero.
+        source.accept(scored -> names.add(
+                byScore(scored.score(), scored.member()),
+                Double.compare(scored.score(), -0.0) == 0 ? new byte[1] : NOTHING));
+        names.drain(entry -> sink.accept(
+                entry.value().length == 0
+                        ? inOrder(entry)
+                        : new Scored(inOrder(entry).member(), -0.0)));
     }
 
     /** The entries of a tree with these members and scores, in their order. */
@@ -93,31 +118,62 @@ public record Scores(Tree tree) {
         return former != null && tree.remove(byScore(scoreAt(former, 0), member)) != null;
     }
 
-    /** Removes the members of these ranks, and returns them. */
-    List<Scored> take(Ranks ranks) {
-        List<Scored> taken = range(ranks);
-        tree.loadFor(taken, scored -> score(scored.member()));
-        inUpperHalf(ranks).removeFrom(tree);
-        taken.forEach(scored -> tree.remove(byMember(scored.member())));
-        return taken;
+    /** Removes the members of these ranks. Their other entries lie all over the lower half, in the order of hashes. */
+    void drop(Keyspace keyspace, Ranks ranks) {
+        long size = size();
+        if (ranks.size() == size) {
+            tree.removeRange(0, tree.size());
+        } else if (ranks.size() <= Math.max(size / FEW, 1)) {
+            dropByName(keyspace, ranks);
+        } else if (size - ranks.size() <= size / FEW) {
+            indexAnew(keyspace, ranks);
+        } else {
+            byte[] first =
+                    inUpperHalf(ranks).take(End.FIRST, 1).in(tree).getFirst().name();
+            byte[] last =
+                    inUpperHalf(ranks).take(End.LAST, 1).in(tree).getFirst().name();
+            inUpperHalf(ranks).removeFrom(tree);
+            tree.removeIf(0, size, entry -> {
+                byte[] name = byScore(scoreAt(entry.value(), 0), Elements.member(entry.name(), 1));
+                return Arrays.compareUnsigned(first, name) <= 0 && Arrays.compareUnsigned(name, last) <= 0;
+            });
+        }
     }
 
-    /** Removes the members of these ranks. If most go, it reads only those that stay, and indexes them anew. */
-    void drop(Ranks ranks) {
+    private void dropByName(Keyspace keyspace, Ranks ranks) {
+        Ranks upper = inUpperHalf(ranks);
+        Sorter names = keyspace.sorter(Sorter.BY_BYTES);
+        tree.eachPortion(upper.from(), upper.to(), portion -> {
+            tree.loadFor(portion, entry -> score(inOrder(entry).member()));
+            portion.forEach(entry -> names.add(byMember(inOrder(entry).member()), NOTHING));
+        });
+        upper.removeFrom(tree);
+        names.drain(entry -> tree.remove(entry.name()));
+    }
+
+    /** Reads only the members that stay. */
+    private void indexAnew(Keyspace keyspace, Ranks dropped) {
         long size = size();
-        if (ranks.size() <= size / 2) {
-            take(ranks);
-            return;
+        Sorter kept = keyspace.sorter(Sorter.BY_BYTES);
+        for (Ranks side : List.of(new Ranks(0, dropped.from()), new Ranks(dropped.to(), size))) {
+            each(side, End.FIRST, scored -> kept.add(byMember(scored.member()), coded(scored.score())));
         }
-        List<Scored> kept = new ArrayList<>(range(new Ranks(0, ranks.from())));
-        kept.addAll(range(new Ranks(ranks.to(), size)));
-        inUpperHalf(ranks).removeFrom(tree);
+        inUpperHalf(dropped).removeFrom(tree);
         tree.removeRange(0, size);
-        kept.forEach(scored -> tree.put(byMember(scored.member()), coded(scored.score())));
+        kept.drain(entry -> tree.put(entry.name(), entry.value()));
+    }
+
+    void each(Ranks ranks, End end, Consumer<Scored> sink) {
+        inUpperHalf(ranks).each(tree, end, entry -> sink.accept(inOrder(entry)));
+    }
+
+    /** The member of an entry in the lower half, which has the ranks up to {@link #size}. */
+    static Scored byHash(Tree.Entry entry) {
+        return new Scored(Elements.member(entry.name(), 1), scoreAt(entry.value(), 0));
     }
 
     List<Scored> range(Ranks ranks) {
-        return scored(inUpperHalf(ranks).in(tree));
+        return inUpperHalf(ranks).in(tree).stream().map(Scores::inOrder).toList();
     }
 
     /** How many members sort before this one, which need not exist. */
@@ -133,8 +189,12 @@ public record Scores(Tree tree) {
         return score == Double.POSITIVE_INFINITY ? size() : countBelow(Math.nextUp(score));
     }
 
-    List<Scored> draw(Keyspace keyspace, long count) {
-        return scored(Samples.draw(keyspace, tree, size(), tree.size(), count));
+    void draw(Keyspace keyspace, long count, Consumer<Scored> sink) {
+        Samples.draw(keyspace, tree, size(), tree.size(), count, entry -> sink.accept(inOrder(entry)));
+    }
+
+    Optional<Scored> drawOne(Keyspace keyspace) {
+        return Samples.one(keyspace, tree, size(), tree.size()).map(Scores::inOrder);
     }
 
     Answer scan(Keyspace keyspace, ElementScan scan) {
@@ -151,11 +211,10 @@ public record Scores(Tree tree) {
         return new Ranks(size() + ranks.from(), size() + ranks.to());
     }
 
-    private static List<Scored> scored(List<Tree.Entry> entries) {
-        return entries.stream()
-                .map(Tree.Entry::name)
-                .map(name -> new Scored(Arrays.copyOfRange(name, 1 + Long.BYTES, name.length), scoreAt(name, 1)))
-                .toList();
+    /** The member of an entry in the upper half. */
+    private static Scored inOrder(Tree.Entry entry) {
+        return new Scored(
+                Arrays.copyOfRange(entry.name(), 1 + Long.BYTES, entry.name().length), scoreAt(entry.name(), 1));
     }
 
     private static byte[] byMember(byte[] member) {

@@ -14,6 +14,7 @@ import dev.kvorum.core.version.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The commands for sorted sets, which {@link Scores} keeps in their trees. */
@@ -95,7 +96,7 @@ public final class SortedSetCommands {
             if (left == 0) {
                 keyspace.delete(words.get(1)); // loads no page
             } else {
-                set.drop(ranks);
+                set.drop(keyspace, ranks);
             }
             Events.removed(keyspace, 'z', words.name().toLowerCase(Locale.ROOT), words.get(1), left);
             return Answer.integer(ranks.size());
@@ -144,11 +145,12 @@ public final class SortedSetCommands {
     private static Answer zrandmember(Keyspace keyspace, Words words) {
         long count = words.size() == 2 ? 1 : Samples.count(words, 2);
         boolean showsScores = endsWithOption(words, "WITHSCORES");
-        List<Scored> drawn = Scores.of(keyspace, words.get(1)).draw(keyspace, count);
+        Scores set = Scores.of(keyspace, words.get(1));
         if (words.size() == 2) {
-            return drawn.isEmpty() ? Answer.NIL : Answer.bulk(drawn.getFirst().member());
+            return Answer.bulk(set.drawOne(keyspace).map(Scored::member).orElse(null));
         }
-        return showsScores ? Scored.withScores(drawn, words) : Scored.members(drawn);
+        return (showsScores ? Scored.Form.withScores(words) : Scored.Form.MEMBERS)
+                .of(keyspace, sink -> set.draw(keyspace, count, sink));
     }
 
     /** Whether this option follows the first three words, where nothing else may. */
@@ -170,16 +172,19 @@ public final class SortedSetCommands {
             if (words.size() > 3) {
                 throw CommandError.syntax();
             }
-            List<Scored> popped = pop(keyspace, words.get(1), end, words.size() == 3 ? words.count(2) : 1);
-            return words.size() == 3 || popped.isEmpty()
-                    ? Scored.withScores(popped, words)
-                    : popped.getFirst().pair();
+            if (words.size() == 2) {
+                return Scores.of(keyspace, words.get(1)).size() == 0
+                        ? Answer.EMPTY
+                        : pop(keyspace, words.get(1), end).pair();
+            }
+            long count = words.count(2);
+            return Scored.Form.withScores(words).of(keyspace, sink -> pop(keyspace, words.get(1), end, count, sink));
         };
     }
 
     private static Spec.Body poppingAny(End end) {
         return (keyspace, words) -> MultiPop.first(keyspace, PopWait.KEYS.keys(words), Kind.SORTED_SET, key -> {
-            Scored popped = pop(keyspace, key, end, 1).getFirst();
+            Scored popped = pop(keyspace, key, end);
             return Answer.array(Answer.bulk(key), Answer.bulk(popped.member()), Answer.real(popped.score()));
         });
     }
@@ -192,16 +197,26 @@ public final class SortedSetCommands {
                     asked.keys(),
                     Kind.SORTED_SET,
                     key -> Answer.array(
-                            Answer.bulk(key), Scored.pairs(pop(keyspace, key, asked.end(), asked.count()))));
+                            Answer.bulk(key),
+                            Scored.Form.PAIRS.of(
+                                    keyspace, sink -> pop(keyspace, key, asked.end(), asked.count(), sink))));
         };
     }
 
-    private static List<Scored> pop(Keyspace keyspace, byte[] key, End end, long count) {
+    /** The set must have a member. */
+    private static Scored pop(Keyspace keyspace, byte[] key, End end) {
+        List<Scored> popped = new ArrayList<>(1);
+        pop(keyspace, key, end, 1, popped::add);
+        return popped.getFirst();
+    }
+
+    private static void pop(Keyspace keyspace, byte[] key, End end, long count, Consumer<Scored> sink) {
         Scores set = Scores.of(keyspace, key);
-        List<Scored> popped = end.order(set.take(set.ranks().take(end, count)));
-        if (!popped.isEmpty()) {
+        Ranks ranks = set.ranks().take(end, count);
+        if (ranks.size() > 0) {
+            set.each(ranks, end, sink);
+            set.drop(keyspace, ranks);
             Events.removed(keyspace, 'z', end == End.FIRST ? "zpopmin" : "zpopmax", key, set.size());
         }
-        return popped;
     }
 }

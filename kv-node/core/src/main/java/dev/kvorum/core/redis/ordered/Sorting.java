@@ -2,6 +2,7 @@ package dev.kvorum.core.redis.ordered;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kvorum.core.redis.AnswerList;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Keyspace;
@@ -13,6 +14,7 @@ import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** One call of {@code SORT} or {@code SORT_RO}. Patterns that name other keys are refused. */
@@ -27,6 +29,7 @@ public final class Sorting {
     private long offset;
     private long count = -1;
     private int targetAt;
+    private long seen;
 
     private Sorting(Words words) {
         this.words = words;
@@ -69,45 +72,66 @@ public final class Sorting {
     }
 
     private Answer run(Keyspace keyspace) {
-        List<byte[]> all = elements(keyspace, words.get(1));
-        keyspace.spend((long) all.size() * STEPS_OF_ELEMENT);
-        List<byte[]> chosen = end.order(keepsOrder ? all : sorted(all)).stream()
-                .skip(offset)
-                .limit(count < 0 ? all.size() : count)
-                .toList();
+        byte[] key = words.get(1);
+        Kind kind = keyspace.kind(key) == Kind.SORTED_SET || keyspace.kind(key) == Kind.SET
+                ? keyspace.kind(key)
+                : Kind.LIST;
+        Tree source = keyspace.tree(key, kind);
+        long size = kind == Kind.SORTED_SET ? new Scores(source).size() : source.size();
+        keyspace.spendInPassing(size * STEPS_OF_ELEMENT);
+        long wanted = new Ranks(0, size)
+                .skip(End.FIRST, offset)
+                .take(End.FIRST, count < 0 ? size : count)
+                .size();
         if (targetAt == 0) {
-            return Answer.array(chosen.stream().map(Answer::bulk).toList());
+            AnswerList chosen = keyspace.answers();
+            sort(keyspace, source, kind, limited(wanted, element -> chosen.add(Answer.bulk(element))));
+            return chosen.array();
         }
-        Events.replace(keyspace, 'l', "sortstore", words.get(targetAt), chosen.size());
+        // A source that is also the target stays readable.
+        Events.replace(keyspace, 'l', "sortstore", words.get(targetAt), wanted);
         Tree target = keyspace.tree(words.get(targetAt), Kind.LIST);
-        chosen.forEach(element -> target.insertAt(target.size(), element));
-        return Answer.integer(chosen.size());
+        sort(keyspace, source, kind, limited(wanted, element -> target.insertAt(target.size(), element)));
+        return Answer.integer(wanted);
     }
 
-    private static List<byte[]> elements(Keyspace keyspace, byte[] key) {
-        Kind kind = keyspace.kind(key);
+    private Consumer<byte[]> limited(long wanted, Consumer<byte[]> sink) {
+        return element -> {
+            if (seen >= offset && seen - offset < wanted) {
+                sink.accept(element);
+            }
+            seen++;
+        };
+    }
+
+    /** A set has no order to keep, and is shown in the alphabet's. */
+    private void sort(Keyspace keyspace, Tree source, Kind kind, Consumer<byte[]> sink) {
+        if (keepsOrder && kind != Kind.SET) {
+            elements(source, kind, sink);
+        } else {
+            Scores.sort(
+                    keyspace,
+                    end,
+                    unsorted ->
+                            elements(source, kind, element -> unsorted.accept(new Scored(element, weight(element)))),
+                    scored -> sink.accept(scored.member()));
+        }
+    }
+
+    private void elements(Tree source, Kind kind, Consumer<byte[]> sink) {
         if (kind == Kind.SORTED_SET) {
-            return Scores.of(keyspace, key).all().stream().map(Scored::member).toList();
+            new Scores(source).each(new Scores(source).ranks(), end, scored -> sink.accept(scored.member()));
+        } else {
+            new Ranks(0, source.size())
+                    .each(
+                            source,
+                            end,
+                            entry -> sink.accept(kind == Kind.SET ? Elements.member(entry.name()) : entry.value()));
         }
-        if (kind == Kind.SET) {
-            return Elements.all(keyspace.tree(key, kind)).stream()
-                    .map(Tree.Entry::name)
-                    .toList();
-        }
-        Tree list = keyspace.tree(key, Kind.LIST);
-        return list.range(0, list.size()).stream().map(Tree.Entry::value).toList();
-    }
-
-    private List<byte[]> sorted(List<byte[]> elements) {
-        return elements.stream()
-                .map(element -> new Scored(element, weight(element)))
-                .sorted(Scored.ORDER)
-                .map(Scored::member)
-                .toList();
     }
 
     private double weight(byte[] element) {
-        return isAlphabetic || element.length == 0
+        return isAlphabetic || keepsOrder || element.length == 0
                 ? 0
                 : Numbers.real(element, "ERR One or more scores can't be converted into double");
     }

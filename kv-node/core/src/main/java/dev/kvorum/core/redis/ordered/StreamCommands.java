@@ -62,7 +62,7 @@ public final class StreamCommands {
                 return log.exists() ? Answer.NIL_ARRAY : Answer.EMPTY;
             }
             Ranks ranks = new Ranks(log.rank(first), log.rankAfter(last)).take(end, count);
-            return Answer.array(end.order(log.shown(keyspace, ranks)));
+            return log.shown(keyspace, ranks, end);
         };
     }
 
@@ -148,16 +148,12 @@ public final class StreamCommands {
         if (words.size() == 3) {
             add(facts, "groups", Answer.ZERO);
             for (End end : End.values()) {
-                List<Answer> entry = log.shown(keyspace, log.ranks().take(end, 1));
-                add(
-                        facts,
-                        end == End.FIRST ? "first-entry" : "last-entry",
-                        entry.isEmpty() ? Answer.NIL : entry.getFirst());
+                add(facts, end == End.FIRST ? "first-entry" : "last-entry", log.shownAt(keyspace, end));
             }
         } else if (words.is(3, "FULL")) {
             long count = count(words, FULL_ENTRIES);
             Ranks ranks = count == 0 ? log.ranks() : log.ranks().take(End.FIRST, count < 0 ? FULL_ENTRIES : count);
-            add(facts, "entries", Answer.array(log.shown(keyspace, ranks)));
+            add(facts, "entries", log.shown(keyspace, ranks, End.FIRST));
             add(facts, "groups", Answer.EMPTY);
         } else {
             throw CommandError.syntax();

@@ -1,5 +1,6 @@
 package dev.kvorum.core.redis.ordered;
 
+import dev.kvorum.core.redis.AnswerList;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.resp.Answer;
@@ -97,13 +98,21 @@ public record StreamLog(Tree tree) {
     }
 
     /** The entries as {@code XRANGE} shows them. Each word is paid for, because an empty one is stored in one byte. */
-    List<Answer> shown(Keyspace keyspace, Ranks ranks) {
-        List<Answer> shown = new ArrayList<>();
-        for (Tree.Entry entry : ranks.in(tree)) {
-            keyspace.spend((long) STEPS_OF_WORD * new WireReader(entry.value()).getCount(1));
-            shown.add(answer(entry));
-        }
-        return shown;
+    Answer shown(Keyspace keyspace, Ranks ranks, End end) {
+        AnswerList shown = keyspace.answers();
+        ranks.each(tree, end, entry -> shown.add(shown(keyspace, entry)));
+        return shown.array();
+    }
+
+    /** The first or last entry; nil if there is none. */
+    Answer shownAt(Keyspace keyspace, End end) {
+        List<Tree.Entry> found = ranks().take(end, 1).in(tree);
+        return found.isEmpty() ? Answer.NIL : shown(keyspace, found.getFirst());
+    }
+
+    private static Answer shown(Keyspace keyspace, Tree.Entry entry) {
+        keyspace.spendInPassing((long) STEPS_OF_WORD * new WireReader(entry.value()).getCount(1));
+        return answer(entry);
     }
 
     /** All entries as {@code XRANGE} shows them. */

@@ -73,7 +73,7 @@ final class StreamRead implements Blocking {
             Ranks newer = new Ranks(
                     log.rankAfter(seen(words.text(asked.idAt(i)))), log.ranks().to());
             if (newer.size() > 0) {
-                Answer entries = Answer.array(log.shown(keyspace, newer.take(End.FIRST, asked.count)));
+                Answer entries = log.shown(keyspace, newer.take(End.FIRST, asked.count), End.FIRST);
                 List<Answer> pair = List.of(Answer.bulk(key), entries);
                 found.addAll(words.protocol() == 3 ? pair : List.of(Answer.array(pair)));
             }

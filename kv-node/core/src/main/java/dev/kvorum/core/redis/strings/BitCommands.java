@@ -21,6 +21,8 @@ public final class BitCommands {
     static final String NO_OFFSET = "ERR bit offset is not an integer or out of range";
     static final long MAX_OFFSET = (1L << 32) - 1;
 
+    private static final int PORTION_BYTES = 1 << 20;
+
     private BitCommands() {}
 
     public static List<Spec> specs() {
@@ -45,25 +47,39 @@ public final class BitCommands {
         }
     }
 
-    static void storeIfChanged(Keyspace keyspace, byte[] key, byte[] value) {
-        if (!Arrays.equals(value, keyspace.get(key))) {
-            keyspace.put(key, value);
-            keyspace.notify('$', "setbit", key);
+    /** So many bytes from the offset on, with zeros beyond the string's end. */
+    static byte[] window(Keyspace keyspace, byte[] key, long offset, int bytes) {
+        int length = keyspace.length(key);
+        return Arrays.copyOf(
+                keyspace.read(key, Math.clamp(offset, 0, length), Math.clamp(offset + bytes, 0, length)), bytes);
+    }
+
+    /** Returns whether the string has changed or grown. */
+    static boolean writeIfChanged(Keyspace keyspace, byte[] key, int offset, byte[] window) {
+        boolean changes = offset + window.length > keyspace.length(key)
+                || !Arrays.equals(window, window(keyspace, key, offset, window.length));
+        if (changes) {
+            keyspace.write(key, offset, window);
         }
+        return changes;
     }
 
     private static Answer getbit(Keyspace keyspace, Words words) {
         long at = words.integer(2, 0, MAX_OFFSET, NO_OFFSET);
-        return Answer.integer(bit(StringCommands.orEmpty(keyspace, words.get(1)), at));
+        return Answer.integer(bit(window(keyspace, words.get(1), at / 8, 1), at % 8));
     }
 
     private static Answer setbit(Keyspace keyspace, Words words) {
         long at = words.integer(2, 0, MAX_OFFSET, NO_OFFSET);
         long bit = words.integer(3, 0, 1, "ERR bit is not an integer or out of range");
-        byte[] value = StringCommands.withRoom(keyspace, words.get(1), at / 8, 1);
-        int before = bit(value, at);
-        setBit(value, at, bit);
-        storeIfChanged(keyspace, words.get(1), value);
+        byte[] key = words.get(1);
+        StringCommands.requireRoom(keyspace, key, at / 8, 1);
+        byte[] window = window(keyspace, key, at / 8, 1);
+        int before = bit(window, at % 8);
+        setBit(window, at % 8, bit);
+        if (writeIfChanged(keyspace, key, (int) (at / 8), window)) {
+            keyspace.notify('$', "setbit", key);
+        }
         return Answer.integer(before);
     }
 
@@ -71,12 +87,14 @@ public final class BitCommands {
         long start = words.size() > 2 ? words.integer(2) : 0;
         long end = words.size() > 3 ? words.integer(3) : -1;
         int unit = unitBits(words, 4);
-        byte[] value = StringCommands.orEmpty(keyspace, words.get(1));
-        Span span = Span.ordered(start, end, value.length * 8 / unit).times(unit);
-        keyspace.spend(value.length);
+        Span span = Span.ordered(start, end, keyspace.length(words.get(1)) * 8 / unit)
+                .times(unit);
         long count = 0;
-        for (int at = span.from() / 8; at * 8 < span.to(); at++) {
-            count += Integer.bitCount(value[at] & mask(span, at));
+        for (int from = span.from() / 8; from * 8 < span.to(); from += PORTION_BYTES) {
+            byte[] portion = portion(keyspace, words.get(1), span, from);
+            for (int at = 0; at < portion.length; at++) {
+                count += Integer.bitCount(portion[at] & mask(span, from + at));
+            }
         }
         return Answer.integer(count);
     }
@@ -89,19 +107,28 @@ public final class BitCommands {
         long start = words.size() > 3 ? words.integer(3) : 0;
         int unit = unitBits(words, 5);
         long end = words.size() > 4 ? words.integer(4) : -1;
-        byte[] value = keyspace.get(words.get(1));
-        if (value == null) {
+        int length = keyspace.length(words.get(1));
+        if (!keyspace.exists(words.get(1))) {
             return Answer.integer(-bit);
         }
-        Span span = Span.of(start, end, value.length * 8 / unit).times(unit);
-        keyspace.spend(value.length);
-        for (int at = span.from() / 8; at * 8 < span.to(); at++) {
-            int found = (bit == 1 ? value[at] : ~value[at]) & mask(span, at);
-            if (found != 0) {
-                return Answer.integer(at * 8L + Integer.numberOfLeadingZeros(found << 24));
+        Span span = Span.of(start, end, length * 8 / unit).times(unit);
+        for (int from = span.from() / 8; from * 8 < span.to(); from += PORTION_BYTES) {
+            byte[] portion = portion(keyspace, words.get(1), span, from);
+            for (int at = 0; at < portion.length; at++) {
+                int found = (bit == 1 ? portion[at] : ~portion[at]) & mask(span, from + at);
+                if (found != 0) {
+                    return Answer.integer((from + at) * 8L + Integer.numberOfLeadingZeros(found << 24));
+                }
             }
         }
         return Answer.integer(bit == 0 && words.size() <= 4 && span.to() > 0 ? span.to() : -1);
+    }
+
+    /** The next bytes of the span. */
+    private static byte[] portion(Keyspace keyspace, byte[] key, Span bits, int from) {
+        int to = Math.min(from + PORTION_BYTES, Math.ceilDiv(bits.to(), 8));
+        keyspace.spendInPassing(to - from);
+        return keyspace.read(key, from, to);
     }
 
     /** The bits of one byte that lie within the span. */

@@ -5,6 +5,7 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.version.Kind;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,6 +58,16 @@ final class BitFields {
     /** One GET, SET or INCRBY, with the rule for an overflow that was named last. */
     private record Access(String verb, Field field, long operand, String overflow) {
 
+        /** The offset of the byte after the field. */
+        long end() {
+            return Math.ceilDiv(field.offset + field.bits, 8);
+        }
+
+        /** The same access to the part of the string from this byte on. */
+        Access within(long from) {
+            return new Access(verb, new Field(field.signed, field.bits, field.offset - 8 * from), operand, overflow);
+        }
+
         Answer applyTo(byte[] value) {
             long before = field.read(value);
             if (verb.equals("GET")) {
@@ -93,15 +104,42 @@ final class BitFields {
             throw new CommandError("ERR BITFIELD_RO only supports the GET subcommand");
         }
         byte[] key = words.get(1);
-        byte[] value = lastWritten < 0
-                ? StringCommands.orEmpty(keyspace, key)
-                : StringCommands.withRoom(keyspace, key, lastWritten / 8, 1);
-        List<Answer> answers = new ArrayList<>();
-        accesses.forEach(access -> answers.add(access.applyTo(value)));
+        keyspace.requireRead(key);
+        keyspace.length(key);
+        boolean hasChanged = false;
         if (lastWritten >= 0) {
-            BitCommands.storeIfChanged(keyspace, key, value);
+            StringCommands.requireRoom(keyspace, key, lastWritten / 8, 1);
+            hasChanged = BitCommands.writeIfChanged(
+                    keyspace, key, (int) (lastWritten / 8), BitCommands.window(keyspace, key, lastWritten / 8, 1));
+        }
+        // Each write would copy a string in one piece, so all accesses share one.
+        long from = accesses.stream()
+                .mapToLong(access -> access.field.offset / 8)
+                .min()
+                .orElse(0);
+        long to = Math.min(accesses.stream().mapToLong(Access::end).max().orElse(0), keyspace.length(key));
+        List<Answer> answers = new ArrayList<>();
+        if (keyspace.kind(key) != Kind.CHUNKED) {
+            hasChanged |= apply(keyspace, key, accesses, Math.min(from, to), to, answers);
+        } else {
+            for (Access access : accesses) {
+                long end = Math.min(access.end(), to);
+                hasChanged |=
+                        apply(keyspace, key, List.of(access), Math.min(access.field.offset / 8, end), end, answers);
+            }
+        }
+        if (hasChanged) {
+            keyspace.notify('$', "setbit", key);
         }
         return Answer.array(answers);
+    }
+
+    /** Applies the accesses to the bytes between two offsets, and returns whether those have changed. */
+    private static boolean apply(
+            Keyspace keyspace, byte[] key, List<Access> accesses, long from, long to, List<Answer> answers) {
+        byte[] window = keyspace.read(key, (int) from, (int) to);
+        accesses.forEach(access -> answers.add(access.within(from).applyTo(window)));
+        return BitCommands.writeIfChanged(keyspace, key, (int) from, window);
     }
 
     private static List<Access> accesses(Words words) {

@@ -65,7 +65,7 @@ public final class GenericCommands {
     /** What {@code TYPE} calls this kind. */
     public static String typeOf(Kind kind) {
         return switch (kind) {
-            case BYTES, JSON, COUNTER -> "string";
+            case BYTES, JSON, COUNTER, CHUNKED -> "string";
             case LIST -> "list";
             case MAP -> "hash";
             case SET -> "set";

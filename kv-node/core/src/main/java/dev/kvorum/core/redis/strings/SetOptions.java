@@ -42,7 +42,7 @@ final class SetOptions {
         Expiry expiry = time == null ? Expiry.NEVER : expiry(time, options, timeAt);
         Operation.Write put = Translation.put(options.bytes(2), expiry, condition == null ? Condition.NONE : condition);
         return answersOld
-                ? new Translation(new Operation.WithPrevious(put), 1, KeyShape.VALUE, null)
+                ? new Translation(new Operation.WithPrevious(put), 1, StoredString.VALUE, null)
                 : new Translation(put, 1, KeyShape.OK_IF_MET, null);
     }
 

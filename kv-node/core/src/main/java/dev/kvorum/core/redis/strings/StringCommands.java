@@ -14,7 +14,7 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.resp.Words;
-import java.util.Arrays;
+import dev.kvorum.core.version.Kind;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -23,13 +23,13 @@ import java.util.stream.IntStream;
 public final class StringCommands {
 
     private static final KeyPlaces PAIRS = new KeyPlaces(1, -1, 2, null);
-    private static final Translation GET = Translation.of(READ, KeyShape.VALUE);
+    private static final Translation GET = Translation.of(READ, StoredString.VALUE);
     private static final Translation GETDEL = withPrevious(Translation.DELETE);
     private static final Translation MSET = new Translation(null, 1, Total.OK.shape(), Total.OK);
 
     private static final KeyShape LENGTH =
-            (newest, _, _) -> newest == null || newest.kind().isString()
-                    ? Answer.integer(newest == null ? 0 : newest.value().length)
+            (newest, _, _) -> newest == null || newest.kind().isAnyString()
+                    ? Answer.integer(newest == null ? 0 : StoredString.length(newest))
                     : CommandError.wrongType().answer();
 
     /** The new number or length. {@link Translation#shapeWithin} answers if there is none. */
@@ -76,23 +76,22 @@ public final class StringCommands {
         return value == null ? new byte[0] : value;
     }
 
-    /** A copy of the value, padded with zeros so that it has room for {@code length} bytes at the offset. */
-    static byte[] withRoom(Keyspace keyspace, byte[] key, long offset, int length) {
-        byte[] value = orEmpty(keyspace, key);
+    /** Fails unless the key's string may have {@code length} bytes at the offset. */
+    static void requireRoom(Keyspace keyspace, byte[] key, long offset, int length) {
+        keyspace.requireRead(key);
+        keyspace.length(key);
         int most = keyspace.maxPairBytes() - key.length;
         if (offset > (long) most - length) {
             throw new CommandError("ERR string exceeds maximum allowed size (proto-max-bulk-len): with this key, "
                     + "the bucket's maxPairBytes allows " + most + " bytes");
         }
-        return Arrays.copyOf(value, Math.max(value.length, (int) offset + length));
     }
 
     private static Answer getrange(Keyspace keyspace, Words words) {
         long start = words.integer(2);
         long end = words.integer(3);
-        byte[] value = orEmpty(keyspace, words.get(1));
-        Span span = Span.ordered(start, end, value.length);
-        return Answer.bulk(Arrays.copyOfRange(value, span.from(), span.to()));
+        Span span = Span.ordered(start, end, keyspace.length(words.get(1)));
+        return keyspace.show(words.get(1), span.from(), span.to());
     }
 
     private static Translation setnx(Options arguments) {
@@ -134,11 +133,10 @@ public final class StringCommands {
         if (part.length == 0) {
             return keyspace.apply(key, READ, LENGTH);
         }
-        byte[] value = withRoom(keyspace, key, offset, part.length);
-        System.arraycopy(part, 0, value, (int) offset, part.length);
-        keyspace.put(key, value);
+        requireRoom(keyspace, key, offset, part.length);
+        keyspace.write(key, (int) offset, part);
         keyspace.notify('$', "setrange", key);
-        return Answer.integer(value.length);
+        return Answer.integer(keyspace.length(key));
     }
 
     private static Translation append(Options arguments) {
@@ -147,7 +145,7 @@ public final class StringCommands {
 
     private static Translation getset(Options arguments) {
         Operation.Write put = Translation.put(arguments.bytes(2), Expiry.NEVER, Condition.NONE);
-        return new Translation(new Operation.WithPrevious(put), 1, KeyShape.VALUE, null);
+        return new Translation(new Operation.WithPrevious(put), 1, StoredString.VALUE, null);
     }
 
     private static Translation getex(Options arguments) {
@@ -162,14 +160,14 @@ public final class StringCommands {
             // Like Redis, report an invalid expiry time only if the key holds a string.
             return Translation.of(
                     READ,
-                    (newest, nowMs, result) -> newest != null && newest.kind().isString()
+                    (newest, nowMs, result) -> newest != null && newest.kind().isAnyString()
                             ? invalid.answer()
-                            : KeyShape.VALUE.of(newest, nowMs, result));
+                            : StoredString.VALUE.of(newest, nowMs, result));
         }
     }
 
     private static Translation withPrevious(Operation.Write write) {
-        return Translation.of(new Operation.WithPrevious(write), KeyShape.VALUE);
+        return Translation.of(new Operation.WithPrevious(write), StoredString.VALUE);
     }
 
     private static Translation decrby(Options arguments) {
@@ -186,6 +184,9 @@ public final class StringCommands {
 
     private static Answer incrbyfloat(Keyspace keyspace, Words words) {
         byte[] key = words.get(1);
+        if (keyspace.kind(key) == Kind.CHUNKED) {
+            throw new CommandError(Numbers.NO_FLOAT);
+        }
         byte[] sum = Sums.ofDecimals(keyspace, keyspace.get(key), words.get(2), Numbers.NO_FLOAT);
         keyspace.put(key, sum);
         keyspace.notify('$', "incrbyfloat", key);

@@ -39,7 +39,7 @@ final class Subsequence {
     }
 
     private static byte[] string(Keyspace keyspace, byte[] key) {
-        if (keyspace.exists(key) && !keyspace.kind(key).isString()) {
+        if (keyspace.exists(key) && !keyspace.kind(key).isAnyString()) {
             throw new CommandError("ERR The specified keys must contain string values");
         }
         return StringCommands.orEmpty(keyspace, key);

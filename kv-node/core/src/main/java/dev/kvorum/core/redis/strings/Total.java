@@ -2,8 +2,10 @@ package dev.kvorum.core.redis.strings;
 
 import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** How the answers for the keys of a {@link PlainCommand} are combined into one. */
 public enum Total {
@@ -17,8 +19,7 @@ public enum Total {
     /** Gives the answer for one of the keys. */
     public KeyShape shape() {
         return switch (this) {
-            case VALUES ->
-                (newest, _, _) -> Answer.bulk(newest != null && newest.kind().isString() ? newest.value() : null);
+            case VALUES -> (newest, _, _) -> StoredString.answer(newest);
             case LIVE ->
                 (newest, _, result) -> (result != null ? result.existed() : newest != null) ? Answer.ONE : Answer.ZERO;
             case OK -> KeyShape.OK_IF_MET;
@@ -26,8 +27,10 @@ public enum Total {
     }
 
     /** The answer when all replies are at hand, and none is a failure. */
-    public Answer ofReplies(List<ClientReply> replies) {
-        return of(replies.stream().map(shape()::of).toList());
+    public Answer ofReplies(List<Step> steps, List<ClientReply> replies) {
+        return of(IntStream.range(0, steps.size())
+                .mapToObj(at -> StoredString.at(steps.get(at).key(), shape().of(replies.get(at))))
+                .toList());
     }
 
     Answer of(List<Answer> answers) {

@@ -60,7 +60,7 @@ public record Translation(
 
     /** Whether the answer is the stored value, which even a write may show only with the permission to read. */
     public boolean showsValue() {
-        return shape.equals(KeyShape.VALUE);
+        return shape.equals(StoredString.VALUE);
     }
 
     /** The error line if a key or value cannot be stored, and otherwise null. Copies no argument. */

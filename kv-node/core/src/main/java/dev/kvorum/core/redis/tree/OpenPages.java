@@ -19,6 +19,12 @@ final class OpenPages {
     private final Set<PageId> changed = new LinkedHashSet<>();
     private final Set<PageId> unstored = new HashSet<>();
 
+    /** The leaf of the last search, and its rank. A value is read next, and set algebra asks for names in order. */
+    Page lastLeaf = Page.NO_ELEMENTS;
+
+    long lastRank;
+    private boolean isOpen;
+
     OpenPages(Pages pages) {
         this.pages = pages;
     }
@@ -39,7 +45,7 @@ final class OpenPages {
             }
             page = Page.parse(bytes, Page.INNER);
             pages.spend(page.count);
-            open.put(link.id(), page);
+            hold(link.id(), page);
         }
         if (page.elements() != link.elements() || depth > MAX_DEPTH) {
             throw Page.damaged();
@@ -72,11 +78,24 @@ final class OpenPages {
         if (!page.fits()) {
             return split(id, page);
         }
-        open.put(id, page);
-        if (changed.add(id) && !unstored.contains(id)) {
-            pages.keep(page.bytes.length);
-        }
+        Page former = hold(id, page);
+        pages.keep(page.bytes.length - (changed.add(id) || former == null ? 0L : former.bytes.length));
         return linkTo(id, page);
+    }
+
+    private @Nullable Page hold(PageId id, Page page) {
+        if (!isOpen) {
+            isOpen = true;
+            pages.onOpened(this::close);
+        }
+        return open.put(id, page);
+    }
+
+    private void close() {
+        save();
+        open.clear();
+        lastLeaf = Page.NO_ELEMENTS;
+        isOpen = false;
     }
 
     Page split(PageId id, Page page) {

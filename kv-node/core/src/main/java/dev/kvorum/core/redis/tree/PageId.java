@@ -8,10 +8,26 @@ import org.jspecify.annotations.Nullable;
 public record PageId(long revision, int number) {
     private static final int NAME_BYTES = 12;
 
+    /** Marks the number of a chunk of a string, so that it can be deleted without being read. */
+    private static final int CHUNK = 1 << 30;
+
     /** The page with this {@link #name}; null for another hidden key. */
     public static @Nullable PageId named(byte[] name) {
         WireReader in = new WireReader(name);
         return name.length == NAME_BYTES ? new PageId(in.getLong(), in.getInt()) : null;
+    }
+
+    PageId asChunk() {
+        return new PageId(revision, number | CHUNK);
+    }
+
+    /** The number without the mark of a chunk. */
+    public int index() {
+        return number & ~CHUNK;
+    }
+
+    public boolean isChunk() {
+        return number >= CHUNK;
     }
 
     /** The bytes of the page's hidden key. They are fewer than those of any receipt. */

@@ -8,6 +8,7 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +31,15 @@ public final class PagedTree implements Tree {
 
     private Page tail;
 
+    private long chargedBytes;
+
     private PagedTree(Pages pages, Page head, Page top, Page tail) {
         this.pages = pages;
         this.open = new OpenPages(pages);
         this.trunk = new Trunk(open, top);
         this.head = head;
         this.tail = tail;
+        this.chargedBytes = bytesInValue();
     }
 
     /** Opens a key's value; no bytes give an empty tree. Damaged bytes cause a command's error, here or later. */
@@ -54,9 +58,14 @@ public final class PagedTree implements Tree {
         return value.length > 0 && value[0] == Page.ROOT;
     }
 
+    /** Whether a collection's value or a page is sure to name no pages. */
+    public static boolean isLeaf(byte[] value) {
+        return value.length == 0 || value[0] == Page.LEAF;
+    }
+
     /** The pages that a collection's value or a page names; none if the bytes are damaged. */
     public static List<PageId> linksOf(byte[] value) {
-        if (value.length == 0 || value[0] == Page.LEAF) {
+        if (isLeaf(value)) {
             return List.of();
         }
         try {
@@ -84,10 +93,10 @@ public final class PagedTree implements Tree {
         }
     }
 
-    /** The bytes of the elements that lie outside a collection's value; 0 if the value is damaged. */
+    /** The bytes of a collection or chunked string that lie outside its key's value; 0 if the value is damaged. */
     public static long bytesInPages(byte[] value) {
         try {
-            return isPaged(value) ? Page.parse(value, Page.ROOT).link(0).bytes() : 0;
+            return isLeaf(value) ? 0 : Page.parse(value, Page.ROOT).elementBytes();
         } catch (CommandError _) {
             return 0;
         }
@@ -128,11 +137,15 @@ public final class PagedTree implements Tree {
     /** A tree with the same elements in pages of its own. */
     public PagedTree copy() {
         pages.spend(sizeBytes());
-        pages.keep(2 * sizeBytes());
-        // Asks for the pages level by level, not one by one.
-        trunk.addTo(new ArrayList<>(), 0, trunk.size());
+        pages.keepInValue(bytesInValue());
+        if (!pages.spills()) {
+            pages.expectCopies(2 * sizeBytes());
+            // Asks for the pages level by level, not one by one.
+            trunk.addTo(new ArrayList<>(), 0, trunk.size());
+        }
         PagedTree copy = new PagedTree(pages, head, Page.NO_LINKS, tail);
         for (long rank = 0; rank < trunk.size(); rank = copy.trunk.size()) {
+            pages.makeRoom();
             copy.trunk.splice(rank, rank, trunk.leafAt(rank));
         }
         return copy;
@@ -141,6 +154,10 @@ public final class PagedTree implements Tree {
     @Override
     public long size() {
         return tailRank() + tail.count;
+    }
+
+    private long bytesInValue() {
+        return (long) head.bytes.length + tail.bytes.length;
     }
 
     private long tailRank() {
@@ -202,6 +219,41 @@ public final class PagedTree implements Tree {
         return entries;
     }
 
+    @Override
+    public List<Entry> firstOf(long fromRank, long toRank) {
+        if (fromRank < head.count || fromRank >= tailRank()) {
+            return range(fromRank, fromRank < head.count ? Math.min(toRank, head.count) : toRank);
+        }
+        return range(fromRank, Math.min(toRank, head.count + trunk.endOfLeaf(inTrunk(fromRank))));
+    }
+
+    @Override
+    public List<Entry> lastOf(long fromRank, long toRank) {
+        if (toRank <= head.count || toRank > tailRank()) {
+            return range(toRank > tailRank() ? Math.max(fromRank, tailRank()) : fromRank, toRank);
+        }
+        return range(Math.max(fromRank, head.count + trunk.startOfLeaf(inTrunk(toRank - 1))), toRank);
+    }
+
+    /** Changes each leaf once. */
+    @Override
+    public void removeIf(long fromRank, long toRank, Predicate<Entry> test) {
+        long rank = fromRank;
+        for (long left = toRank - fromRank; left > 0; ) {
+            pages.makeRoom();
+            List<Entry> portion = firstOf(rank, rank + left);
+            pages.spend(portion.size());
+            List<Entry> kept = portion.stream().filter(test.negate()).toList();
+            if (kept.isEmpty()) {
+                removeRange(rank, rank + portion.size());
+            } else if (kept.size() < portion.size()) {
+                place(rank, rank + portion.size(), Page.parse(valueOf(kept), Page.LEAF));
+            }
+            rank += kept.size();
+            left -= portion.size();
+        }
+    }
+
     private long inTrunk(long rank) {
         return Math.clamp(rank - head.count, 0, trunk.size());
     }
@@ -257,7 +309,11 @@ public final class PagedTree implements Tree {
     }
 
     private void place(long from, long to, byte[] name, byte[] value) {
-        Page element = Page.of(Page.LEAF, name, value);
+        place(from, to, Page.of(Page.LEAF, name, value));
+    }
+
+    /** The ranks lie within the head, the tail, or one leaf. */
+    private void place(long from, long to, Page element) {
         if (to <= head.count) {
             head = head.splice((int) from, (int) to, element);
         } else if (from >= tailRank()) {
@@ -268,8 +324,14 @@ public final class PagedTree implements Tree {
         settle();
     }
 
-    /** Moves what head and tail hold too much into the trunk, or joins them if that is empty. */
     private void settle() {
+        balance();
+        pages.keepInValue(bytesInValue() - chargedBytes);
+        chargedBytes = bytesInValue();
+    }
+
+    /** Moves what head and tail hold too much into the trunk, or joins them if that is empty. */
+    private void balance() {
         pages.spend(head.steps() + (long) tail.steps());
         if (trunk.size() == 0 && tail.count > 0) {
             head = head.plus(tail);

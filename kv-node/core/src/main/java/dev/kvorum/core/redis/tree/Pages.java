@@ -50,8 +50,27 @@ public interface Pages {
     /** Asks for the memory to copy so many bytes out of pages. */
     default void expectCopies(long bytes) {}
 
-    /** Charges the memory of a page that is changed for the first time. */
+    /** Charges or frees the memory of changed pages. */
     default void keep(long bytes) {}
+
+    /** The same for the elements in a key's own value, which stay in memory. */
+    default void keepInValue(long bytes) {}
+
+    /** Whether a page is loaded at once, and {@link #makeRoom} keeps the memory of pages bounded. */
+    default boolean spills() {
+        return false;
+    }
+
+    /** A tree has begun to keep pages in memory. The task writes those that it has changed, and forgets all. */
+    default void onOpened(Runnable close) {}
+
+    /** May close the pages of all trees, and move the changed ones to disk. No tree may be amid a change. */
+    default void makeRoom() {}
+
+    /** Whether this run has made the chunk, and no answer names it, so that it may still change. */
+    default boolean isUnshown(PageId chunk) {
+        return false;
+    }
 
     /** Stores a page that was read or is new. */
     void write(PageId id, byte[] page);

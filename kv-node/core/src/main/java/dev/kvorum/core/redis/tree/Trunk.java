@@ -18,11 +18,6 @@ final class Trunk {
     /** The link to the top page, or none. */
     private Page top;
 
-    /** The leaf of the last search, and its rank. A value is read next, and set algebra asks for names in order. */
-    private Page lastLeaf = Page.NO_ELEMENTS;
-
-    private long lastRank;
-
     Trunk(OpenPages pages, Page top) {
         this.pages = pages;
         this.top = top;
@@ -38,9 +33,9 @@ final class Trunk {
 
     /** The name's rank; if it is absent, the complement of the rank that it would get. */
     long find(byte[] name) {
-        int near = lastLeaf.find(name);
-        if (near >= 0 || (~near > 0 && ~near < lastLeaf.count)) {
-            return shifted(near, lastRank);
+        int near = pages.lastLeaf.find(name);
+        if (near >= 0 || (~near > 0 && ~near < pages.lastLeaf.count)) {
+            return shifted(near, pages.lastRank);
         }
         long rank = 0;
         Page page = top;
@@ -49,8 +44,8 @@ final class Trunk {
             rank += page.rankOf(at);
             page = pages.get(page.link(at), depth);
         }
-        lastLeaf = page;
-        lastRank = rank;
+        pages.lastLeaf = page;
+        pages.lastRank = rank;
         return shifted(page.find(name), rank);
     }
 
@@ -85,13 +80,25 @@ final class Trunk {
             rest -= page.rankOf(at);
             page = pages.get(page.link(at), depth);
         }
+        pages.lastLeaf = page;
+        pages.lastRank = rank - rest;
         return page;
+    }
+
+    /** The rank of the first element in the leaf that holds this rank. */
+    long startOfLeaf(long rank) {
+        leafAt(rank);
+        return pages.lastRank;
+    }
+
+    long endOfLeaf(long rank) {
+        return startOfLeaf(rank) + pages.lastLeaf.count;
     }
 
     /** Adds the elements between the ranks. It asks for all pages of a level before it misses one. */
     void addTo(List<Entry> entries, long from, long to) {
-        if (from >= lastRank && to <= lastRank + lastLeaf.count) {
-            lastLeaf.addTo(entries, from - lastRank, to - lastRank);
+        if (from >= pages.lastRank && to <= pages.lastRank + pages.lastLeaf.count) {
+            pages.lastLeaf.addTo(entries, from - pages.lastRank, to - pages.lastRank);
             return;
         }
         List<Part> level = from < to ? List.of(new Part(top.link(0), 0)) : List.of();
@@ -120,7 +127,7 @@ final class Trunk {
 
     /** Removes elements, adds some, or replaces one. Only the pages on the paths to both ranks are read. */
     void splice(long from, long to, Page added) {
-        lastLeaf = Page.NO_ELEMENTS;
+        pages.lastLeaf = Page.NO_ELEMENTS;
         top = top.count == 0 ? pages.add(added) : new Splice(from, to, added).below(top, 0, 0);
         while (top.count > 1) {
             top = pages.add(top);

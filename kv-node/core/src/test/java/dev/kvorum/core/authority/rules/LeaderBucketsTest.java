@@ -99,7 +99,7 @@ class LeaderBucketsTest {
 
     @Test
     void onlyALeaderBucketAtLevelThirteenTakesPairsOfMegabytes() {
-        var large = new BucketTraits(false, false, BucketTraits.MAX_LEADER_PAIR_BYTES, false);
+        var large = new BucketTraits(false, false, BucketTraits.MAX_PIECE_BYTES, false);
         cluster.enable(Feature.BUCKET_DELETION);
         cluster.apply(new DeclareBucket(LOCKS.with(new BucketTraits(false, false, 131_072, false))));
         assertThat(cluster.refusal(new AlterBucket(LOCKS.with(large)))).isEqualTo(RefusalCode.BUILD_TOO_OLD);

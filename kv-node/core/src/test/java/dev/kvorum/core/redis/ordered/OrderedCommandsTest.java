@@ -183,7 +183,8 @@ class OrderedCommandsTest {
             case Answer.Array(List<Answer> all) ->
                 all.stream().map(OrderedCommandsTest::text).collect(Collectors.joining(" ", "[", "]"));
             case Answer.Pairs(List<Answer> all) -> "map" + text(Answer.array(all));
-            case Answer.Members _, Answer.Bool _, Answer.BigNumber _, Answer.Verbatim _ -> answer.toString();
+            case Answer.Members _, Answer.Bool _, Answer.BigNumber _, Answer.Verbatim _, Answer.Streamed _ ->
+                answer.toString();
         };
     }
 }

@@ -165,6 +165,11 @@ public final class Commands implements Interpreter {
     }
 
     @Override
+    public NodeView node() {
+        return node;
+    }
+
+    @Override
     public int argumentMostBytes() {
         CurrentRing founded = node.founded();
         return Stream.ofNullable(founded)
@@ -221,6 +226,7 @@ public final class Commands implements Interpreter {
         } else if (isKeylessAndLarge(command, arguments)) {
             throw new Refusal("ERR value_too_large a command without keys has at most " + MAX_KEYLESS_BYTES + " bytes");
         }
+        arguments.requireLargeOnlyAsValues(command.name());
     }
 
     private void carryOut(Command command, RespConnection connection, Arguments arguments) {

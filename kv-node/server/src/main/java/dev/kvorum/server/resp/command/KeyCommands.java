@@ -61,7 +61,7 @@ final class KeyCommands {
             }
             CurrentRing.Bucket bucket = bucket(connection);
             Refusal.throwIfAny(translation.sizeError(arguments, bucket.maxPairBytes()));
-            Operation first = translation.operation(arguments, 0);
+            Operation first = arguments.withLargeValue(translation.operation(arguments, 0));
             Total total = translation.total();
             if (total == null) {
                 Shape shape = Shape.of(translation.shapeWithin(bucket.maxPairBytes() - arguments.length(1)));
@@ -71,7 +71,9 @@ final class KeyCommands {
                 byte[][] keys = new byte[translation.keys(arguments)][];
                 Operation[] operations = new Operation[keys.length];
                 Arrays.setAll(keys, key -> arguments.bytes(translation.place(key)));
-                Arrays.setAll(operations, key -> key == 0 ? first : translation.operation(arguments, key));
+                Arrays.setAll(
+                        operations,
+                        key -> key == 0 ? first : arguments.withLargeValue(translation.operation(arguments, key)));
                 connection.session().submitAll(bucket, total, keys, operations);
             }
         };

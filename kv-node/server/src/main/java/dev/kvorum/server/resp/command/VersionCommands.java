@@ -4,6 +4,7 @@ import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.KeyShape;
+import dev.kvorum.core.redis.strings.StoredString;
 import dev.kvorum.core.redis.strings.Translation;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
@@ -13,6 +14,7 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.version.ContextToken;
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
@@ -43,7 +45,7 @@ final class VersionCommands {
             List<Sibling> values = target.values(read);
             // The command's export reads this number.
             String siblings = values.size() > 1 ? "; it has " + values.size() + " siblings" : "";
-            return values.stream().allMatch(value -> value.kind().isString())
+            return values.stream().allMatch(value -> value.kind().isAnyString())
                     ? found(target, read)
                     : Reply.error(CommandError.wrongType().line() + siblings);
         }
@@ -76,11 +78,8 @@ final class VersionCommands {
         Expiry expiry = ttlMs == 0 ? Expiry.NEVER : new Expiry.After(ttlMs);
         Condition condition = condition(named, named.flag("nx"));
         byte[] value = arguments.bytes(2);
-        write(
-                connection,
-                arguments,
-                named,
-                new Operation.Put(ContentTypes.kindOf(type, value), type, value, expiry, condition));
+        Kind kind = arguments.isLarge(2) ? Kind.CHUNKED : ContentTypes.kindOf(type, value);
+        write(connection, arguments, named, new Operation.Put(kind, type, value, expiry, condition));
     }
 
     void del(RespConnection connection, Arguments arguments) {
@@ -137,7 +136,7 @@ final class VersionCommands {
         return Reply.map(
                 OF_READ,
                 List.of(
-                        newest == null ? Reply.NOTHING : Reply.bulk(newest.value()),
+                        Reply.of(StoredString.at(target.named(), StoredString.answer(newest))),
                         Reply.bulk(target.context(read.object(), read.nowHlcMs())),
                         Reply.array(several.stream()
                                 .map(each -> Reply.bulk(each.value()))
@@ -153,7 +152,7 @@ final class VersionCommands {
     }
 
     private static Reply type(Sibling value) {
-        return Reply.bulk(ContentTypes.shown(value).getBytes(StandardCharsets.ISO_8859_1));
+        return Reply.bulk(ContentTypes.ofString(value).getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private static Reply written(Target target, Operation write, ClientReply.Written written) {

@@ -5,10 +5,13 @@ import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Sizes;
 import dev.kvorum.core.redis.strings.Options;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Uploaded;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.resp.wire.LargeArguments;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.RespParser;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +62,36 @@ public final class Arguments implements Options {
 
     @Override
     public int length(int argument) {
-        return parser.length(first + argument);
+        Uploaded large = large(argument);
+        return large != null ? large.length() : parser.length(first + argument);
+    }
+
+    private @Nullable Uploaded large(int argument) {
+        return parser.large().count() == 0 ? null : parser.large().of(parser.bytes(first + argument));
+    }
+
+    /** Whether the argument lies in a scratch file. Its {@link #bytes} are then those of a chunked put. */
+    public boolean isLarge(int argument) {
+        return large(argument) != null;
+    }
+
+    /** Throws a {@link Refusal} if a large argument is anything but the value of a string. */
+    public void requireLargeOnlyAsValues(String command) {
+        int all = parser.large().count();
+        if (all > 0
+                && IntStream.range(1, count())
+                                .filter(at -> isLarge(at) && LargeArguments.isValue(command, at))
+                                .count()
+                        < all) {
+            throw new Refusal("ERR " + LargeArguments.TOO_LARGE);
+        }
+    }
+
+    /** The operation as a chunked put, if it puts a large argument. */
+    public Operation withLargeValue(Operation operation) {
+        Uploaded large =
+                operation.plain() instanceof Operation.Put put ? parser.large().of(put.value()) : null;
+        return large == null ? operation : large.in(operation);
     }
 
     /** The argument in an array that stays valid when the input buffer is reused. */
@@ -131,7 +163,8 @@ public final class Arguments implements Options {
     @Override
     public long number(int argument) {
         int from = parser.offset(first + argument);
-        return Numbers.integer(parser.bytes(first + argument), from, from + length(argument), Numbers.NO_INTEGER);
+        return Numbers.integer(
+                parser.bytes(first + argument), from, from + parser.length(first + argument), Numbers.NO_INTEGER);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.server.access.SlowLog;
+import dev.kvorum.server.door.NodeView;
 
 /** Gives meaning to the commands that a connection has parsed. Called on the connection's event loop; never blocks. */
 public interface Interpreter {
@@ -20,4 +21,6 @@ public interface Interpreter {
     int argumentMostBytes();
 
     SlowLog slowLog();
+
+    NodeView node();
 }

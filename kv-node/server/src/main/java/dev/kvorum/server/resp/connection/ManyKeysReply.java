@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.redis.strings.StoredString;
 import dev.kvorum.core.redis.strings.Total;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -11,7 +12,6 @@ import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.PrimitiveIterator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ public final class ManyKeysReply extends PendingReply {
     private final Total total;
     private final byte[][] keys;
     private final Operation[] operations;
-    private final @Nullable Sibling[] values;
+    private final @Nullable Answer[] values;
     private final long startNs;
     private final String command;
     private final String user;
@@ -82,7 +83,7 @@ public final class ManyKeysReply extends PendingReply {
         this.manner = connection.session().manner();
         this.keys = keys;
         this.operations = operations;
-        this.values = new @Nullable Sibling[total == Total.VALUES ? keys.length : 0];
+        this.values = new @Nullable Answer[total == Total.VALUES ? keys.length : 0];
         this.startNs = connection.turnNs();
         this.command = connection.client().command();
         this.user = connection.admission().userName();
@@ -202,14 +203,14 @@ public final class ManyKeysReply extends PendingReply {
             if (watching != null) {
                 watching.onSeen(key, failure);
             }
-            take(place, failure);
+            take(place, key, failure);
             return;
         }
         ReplySink sink = reply -> {
             if (watching != null) {
                 watching.onSeen(key, reply);
             }
-            take(place, reply);
+            take(place, key, reply);
             connection.pipeline().answered(key, operation, reply, startNs);
         };
         ClientRequest request = request(key, operation);
@@ -229,11 +230,16 @@ public final class ManyKeysReply extends PendingReply {
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
         PrimitiveIterator.OfInt places = IntStream.range(from, to).iterator();
         Requests admitted = this::submitUnlessInVain;
-        Requests store = maySplitUnit() ? Portions.of(admitted, step -> take(places.nextInt(), step)) : admitted;
-        connection.pipeline().submitProgram(request(steps.getFirst().key(), program), program.keys(), store, reply -> {
+        Key inSlot = steps.getFirst().key();
+        Requests store =
+                maySplitUnit() ? Portions.of(admitted, step -> take(places.nextInt(), inSlot, step)) : admitted;
+        connection.pipeline().submitProgram(request(inSlot, program), program.keys(), store, reply -> {
             while (places.hasNext()) {
                 int place = places.nextInt();
-                take(place, reply instanceof ClientReply.Ran ran ? ran.steps().get(place - from) : reply);
+                take(
+                        place,
+                        inSlot,
+                        reply instanceof ClientReply.Ran ran ? ran.steps().get(place - from) : reply);
             }
         });
     }
@@ -287,23 +293,23 @@ public final class ManyKeysReply extends PendingReply {
         return operation;
     }
 
-    private void take(int place, ClientReply answer) {
+    private void take(int place, Key inSlot, ClientReply answer) {
         if (++ended == keys.length) {
             holding.release();
             connection.session().noteIfSlow(user, command, null, startNs, System.nanoTime());
         }
-        boolean fits = total != Total.VALUES || mayKeep(bytes(newest(answer)));
+        boolean fits = total != Total.VALUES || mayKeep(bytes(shown(answer)));
         ClientReply reply = fits ? answer : RespOutput.noRoomFor(READ);
-        Sibling newest = newest(reply);
+
         if (total == Total.LIVE
                 && reply.failure() == null
                 && total.shape().of(reply).equals(Answer.ONE)) {
             live++;
         }
         if (total == Total.VALUES) {
-            values[place] = newest;
-            connection.output().arrived(bytes(newest));
-            connection.output().keep(bytes(newest));
+            values[place] = StoredString.at(inSlot, shown(reply));
+            connection.output().arrived(bytes(values[place]));
+            connection.output().keep(bytes(values[place]));
         }
         ClientReply.Failed failed = reply.failure();
         if (failure == null && failed != null) {
@@ -367,14 +373,10 @@ public final class ManyKeysReply extends PendingReply {
             out.array(keys.length);
         }
         for (; written < ended && !connection.output().isFull(); written++) {
-            Sibling value = values[written];
+            Answer value = Objects.requireNonNull(values[written]);
             values[written] = null;
             connection.output().drop(bytes(value));
-            if (value == null || !value.kind().isString()) {
-                out.nothing();
-            } else {
-                out.bulk(value.value());
-            }
+            out.answer(value);
         }
     }
 
@@ -399,11 +401,11 @@ public final class ManyKeysReply extends PendingReply {
                 : first;
     }
 
-    private static int bytes(@Nullable Sibling value) {
-        return value == null ? 0 : value.value().length;
+    private static int bytes(@Nullable Answer value) {
+        return value == null ? 0 : (int) Answer.sizeBytes(value);
     }
 
-    private static @Nullable Sibling newest(ClientReply reply) {
-        return reply instanceof ClientReply.Value value ? value.object().newest(value.nowHlcMs()) : null;
+    private static Answer shown(ClientReply reply) {
+        return reply instanceof ClientReply.Value ? Total.VALUES.shape().of(reply) : Answer.NIL;
     }
 }

@@ -25,6 +25,9 @@ public abstract class PendingReply {
         return true;
     }
 
+    /** Called when the reply leaves the queue, even if the connection has closed. */
+    void onRemoved() {}
+
     /** A reply that is written whole, once it is known and the replies to earlier commands are written. */
     public static final class Later extends PendingReply {
 

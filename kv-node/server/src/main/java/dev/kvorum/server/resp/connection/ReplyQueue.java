@@ -34,6 +34,7 @@ final class ReplyQueue {
             last = null;
         }
         size--;
+        done.onRemoved();
     }
 
     boolean isEmpty() {

@@ -34,6 +34,7 @@ public final class RespConnection {
     private final Intake intake;
     private final SocketEvents events;
     private final ReplyQueue owed = new ReplyQueue();
+    private final CommandFiles files;
     private final Pipeline pipeline;
     private final Admission admission;
     private final Session session = new Session(this);
@@ -60,13 +61,15 @@ public final class RespConnection {
         this.socket = socket;
         this.lastReadMs = loop.nowMs();
         this.client = RespClient.on(channel(), lastReadMs);
+        this.files = new CommandFiles(loop, owed, this::onDrained);
         this.parser = new RespParser(
                 loop.config().respArrayElements(),
                 new EarlyArguments(loop.budget(), loop.shared(), loop.config().halfRequestBytes()),
+                files.arguments,
                 loop.commands()::argumentMostBytes);
         this.arguments = new Arguments(parser);
         this.input = new InputBuffer(loop.shared(), loop.budget().clients());
-        this.output = new RespOutput(socket, client, loop, loop.onLoop(this::onDrained));
+        this.output = new RespOutput(socket, client, loop, loop.onLoop(this::onDrained), this::abort);
         this.intake = new Intake(socket, loop, output);
         this.turnWait = new TurnWait(loop, parser, input, this::onDrained);
         this.pipeline = new Pipeline(loop, this);
@@ -172,7 +175,7 @@ public final class RespConnection {
     public boolean isIdleSince(long ms) {
         boolean isServed = !ending && !held && !hasInput() && !events.hasUndelivered() && owed.isEmpty();
         boolean hasState = session.hasTransaction() || listening.holds() || listening.isSubscribed();
-        return lastReadMs <= ms && isServed && !hasState && !output.hasUnsent();
+        return lastReadMs <= ms && isServed && !hasState && !output.hasUnsent() && output.isFlushed();
     }
 
     /** The node is stopping: closes the connection when everything that the client has sent is answered. */
@@ -355,10 +358,14 @@ public final class RespConnection {
         }
         loop.meter().command();
         listening.onCommand();
+        files.beforeCommand();
         try {
             loop.commands().run(this, arguments);
         } catch (Refusal refusal) {
             refuse(refusal.line());
+        }
+        if (!session.isQueueing()) {
+            files.afterCommand();
         }
     }
 
@@ -378,7 +385,7 @@ public final class RespConnection {
     private void noteHalf() {
         if (!hasInput() || ending || held) {
             halfSinceMs = 0;
-        } else if (progress || halfSinceMs == 0) {
+        } else if (progress || halfSinceMs == 0 || files.arguments.hasProgressed()) {
             halfSinceMs = loop.nowMs();
         }
     }
@@ -492,7 +499,12 @@ public final class RespConnection {
         int most = loop.config().respPipelineDepth();
         // Pausing a socket costs two system calls, so under load pause only a client that has more input waiting.
         boolean heldBack = admission.isWaiting() || (!input.isEmpty() && (listening.holds() || pipeline.isHeldBack()));
-        return heldBack || turnWait.isOn() || pipeline.isFull() || owed.size() >= most || !output.hasRoom();
+        return heldBack
+                || turnWait.isOn()
+                || files.isBehind()
+                || pipeline.isFull()
+                || owed.size() >= most
+                || !output.hasRoom();
     }
 
     private void onClosed() {
@@ -504,6 +516,7 @@ public final class RespConnection {
         pipeline.close();
         session.discard();
         listening.leave();
+        files.onClosed();
         loop.forget(this);
     }
 }

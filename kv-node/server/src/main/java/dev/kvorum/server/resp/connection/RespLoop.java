@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.config.DoorConfig;
@@ -12,6 +13,7 @@ import dev.kvorum.server.net.Acceptance;
 import dev.kvorum.server.net.Tls;
 import dev.kvorum.server.resp.order.Walks;
 import dev.kvorum.server.resp.wire.InputBuffer;
+import dev.kvorum.server.value.Download;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -86,6 +88,10 @@ public final class RespLoop {
 
     public GatedRequests requests() {
         return requests;
+    }
+
+    Download download(Answer.Streamed answer) {
+        return new Download(answer, requests.admitted(), commands.node(), config);
     }
 
     public RequestMeter meter() {

@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.connection;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.wire.RespClient;
@@ -14,6 +15,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.vertx.core.internal.net.NetSocketInternal;
 import java.util.ArrayDeque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,12 +50,16 @@ final class RespOutput {
     private final RespLoop loop;
     private final Budget budget;
     private final Runnable sent;
+    private final Runnable abort;
     private final Holding encoded;
     private final Holding kept;
     private final int mostBytes;
 
     /** Encoded replies that come before those in {@link #out}. */
     private final ArrayDeque<ByteBuf> backlog = new ArrayDeque<>();
+
+    /** The replies that come after the backlog, and are still to be fetched. */
+    private final ArrayDeque<StreamedReply> streams = new ArrayDeque<>(0);
 
     private long backlogBytes;
     private @Nullable ByteBuf out;
@@ -72,8 +78,10 @@ final class RespOutput {
      * Creates the output of one connection.
      *
      * @param sent called when the socket has taken replies, if something has had to wait for room since the last call
+     * @param abort closes the connection at once
      */
-    RespOutput(NetSocketInternal socket, RespClient client, RespLoop loop, Runnable sent) {
+    RespOutput(NetSocketInternal socket, RespClient client, RespLoop loop, Runnable sent, Runnable abort) {
+        this.abort = abort;
         this.socket = socket;
         this.channel = socket.channelHandlerContext().channel();
         this.client = client;
@@ -88,7 +96,13 @@ final class RespOutput {
     }
 
     RespWriter writer() {
-        return muted ? new RespWriter(Unpooled.buffer(), client, Unpooled::buffer) : audibleWriter();
+        return muted
+                ? new RespWriter(
+                        Unpooled.buffer(),
+                        client,
+                        Unpooled::buffer,
+                        answer -> loop.download(answer).close())
+                : audibleWriter();
     }
 
     /** While the output is muted, all that goes to {@link #writer} is discarded. */
@@ -103,7 +117,7 @@ final class RespOutput {
     RespWriter audibleWriter() {
         RespWriter open = writer;
         if (open == null) {
-            open = new RespWriter(allocate(), client, this::nextBuffer);
+            open = new RespWriter(allocate(), client, this::nextBuffer, this::stream);
             writer = open;
         }
         return open;
@@ -124,6 +138,39 @@ final class RespOutput {
         return allocate();
     }
 
+    private void stream(Answer.Streamed answer) {
+        if (closed) {
+            loop.download(answer).close();
+        } else {
+            streams.add(new StreamedReply(answer, loop.download(answer), client));
+            fetchMore();
+        }
+    }
+
+    private void fetchMore() {
+        StreamedReply first = streams.peek();
+        if (first != null && !first.isFetching() && backlog.isEmpty() && channel.isWritable()) {
+            first.next()
+                    .onSuccess(buffers -> loop.context().runOnContext(_ -> onFetched(first, buffers)))
+                    .onFailure(_ -> abort.run());
+        }
+    }
+
+    private void onFetched(StreamedReply first, List<ByteBuf> buffers) {
+        if (closed) {
+            return;
+        }
+        first.onTaken();
+        buffers.forEach(buffer -> backlogBytes += buffer.readableBytes());
+        backlog.addAll(buffers);
+        if (first.hasEnded()) {
+            streams.remove().close();
+            backlog.addAll(first.following);
+            sent.run();
+        }
+        sendBacklog();
+    }
+
     /** Charges a buffer that waits for the end of the turn, in which thousands of connections may get a reply. */
     void afterWriting() {
         ByteBuf open = out;
@@ -137,7 +184,7 @@ final class RespOutput {
 
     /** Whether the replies encoded but not yet sent exceed the output limit, so that further ones must wait. */
     boolean isFull() {
-        return exceedsLimit(writtenBytes());
+        return !streams.isEmpty() || exceedsLimit(writtenBytes());
     }
 
     /**
@@ -146,7 +193,9 @@ final class RespOutput {
      * because no reply of its own would end its wait.
      */
     boolean hasRoom() {
-        // A read that finds no memory for its object has loaded it in vain, so a pipeline waits for its earlier ones.
+        if (!streams.isEmpty()) {
+            return false;
+        } // A read that finds no memory for its object has loaded it in vain, so a pipeline waits for its earlier ones.
         if ((long) asked * expectedBytes > TIGHT_BYTES && !budget.work().hasSpare()) {
             awaited = true;
             return false;
@@ -217,16 +266,17 @@ final class RespOutput {
             if (closed || bytes == 0) {
                 full.release();
                 encoded.resize(closed ? 0 : unsentBytes);
-            } else if (backlog.isEmpty() && bytes <= sendableBytes()) {
+            } else if (streams.isEmpty() && backlog.isEmpty() && bytes <= sendableBytes()) {
                 send(full);
             } else {
-                backlog.add(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(full)));
+                (streams.isEmpty() ? backlog : streams.getLast().following)
+                        .add(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(full)));
                 backlogBytes += bytes;
                 full.release();
                 encoded.resize(unsentBytes);
             }
         }
-        if (!backlog.isEmpty()) {
+        if (!backlog.isEmpty() || !streams.isEmpty()) {
             sendBacklog();
         }
     }
@@ -242,8 +292,9 @@ final class RespOutput {
             }
             send(piece);
         }
-        awaited |= !backlog.isEmpty();
+        awaited |= !backlog.isEmpty() || !streams.isEmpty();
         chargeKept();
+        fetchMore();
     }
 
     private int sendableBytes() {
@@ -263,7 +314,7 @@ final class RespOutput {
 
     /** Whether all written replies have been handed to the socket. */
     boolean isFlushed() {
-        return out == null && backlog.isEmpty();
+        return out == null && backlog.isEmpty() && streams.isEmpty();
     }
 
     /** Whether replies wait for the socket to take them. */
@@ -282,6 +333,8 @@ final class RespOutput {
         writer = null;
         closed = true;
         backlog.clear();
+        streams.forEach(StreamedReply::close);
+        streams.clear();
         backlogBytes = 0;
         encoded.release();
         kept.release();

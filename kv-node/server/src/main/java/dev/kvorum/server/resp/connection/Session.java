@@ -160,11 +160,12 @@ public final class Session {
     }
 
     /** Submits an operation on one key, unless the event loop is overloaded. */
-    public void submit(CurrentRing.Bucket bucket, byte[] key, Operation operation, Shape shape) {
+    public void submit(CurrentRing.Bucket bucket, byte[] key, Operation operation, Shape form) {
         if (!admit(bucket, operation)) {
             return;
         }
         Key named = bucket.key(key);
+        Shape shape = form.at(named);
         if (isQueueing()) {
             transaction().queue(bucket, List.of(new Step(named, operation)), answers -> shape.of(answers.getFirst()));
             return;
@@ -264,7 +265,8 @@ public final class Session {
     public void submitAll(CurrentRing.Bucket bucket, Total total, byte[][] keys, Operation[] operations) {
         connection.admission().visitor().chargeTokens(keys.length - 1);
         if (isQueueing()) {
-            transaction().queue(bucket, steps(bucket, keys, operations), answers -> Reply.of(total.ofReplies(answers)));
+            List<Step> steps = steps(bucket, keys, operations);
+            transaction().queue(bucket, steps, answers -> Reply.of(total.ofReplies(steps, answers)));
         } else if (!options.explain()) {
             ManyKeysReply pending = new ManyKeysReply(connection, bucket, total, keys, operations);
             if (keys.length > 1 && runsByUnit(bucket, operations[0])) {
@@ -272,7 +274,8 @@ public final class Session {
             }
             connection.submitAll(pending);
         } else if (keys.length == 1) {
-            submit(bucket, keys[0], operations[0], answer -> Reply.of(total.ofReplies(List.of(answer))));
+            List<Step> steps = steps(bucket, keys, operations);
+            submit(bucket, keys[0], operations[0], answer -> Reply.of(total.ofReplies(steps, List.of(answer))));
         } else {
             throw new Refusal("ERR bad_request KV.EXPLAIN takes a command with one key, or EXEC");
         }

@@ -95,8 +95,8 @@ public final class ChannelCommands {
         Kind kind = arguments.word(0).equals("spublish") ? Kind.SHARD_CHANNEL : Kind.CHANNEL;
         Topic channel = topic(buckets.apply(connection), kind, arguments.bytes(1));
         require(rights(connection).mayPublish(channel.bytes()), connection, arguments, "write this channel");
-        int maxBytes =
-                Math.max(Budget.LARGE_VALUE_BYTES, buckets.apply(connection).maxPairBytes());
+        int maxBytes = Math.max(
+                Budget.LARGE_VALUE_BYTES, buckets.apply(connection).settings().maxElementBytes());
         if (arguments.length(1) + arguments.length(2) > maxBytes) {
             throw new Refusal(
                     "ERR value_too_large channel and message have at most " + maxBytes + " bytes in this bucket");

@@ -76,6 +76,12 @@ public final class EarlyArguments {
         arguments.add(argument);
     }
 
+    /** Returns the new argument's length. */
+    int replaceLast(byte[] argument) {
+        arguments.set(arguments.size() - 1, argument);
+        return argument.length;
+    }
+
     int count() {
         return arguments.size();
     }

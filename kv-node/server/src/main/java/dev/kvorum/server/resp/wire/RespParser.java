@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.wire;
 
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.memory.Budget;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -7,8 +8,9 @@ import java.util.function.IntSupplier;
 
 /**
  * Finds commands in the bytes of one connection, which arrive in pieces. The parser notes the positions of arguments in
- * the buffer. If a command is incomplete, its complete arguments move to {@link EarlyArguments}. A large
- * argument is collected there while it arrives, so that it is charged before its first byte, and copied only once.
+ * the buffer. If a command is incomplete, its complete arguments move to {@link EarlyArguments}. A large argument is
+ * collected there while it arrives, so that it is charged before its first byte, and copied only once. Still larger
+ * ones are {@link LargeArguments}.
  *
  * <p>A command that exceeds a limit is refused as soon as that is known, and the rest of it is skipped while it
  * arrives. After a malformed command nobody can tell where the next one begins, so the connection must end.
@@ -64,6 +66,7 @@ public final class RespParser {
 
     private final int elementsMost;
     private final EarlyArguments early;
+    private final LargeArguments large;
     private final IntSupplier argumentMostBytes;
     private int[] spans = new int[16];
     private int count;
@@ -84,14 +87,15 @@ public final class RespParser {
     private byte[] bytes = {};
     private int start;
 
-    public RespParser(int elementsMost, EarlyArguments early) {
-        this(elementsMost, early, () -> MAX_ARGUMENT_BYTES);
-    }
-
-    public RespParser(int elementsMost, EarlyArguments early, IntSupplier argumentMostBytes) {
+    public RespParser(int elementsMost, EarlyArguments early, LargeArguments large, IntSupplier argumentMostBytes) {
+        this.large = large;
         this.argumentMostBytes = argumentMostBytes;
         this.elementsMost = elementsMost;
         this.early = early;
+    }
+
+    public LargeArguments large() {
+        return large;
     }
 
     public void limitTo(Stage now) {
@@ -152,6 +156,7 @@ public final class RespParser {
     /** Frees the memory of the present command. Its arguments cannot be read afterwards. */
     public void forget() {
         early.clear();
+        large.clear();
         filled = -1;
         spans = spans.length > SPANS_KEPT ? new int[16] : spans;
     }
@@ -243,15 +248,21 @@ public final class RespParser {
         }
     }
 
+    /** How much memory an argument takes. */
+    private static int keptBytes(int length) {
+        return length > BucketTraits.MAX_PIECE_BYTES ? 0 : length;
+    }
+
     private Step beginLarge(int length, int to) {
-        if (!early.makeRoom(count + 1, argumentBytes + length, length)) {
+        int keptBytes = keptBytes(length);
+        if (!early.makeRoom(count + 1, argumentBytes + keptBytes, keptBytes) || (keptBytes == 0 && !large.begin())) {
             beginToSkip(Skip.NO_ROOM);
             return skip(start + cursor, to);
         }
         moveEarly();
-        early.add(new byte[length]);
+        early.add(new byte[keptBytes]);
         add(0, length);
-        argumentBytes += length;
+        argumentBytes += keptBytes;
         cursor = lineEnd - start;
         filled = 0;
         return fill(to);
@@ -259,15 +270,22 @@ public final class RespParser {
 
     /** Copies what has arrived of the large argument, and moves past its end if that is there. */
     private Step fill(int to) {
-        byte[] argument = early.get(count - 1);
-        int more = Math.min(argument.length - filled, to - start - cursor);
-        System.arraycopy(bytes, start + cursor, argument, filled, more);
+        int length = length(count - 1);
+        int more = Math.min(length - filled, to - start - cursor);
+        if (large.isArriving()) {
+            large.append(bytes, start + cursor, more);
+        } else {
+            System.arraycopy(bytes, start + cursor, early.get(count - 1), filled, more);
+        }
         filled += more;
         cursor += more;
-        if (filled < argument.length || to - start - cursor < 2) {
+        if (filled < length || to - start - cursor < 2) {
             consumed = cursor;
             cursor = 0;
             return Step.NEED_MORE;
+        }
+        if (large.isArriving()) {
+            spans[2 * count - 1] = early.replaceLast(large.end());
         }
         filled = -1;
         return endArgument(start + cursor);
@@ -322,7 +340,11 @@ public final class RespParser {
                     + argumentMostBytes.getAsInt() + " (maxPairBytes)";
             return true;
         }
-        if (!early.canEverHold(count + 1, argumentBytes + length)) {
+        if (length > keptBytes(length) && !LargeArguments.areFor(name())) {
+            problem = LargeArguments.TOO_LARGE;
+            return true;
+        }
+        if (!early.canEverHold(count + 1, argumentBytes + keptBytes(length))) {
             problem = "value_too_large command does not fit into this node's memory: it may have " + early.limit()
                     + "; split it into smaller commands";
             return true;
@@ -358,11 +380,15 @@ public final class RespParser {
     }
 
     private void beginToSkip(Skip why) {
-        if (skipping == Skip.NONE) {
-            skippedName = count == 0 ? "" : new String(bytes(0), offset(0), length(0), StandardCharsets.UTF_8);
-        }
+        skippedName = name();
         skipping = why;
         forget();
+    }
+
+    private String name() {
+        return skipping != Skip.NONE
+                ? skippedName
+                : count == 0 ? "" : new String(bytes(0), offset(0), length(0), StandardCharsets.UTF_8);
     }
 
     private Step skip(int from, int to) {
@@ -383,7 +409,7 @@ public final class RespParser {
                 return refuse(at);
             }
             count++;
-            argumentBytes += length;
+            argumentBytes += keptBytes(length);
             at = lineEnd;
             skipBytes = length + 2L;
         }

@@ -5,6 +5,7 @@ import dev.kvorum.core.resp.Numbers;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Writes replies into buffers, in the protocol version that the connection has chosen. */
@@ -22,6 +23,7 @@ public final class RespWriter {
 
     private final Supplier<ByteBuf> next;
     private final RespClient client;
+    private final Consumer<Answer.Streamed> streams;
     private final byte[] digits = new byte[24];
     private ByteBuf out;
 
@@ -31,8 +33,10 @@ public final class RespWriter {
      * @param client asked for the protocol version at each reply, because a {@code HELLO} may change it between two
      *     replies in one buffer
      * @param next takes the full buffer away, and gives an empty one
+     * @param streams must send this answer after the buffers that {@code next} has taken, and before all others
      */
-    public RespWriter(ByteBuf out, RespClient client, Supplier<ByteBuf> next) {
+    public RespWriter(ByteBuf out, RespClient client, Supplier<ByteBuf> next, Consumer<Answer.Streamed> streams) {
+        this.streams = streams;
         this.next = next;
         this.out = out;
         this.client = client;
@@ -117,7 +121,7 @@ public final class RespWriter {
         content(bytes);
     }
 
-    void answer(Answer answer) {
+    public void answer(Answer answer) {
         makeRoom();
         boolean isOld = client.version() == 2;
         switch (answer) {
@@ -130,11 +134,24 @@ public final class RespWriter {
             case Answer.Bool(boolean value) -> line('#', value ? "t" : "f");
             case Answer.Bulk(byte[] bytes) -> bulk(bytes);
             case Answer.Verbatim(String format, Answer.Bulk text) -> verbatim(format, text.bytes());
+            case Answer.Streamed streamed -> {
+                out = next.get();
+                streams.accept(streamed);
+            }
             case Answer.Nil() -> nothing();
             case Answer.NilArray() -> noArray();
             case Answer.Array(List<Answer> all) -> elements('*', all.size(), all);
             case Answer.Members(List<Answer> all) -> elements(isOld ? '*' : '~', all.size(), all);
             case Answer.Pairs(List<Answer> all) -> elements(isOld ? '*' : '%', all.size() / (isOld ? 1 : 2), all);
+        }
+    }
+
+    /** Writes what comes before the parts of a streamed answer. */
+    public void begin(Answer.Streamed answer) {
+        if (answer.type() == '%') {
+            map((int) (answer.count() / 2));
+        } else {
+            header(answer.isString() || client.version() > 2 ? answer.type() : '*', answer.count());
         }
     }
 

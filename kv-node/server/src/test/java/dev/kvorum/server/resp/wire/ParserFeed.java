@@ -25,7 +25,11 @@ public final class ParserFeed {
         InputBuffer.Shared shared = new InputBuffer.Shared();
         budget = Budget.of(budgetBytes, budgetBytes);
         input = new InputBuffer(shared, budget.clients());
-        parser = new RespParser(1_024, new EarlyArguments(budget, shared, Long.MAX_VALUE), () -> maxArgumentBytes);
+        parser = new RespParser(
+                1_024,
+                new EarlyArguments(budget, shared, Long.MAX_VALUE),
+                new LargeArguments(() -> null),
+                () -> maxArgumentBytes);
     }
 
     /** Parses the bytes in reads of this size, each as it arrives. Returns a line for each command or error. */

@@ -48,6 +48,11 @@ public interface NodeMemory {
         return 64 << 20;
     }
 
+    /** How many bytes of pages a long program keeps in memory. It moves the others to disk. */
+    default long spillBytes() {
+        return 12 << 20;
+    }
+
     /** How many bytes of changed pages the lane's leaders may keep before they publish them. */
     default long pageBytes() {
         return 8 << 20;

@@ -1,0 +1,89 @@
+package dev.kvorum.core.command;
+
+import dev.kvorum.core.redis.AnswerList;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A list that a command answers. It moves to a scratch file when it grows large, if the run has any. */
+final class DraftAnswers implements AnswerList {
+
+    private static final int MAX_PART_BYTES = 128 << 10;
+
+    private final Cells cells;
+    private final @Nullable Spill spill;
+    private final long maxBytes;
+    private final List<Answer> elements = new ArrayList<>();
+    private long sizeBytes;
+    private long heapBytes;
+    private long count;
+    private @Nullable SpilledAnswer spilled;
+    private WireWriter part = new WireWriter(0);
+
+    /**
+     * Begins an empty list.
+     *
+     * @param spill null if the list must stay in memory
+     * @param shownBytes the size of the run's earlier answers. Many small lists would take as many files
+     */
+    DraftAnswers(Cells cells, @Nullable Spill spill, long shownBytes) {
+        this.cells = cells;
+        this.spill = spill;
+        this.maxBytes =
+                spill == null ? Long.MAX_VALUE : Math.max(spill.memoryBytes / 3 - shownBytes, spill.memoryBytes / 96);
+    }
+
+    @Override
+    public void add(Answer element) {
+        count++;
+        if (spilled != null) {
+            write(spilled, element);
+            return;
+        }
+        elements.add(element);
+        if (cells.bounds.isWide()) {
+            long bytes = Answer.heapBytes(element);
+            heapBytes += bytes;
+            sizeBytes += Answer.sizeBytes(element);
+            cells.keepForCommand(bytes);
+        }
+        if (spill != null && sizeBytes > maxBytes) {
+            SpilledAnswer file = spill.newAnswer();
+            spilled = file;
+            elements.forEach(each -> write(file, each));
+            elements.clear();
+            cells.keepForCommand(-heapBytes);
+        }
+    }
+
+    private void write(SpilledAnswer file, Answer element) {
+        if (Answer.write(element, part).size() >= Math.min(MAX_PART_BYTES, maxBytes)) {
+            file.add(part.toBytes());
+            part = new WireWriter();
+        }
+    }
+
+    @Override
+    public Answer array() {
+        return spilled == null ? Answer.array(elements) : streamed(spilled, '*');
+    }
+
+    @Override
+    public Answer members() {
+        return spilled == null ? new Answer.Members(elements) : streamed(spilled, '~');
+    }
+
+    @Override
+    public Answer pairs() {
+        return spilled == null ? new Answer.Pairs(elements) : streamed(spilled, '%');
+    }
+
+    private Answer streamed(SpilledAnswer file, char type) {
+        if (part.size() > 0) {
+            file.add(part.toBytes());
+        }
+        return new Answer.Streamed(type, count, 0, cells.hiddenBucket(), file.names());
+    }
+}

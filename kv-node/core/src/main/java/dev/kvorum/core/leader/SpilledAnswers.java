@@ -1,0 +1,70 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.command.Effort;
+import dev.kvorum.core.command.SpilledAnswer;
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.redis.Scratch;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import java.util.LinkedHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The answers that this lane's leaders have left in scratch files, until the clients' nodes have read them. */
+final class SpilledAnswers {
+
+    /** A client that takes no part for so long loses its connection. */
+    private static final int IDLE_MS = 60_000;
+
+    private record Kept(SpilledAnswer answer, long untilMs) {}
+
+    private final Shared shared;
+
+    /** In the order in which they expire. */
+    private final LinkedHashMap<Long, Kept> byId = new LinkedHashMap<>(0);
+
+    SpilledAnswers(Shared shared) {
+        this.shared = shared;
+    }
+
+    void keep(SpilledAnswer answer) {
+        byId.putLast(answer.id(), new Kept(answer, shared.here.nowMs() + IDLE_MS));
+    }
+
+    /** A part that another leader has written, or that cannot be read, is absent. */
+    void read(Leading.Call call) {
+        Key key = call.request().key();
+        Kept kept = byId.remove(SpilledAnswer.idOf(key));
+        Scratch.Extent extent = kept == null ? null : kept.answer.extentOf(key);
+        if (kept == null || extent == null) {
+            if (kept != null) {
+                kept.answer.close();
+            }
+            answer(call, null);
+            return;
+        }
+        keep(kept.answer);
+        if (call.hold(2L * extent.length(), 2L * extent.length())) {
+            shared.onScratch(() -> kept.answer.read(extent), part -> answer(call, part));
+        } else {
+            call.answer(Effort.CROWDED);
+        }
+    }
+
+    private static void answer(Leading.Call call, byte @Nullable [] part) {
+        KvObject object = part == null
+                ? KvObject.ABSENT
+                : KvObject.ABSENT.overwriteAll(new Sibling(new Dot(0, 1), Kind.BYTES, "", 0, 1, new byte[0], part));
+        call.answer(new ClientReply.Value(object, 0, Achieved.NOTHING));
+    }
+
+    void onTick() {
+        while (!byId.isEmpty() && byId.firstEntry().getValue().untilMs <= shared.here.nowMs()) {
+            byId.pollFirstEntry().getValue().answer.close();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package dev.kvorum.core.redis.strings;
+
+import dev.kvorum.core.redis.KeyShape;
+import dev.kvorum.core.redis.tree.ChunkedString;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.Sibling;
+import org.jspecify.annotations.Nullable;
+
+/** A key's string as a client gets it, whether it is stored in one piece or in chunks. */
+public final class StoredString {
+
+    /** The key's string, or nil if it has no value. */
+    public static final KeyShape VALUE =
+            (newest, _, _) -> newest == null || newest.kind().isAnyString()
+                    ? answer(newest)
+                    : CommandError.wrongType().answer();
+
+    private StoredString() {}
+
+    /** Nil unless the value is a string. The caller must place a streamed answer in the key's slot. */
+    public static Answer answer(@Nullable Sibling value) {
+        if (value != null && value.kind() == Kind.CHUNKED) {
+            ChunkedString string = ChunkedString.open(value.value());
+            return string.streamed(0, string.length());
+        }
+        return Answer.bulk(value != null && value.kind().isString() ? value.value() : null);
+    }
+
+    /** An answer about this key, with the place of its chunks if it has any. */
+    public static Answer at(Key key, Answer answer) {
+        return answer instanceof Answer.Streamed streamed
+                ? streamed.in(key.hidden(new byte[0]).bucket())
+                : answer;
+    }
+
+    public static int length(Sibling string) {
+        return string.kind() == Kind.CHUNKED
+                ? ChunkedString.open(string.value()).length()
+                : string.value().length;
+    }
+}
