@@ -79,7 +79,7 @@ public final class Bucket {
 
     public Future<Written> put(Key key, Value value, WriteOptions options) {
         Parameters typed = options.parameters.with(Option.TYPE, value.contentType());
-        return call(HttpMethod.PUT, key, typed, value.bytes(), options.once(key), Written::ofPut);
+        return call(HttpMethod.PUT, key, typed, value.shared(), options.once(key), Written::ofPut);
     }
 
     public Future<Written> delete(String key) {

@@ -12,7 +12,7 @@ final class Checks {
     private static final int MAX_KEY_BYTES = 8_192;
 
     /** The most that any bucket allows. Nodes check the bucket's own limit, which may rise at any time. */
-    private static final int MAX_ENTRY_BYTES = (4 << 20) + MAX_KEY_BYTES;
+    private static final int MAX_ENTRY_BYTES = (64 << 20) + MAX_KEY_BYTES;
 
     private static final Duration LONGEST = Duration.ofMillis(1L << 47);
 

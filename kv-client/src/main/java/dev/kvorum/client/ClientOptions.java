@@ -5,7 +5,8 @@ import java.time.Duration;
 /**
  * The settings of a client.
  *
- * @param timeout how long a request may take, with all its waiting and its retries
+ * @param timeout how long a request may take, with all its waiting and its retries. It starts again while a value
+ *     above 1 MiB makes progress on the request's connection
  * @param silence how long a connection with unanswered requests may be silent before it is closed. Keep it above the
  *     nodes' {@code requestTimeoutMs}, and below {@code timeout} so that a read has time to try another node
  * @param openRequests how many requests may be unfinished at once; further ones fail immediately

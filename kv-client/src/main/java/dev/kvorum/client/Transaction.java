@@ -68,7 +68,7 @@ public final class Transaction {
     @Nullable
     KvorumException refusal() {
         for (Step step : steps) {
-            KvorumException refusal = Checks.refusal(step.key, step.value == null ? 0 : step.value.bytes().length);
+            KvorumException refusal = Checks.refusal(step.key, step.value == null ? 0 : step.value.shared().length);
             if (refusal != null) {
                 return refusal;
             }

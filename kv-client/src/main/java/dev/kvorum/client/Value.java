@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 public final class Value {
 
     private final String contentType;
-    private final byte[] bytes;
+    private final byte @Nullable [] bytes;
 
-    Value(String contentType, byte[] bytes) {
+    /** Without bytes, the value is {@linkplain #isOmitted omitted}. */
+    Value(String contentType, byte @Nullable [] bytes) {
         this.contentType = contentType;
         this.bytes = bytes;
     }
@@ -37,13 +38,29 @@ public final class Value {
         return contentType;
     }
 
+    /**
+     * Whether this only stands for a string above 4 MiB, which watches and transactions leave out. Read it with {@link
+     * Bucket#get}; here, {@link #bytes} and {@link #asText} throw an {@link IllegalStateException}.
+     */
+    public boolean isOmitted() {
+        return bytes == null;
+    }
+
     public byte[] bytes() {
-        return bytes.clone();
+        return shared().clone();
     }
 
     /** The bytes read as UTF-8. */
     public String asText() {
-        return new String(bytes, UTF_8);
+        return new String(shared(), UTF_8);
+    }
+
+    /** The bytes without a copy. The caller must not change them. */
+    byte[] shared() {
+        if (bytes == null) {
+            throw new IllegalStateException("watches and transactions omit a value above 4 MiB; read it with get");
+        }
+        return bytes;
     }
 
     @Override
@@ -60,6 +77,6 @@ public final class Value {
 
     @Override
     public String toString() {
-        return bytes.length + " bytes of " + contentType;
+        return bytes == null ? "an omitted value" : bytes.length + " bytes of " + contentType;
     }
 }

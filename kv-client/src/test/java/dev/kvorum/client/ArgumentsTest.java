@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.client.wire.Address;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,18 @@ class ArgumentsTest {
                 .hasMessageContaining("kv1:");
         assertThatThrownBy(() -> Transaction.empty().delete(Key.of("k"), WriteOptions.one()))
                 .hasMessageEndingWith("no w");
+    }
+
+    @Test
+    void theSummaryOfALargeStringCannotPassForItsValue() {
+        JsonObject event =
+                JsonObject.of("key", "k", "contentType", "application/vnd.kvorum.summary+json", "valueBase64", "e30=");
+        assertThat(KeyState.of(event).value().orElseThrow().asText()).isEqualTo("{}");
+
+        Value omitted = KeyState.of(event.put("kind", "string")).value().orElseThrow();
+        assertThat(omitted.isOmitted()).isTrue();
+        assertThatThrownBy(() -> Transaction.empty().put(Key.of("k"), omitted))
+                .hasMessageContaining("read it with get");
     }
 
     @Test

@@ -45,7 +45,7 @@ final class Calls {
         this.clockMs = clockMs;
     }
 
-    /** Starts a request. The receiver gets exactly one reply, at the latest in the first tick after the deadline. */
+    /** Starts a request. The receiver gets exactly one reply, at the latest in the first tick after the deadline, unless a large value is on its way. */
     void begin(Command command, long deadlineMs, Consumer<Reply> receiver) {
         Call call = new Call(command, deadlineMs, receiver);
         call.index = open.size();
@@ -111,6 +111,13 @@ final class Calls {
         }
 
         @Override
+        public void onProgress(long storingMs) {
+            if (!isOver()) {
+                call.onProgress(storingMs);
+            }
+        }
+
+        @Override
         public void onReply(Reply reply) {
             call.onReply(this, reply);
         }
@@ -122,7 +129,12 @@ final class Calls {
 
         private final Command command;
         private final Consumer<Reply> receiver;
+        private final long timeoutMs;
         private long deadlineMs;
+
+        /** Later than the deadline while the awaited attempt moves a large value. No attempt begins in that time. */
+        private long prolongedMs = Long.MIN_VALUE;
+
         private int index;
         private long dueMs = Long.MIN_VALUE;
         private Once once;
@@ -140,6 +152,7 @@ final class Calls {
             this.command = command;
             this.once = command.once();
             this.deadlineMs = deadlineMs;
+            this.timeoutMs = deadlineMs - clockMs.getAsLong();
             this.receiver = receiver;
         }
 
@@ -148,7 +161,9 @@ final class Calls {
                 return;
             }
             if (nowMs >= deadlineMs) {
-                expire();
+                if (awaited == null || nowMs >= prolongedMs) {
+                    expire();
+                }
             } else if (nowMs >= dueMs) {
                 attempt();
             } else if (awaited != null && nowMs >= awaited.begunMs + OVERDUE_MS) {
@@ -173,6 +188,13 @@ final class Calls {
                 }
             } else if (!attempt.isOver()) {
                 end(reply);
+            }
+        }
+
+        /** A repetition that has not left by its deadline must never leave, because the receipt may be gone. */
+        void onProgress(long storingMs) {
+            if (!inDoubt) {
+                prolongedMs = Math.max(prolongedMs, clockMs.getAsLong() + timeoutMs + storingMs);
             }
         }
 
@@ -201,6 +223,7 @@ final class Calls {
                 ticket = numbering.draw(numbered.series(), this::onAdmitted);
             }
             if (ticket == null || ticket.isAdmitted()) {
+                prolongedMs = Long.MIN_VALUE;
                 awaited = new Attempt(this, node, requestFor(node), clockMs.getAsLong());
                 network.send(node, awaited);
             }

@@ -19,6 +19,13 @@ public interface Exchange {
     default void onSent() {}
 
     /**
+     * Called while a large value moves on the request's connection, be it its own or one that it waits behind.
+     *
+     * @param storingMs how long the node may need for the values that it has been sent
+     */
+    default void onProgress(long storingMs) {}
+
+    /**
      * Called before the failure of a request whose node belongs to another cluster.
      *
      * @param join makes that cluster the client's own, and closes all connections

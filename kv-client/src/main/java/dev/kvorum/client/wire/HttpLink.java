@@ -89,7 +89,12 @@ final class HttpLink extends Link {
             events = new EventStream(this, response);
             return Future.succeededFuture(new Reply.Events(events));
         }
-        return response.body().map(body -> replyOf(response, body));
+        Buffer body = Buffer.buffer();
+        response.handler(piece -> {
+            onArrived(body.length(), piece.length());
+            body.appendBuffer(piece);
+        });
+        return response.end().map(ended -> replyOf(response, body));
     }
 
     private static Reply replyOf(HttpClientResponse response, Buffer body) {

@@ -16,6 +16,9 @@ abstract sealed class Link permits RespLink, HttpLink {
 
     private static final int MAX_IDLE_MS = 60_000;
 
+    /** A node replicates a large value only once it has all of it, and is silent meanwhile. */
+    private static final int STORING_MS_PER_MIB = 1_000;
+
     /** The requests that were sent and are not answered, the oldest first. */
     final Queue<Exchange> sent = new ArrayDeque<>();
 
@@ -66,13 +69,17 @@ abstract sealed class Link permits RespLink, HttpLink {
 
     /** Flushes at the end of this turn of the event loop, so that all requests of the turn leave together. */
     final void flushLater() {
-        if (!flushDue && !waiting.isEmpty()) {
+        if (!flushDue && hasUnsent()) {
             flushDue = true;
             context.runOnContext(turnEnds -> {
                 flushDue = false;
                 flush();
             });
         }
+    }
+
+    boolean hasUnsent() {
+        return !waiting.isEmpty();
     }
 
     /**
@@ -94,6 +101,9 @@ abstract sealed class Link permits RespLink, HttpLink {
         Exchange next = greeting.hasQuestion() ? new Question(greeting.takeQuestion(), this) : waiting.remove();
         sent.add(next);
         next.onSent();
+        if (next.request().sizeMib() > 0) {
+            onProgress();
+        }
         return next;
     }
 
@@ -120,6 +130,28 @@ abstract sealed class Link permits RespLink, HttpLink {
         flushLater();
     }
 
+    /** More bytes of one answer have arrived. Each full MiB counts as progress. */
+    final void onArrived(int earlierBytes, int moreBytes) {
+        if ((earlierBytes + moreBytes) >> 20 > earlierBytes >> 20) {
+            onProgress();
+        }
+    }
+
+    /** A part of a large value has left or arrived. */
+    final void onProgress() {
+        silentMs = 0;
+        long storingMs = storingMs();
+        sent.forEach(exchange -> exchange.onProgress(storingMs));
+        waiting.forEach(exchange -> exchange.onProgress(storingMs));
+    }
+
+    private long storingMs() {
+        return STORING_MS_PER_MIB
+                * sent.stream()
+                        .mapToLong(exchange -> exchange.request().sizeMib())
+                        .sum();
+    }
+
     /**
      * Closes the connection if the node has not answered for too long, or if the connection has long been idle. The
      * time is summed from timer ticks instead of read from a clock, so that a pause of the client is not blamed on the
@@ -128,7 +160,8 @@ abstract sealed class Link permits RespLink, HttpLink {
     final void tick(int tickMs) {
         waiting.removeIf(Exchange::isOver);
         silentMs += tickMs;
-        if (silentMs > (expectsBytes() ? silenceMostMs : MAX_IDLE_MS)) {
+        long mostMs = expectsBytes() ? silenceMostMs : MAX_IDLE_MS;
+        if (silentMs > mostMs && silentMs > mostMs + storingMs()) {
             close("no answer for " + silenceMostMs + " ms");
         }
     }

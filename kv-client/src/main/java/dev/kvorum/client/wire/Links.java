@@ -70,7 +70,9 @@ public final class Links implements Network {
     public void send(Address node, Exchange exchange) {
         Request request = exchange.request();
         int number = switch (request.purpose()) {
-            case READ, WRITE -> random.nextInt(connections);
+            case READ -> random.nextInt(connections);
+            // A large value takes seconds, for which small writes must not wait.
+            case WRITE -> request.sizeMib() > 0 ? connections : random.nextInt(connections);
             case PROBE, SCAN -> 0;
             case WATCH -> watches++;
         };

@@ -26,6 +26,9 @@ public sealed interface Request {
 
     Purpose purpose();
 
+    /** The size of the arguments or the body, in whole MiB. Only a request with a large value has any. */
+    int sizeMib();
+
     /** The same write under an idempotency key. */
     Request withId(String id);
 
@@ -40,6 +43,15 @@ public sealed interface Request {
         /** The same command for a named bucket. The connection keeps no state, so all buckets can share it. */
         public Resp inBucket(String name) {
             return behind("KV.BUCKET", name);
+        }
+
+        @Override
+        public int sizeMib() {
+            int sizeBytes = 0;
+            for (byte[] word : words) {
+                sizeBytes += word.length;
+            }
+            return sizeBytes >> 20;
         }
 
         @Override
@@ -62,6 +74,11 @@ public sealed interface Request {
 
         public Http(HttpMethod method, String uri, Map<String, String> headers, byte[] body) {
             this(method.equals(HttpMethod.GET) ? Purpose.READ : Purpose.WRITE, method, uri, headers, body);
+        }
+
+        @Override
+        public int sizeMib() {
+            return body.length >> 20;
         }
 
         @Override

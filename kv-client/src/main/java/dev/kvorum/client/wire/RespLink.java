@@ -54,15 +54,28 @@ final class RespLink extends Link {
 
     /** Encodes as many waiting commands as go into one write to the socket. Returns whether there are any. */
     private boolean collect() {
-        while (writer.sizeBytes() < WRITE_BYTES && sent.size() < MAX_IN_FLIGHT && hasWaiting()) {
+        if (writer.isWithinCommand()) {
+            writer.resume();
+            onProgress();
+        }
+        while (!writer.isWithinCommand()
+                && writer.sizeBytes() < WRITE_BYTES
+                && sent.size() < MAX_IN_FLIGHT
+                && hasWaiting()) {
             Exchange next = take();
             writer.append(((Request.Resp) next.request()).words());
         }
         return writer.sizeBytes() > 0;
     }
 
+    @Override
+    boolean hasUnsent() {
+        return writer.isWithinCommand() || super.hasUnsent();
+    }
+
     private void onBytes(Buffer piece) {
         try {
+            onArrived(reader.incompleteBytes(), piece.length());
             reader.append(piece);
             for (Reply reply = reader.next(); reply != null && !isClosed(); reply = reader.next()) {
                 onReply(reply);

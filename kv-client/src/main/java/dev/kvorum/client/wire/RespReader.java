@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** Parses RESP2 replies from bytes that arrive in pieces of any size. */
 final class RespReader {
 
-    private static final int MAX_REPLY_BYTES = 16 << 20;
+    /** The largest value, with room for the other fields of its reply and for the beginning of the next. */
+    private static final int MAX_REPLY_BYTES = 66 << 20;
+
     private static final int MAX_KEPT_BYTES = 1 << 20;
     private static final int MAX_DEPTH = 4;
     private static final Reply NOTHING = new Reply.Nothing();
@@ -23,10 +25,10 @@ final class RespReader {
     void append(Buffer piece) {
         int kept = end - at;
         int size = kept + piece.length();
-        require(size <= MAX_REPLY_BYTES, "a reply is longer than 16 MiB");
+        require(size <= MAX_REPLY_BYTES, "a reply is longer than 66 MiB");
         boolean isOversized = kept == 0 && bytes.length > MAX_KEPT_BYTES;
         boolean fits = size <= bytes.length && !isOversized;
-        byte[] target = fits ? bytes : new byte[2 * size];
+        byte[] target = fits ? bytes : new byte[Math.min(2 * size, MAX_REPLY_BYTES)];
         if (at > 0 || !fits) {
             System.arraycopy(bytes, at, target, 0, kept);
         }
@@ -34,6 +36,11 @@ final class RespReader {
         bytes = target;
         at = 0;
         end = size;
+    }
+
+    /** After {@link #next} has returned null, the bytes of the reply that is still arriving. */
+    int incompleteBytes() {
+        return end - at;
     }
 
     /**

@@ -3,7 +3,7 @@ package dev.kvorum.client.wire;
 import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
 
-/** Collects RESP commands, so that they leave in one write. */
+/** Collects RESP commands, so that they leave in one write. A long word leaves in slices, and is never copied whole. */
 final class RespWriter {
 
     /** The most bytes that RESP adds around one argument: the type byte, the length and two line ends. */
@@ -11,17 +11,47 @@ final class RespWriter {
 
     private static final int MAX_KEPT_BYTES = 1 << 20;
 
+    private static final int SLICE_BYTES = 256 << 10;
+    private static final byte[][] NO_WORDS = {};
+
     private byte[] bytes = new byte[1_024];
     private int size;
+    private byte[][] words = NO_WORDS;
+    private int wordAt;
+    private int copiedBytes;
 
-    void append(byte[][] words) {
-        head('*', words.length);
-        for (byte[] word : words) {
-            head('$', word.length);
-            System.arraycopy(word, 0, bytes, size, word.length);
-            size += word.length;
+    /** Begins a command. The one before it must be complete. */
+    void append(byte[][] command) {
+        head('*', command.length);
+        words = command;
+        wordAt = 0;
+        resume();
+    }
+
+    /** Whether the last command needs {@link #resume}. */
+    boolean isWithinCommand() {
+        return words.length > 0;
+    }
+
+    /** Appends the rest of the last command, or the next slice of a long word. */
+    void resume() {
+        for (; wordAt < words.length; wordAt++) {
+            byte[] word = words[wordAt];
+            if (copiedBytes == 0) {
+                head('$', word.length);
+            }
+            int count = Math.min(word.length - copiedBytes, SLICE_BYTES);
+            reserve(count);
+            System.arraycopy(word, copiedBytes, bytes, size, count);
+            size += count;
+            copiedBytes += count;
+            if (copiedBytes < word.length) {
+                return;
+            }
+            copiedBytes = 0;
             endLine();
         }
+        words = NO_WORDS;
     }
 
     int sizeBytes() {
@@ -37,13 +67,17 @@ final class RespWriter {
     }
 
     private void head(char type, int length) {
+        reserve(0);
+        bytes[size++] = (byte) type;
+        digits(length);
+        endLine();
+    }
+
+    private void reserve(int length) {
         int needed = size + length + MAX_FRAME_BYTES;
         if (needed > bytes.length) {
             bytes = Arrays.copyOf(bytes, 2 * needed);
         }
-        bytes[size++] = (byte) type;
-        digits(length);
-        endLine();
     }
 
     private void digits(int number) {

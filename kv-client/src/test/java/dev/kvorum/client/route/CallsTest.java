@@ -407,6 +407,30 @@ class CallsTest implements Network {
         assertFailed(ErrorCode.CONNECTION_LOST, Outcome.UNKNOWN);
     }
 
+    @Test
+    void theTimeoutStartsAgainWhileALargeValueMoves() {
+        Attempt upload = begin(WRITE);
+        upload.exchange().onSent();
+        pass(TIMEOUT_MS - 20);
+        upload.exchange().onProgress(2_000);
+        pass(TIMEOUT_MS + 2_000 - 20);
+        assertThat(results).isEmpty();
+
+        pass(20);
+        assertFailed(ErrorCode.TIMEOUT, Outcome.UNKNOWN);
+    }
+
+    @Test
+    void progressGivesNoTimeForAnotherAttempt() {
+        Attempt upload = begin(WRITE);
+        upload.exchange().onProgress(60_000);
+        pass(TIMEOUT_MS);
+        upload.fail(busy);
+        pass(20);
+        assertThat(attempts).isEmpty();
+        assertFailed(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED);
+    }
+
     private static Command increment(int key) {
         return new Command(new Target.HomeOf(SLOT_OF_B), WRITE, () -> WRITE, new Once.Numbered(key));
     }

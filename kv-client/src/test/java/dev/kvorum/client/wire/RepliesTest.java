@@ -11,6 +11,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,29 @@ class RepliesTest {
             Reply inner = new Reply.Many(List.of(new Reply.Nothing()));
             assertThat(replies).containsExactly("a\r\nb", new Reply.Many(List.of(new Reply.Count(-7), inner)), "");
         }
+    }
+
+    @Test
+    void theLargestValueIsWrittenAndReadInSlices() {
+        byte[] value = new byte[64 << 20];
+        for (int at = 0; at < value.length; at += 1_001) {
+            value[at] = (byte) at;
+        }
+        RespWriter writer = new RespWriter();
+        RespReader reader = new RespReader();
+        writer.append(new byte[][] {value, {}});
+        while (writer.isWithinCommand()) {
+            assertThat(writer.sizeBytes()).isLessThan(1 << 20);
+            reader.append(writer.take());
+            assertThat(reader.next()).isNull();
+            writer.resume();
+        }
+        reader.append(writer.take());
+
+        List<Reply> words = ((Reply.Many) Objects.requireNonNull(reader.next())).elements();
+        assertThat(Arrays.mismatch(((Reply.Bytes) words.getFirst()).bytes(), value))
+                .isEqualTo(-1);
+        assertThat(((Reply.Bytes) words.getLast()).bytes()).isEmpty();
     }
 
     @ParameterizedTest
