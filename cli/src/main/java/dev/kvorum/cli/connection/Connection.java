@@ -12,9 +12,10 @@ import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodySubscribers;
+import java.nio.ByteBuffer;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
@@ -41,6 +43,9 @@ import javax.net.ssl.SSLHandshakeException;
 public final class Connection implements AutoCloseable {
 
     private static final int NODES_AT_ONCE = 8;
+
+    /** So many bytes must move within a request's patience, or the node counts as stalled. */
+    private static final int MIN_PROGRESS_BYTES = 65_536;
 
     private final Route route;
     private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
@@ -59,6 +64,12 @@ public final class Connection implements AutoCloseable {
 
     /** An answer, whose body is left in {@code rest} if it is a stream. */
     private record Reply(Answer answer, InputStream rest) {}
+
+    /** Reads an answer, and adds to {@code movedBytes} what arrives of a body that is waited for. */
+    @FunctionalInterface
+    private interface Receiver {
+        HttpResponse.BodySubscriber<Reply> receive(HttpResponse.ResponseInfo head, AtomicLong movedBytes);
+    }
 
     Connection(Route route) {
         this.route = route;
@@ -119,8 +130,8 @@ public final class Connection implements AutoCloseable {
 
     /** The body of a success as it arrives, without a time limit. The caller closes it. */
     public InputStream stream(Request request) {
-        BodyHandler<Reply> streamed = head -> head.statusCode() != 200
-                ? whole(head)
+        Receiver streamed = (head, movedBytes) -> head.statusCode() != 200
+                ? whole(head, movedBytes)
                 : BodySubscribers.mapping(
                         BodySubscribers.ofInputStream(),
                         rest -> new Reply(new Answer(200, head.headers(), new byte[0]), rest));
@@ -131,10 +142,22 @@ public final class Connection implements AutoCloseable {
         return reply.rest();
     }
 
-    private static HttpResponse.BodySubscriber<Reply> whole(HttpResponse.ResponseInfo head) {
+    private static HttpResponse.BodySubscriber<Reply> whole(HttpResponse.ResponseInfo head, AtomicLong movedBytes) {
+        List<byte[]> pieces = new ArrayList<>();
         return BodySubscribers.mapping(
-                BodySubscribers.ofByteArray(),
-                body -> new Reply(new Answer(head.statusCode(), head.headers(), body), InputStream.nullInputStream()));
+                BodySubscribers.ofByteArrayConsumer(piece -> piece.ifPresent(bytes -> {
+                    pieces.add(bytes);
+                    movedBytes.addAndGet(bytes.length);
+                })),
+                _ -> new Reply(
+                        new Answer(head.statusCode(), head.headers(), joined(pieces)), InputStream.nullInputStream()));
+    }
+
+    private static byte[] joined(List<byte[]> pieces) {
+        ByteBuffer all = ByteBuffer.allocate(
+                pieces.stream().mapToInt(piece -> piece.length).sum());
+        pieces.forEach(all::put);
+        return all.array();
     }
 
     /** A socket to the RESP door, after the TLS handshake and before the login. Each call begins at another node. */
@@ -209,12 +232,12 @@ public final class Connection implements AutoCloseable {
         throw Objects.requireNonNull(first);
     }
 
-    private Reply exchange(String node, Request request, BodyHandler<Reply> handler) {
-        CompletableFuture<HttpResponse<Reply>> pending = begin(node, request, handler);
+    private Reply exchange(String node, Request request, Receiver receiver) {
+        AtomicLong movedBytes = new AtomicLong();
+        CompletableFuture<HttpResponse<Reply>> pending = begin(node, request, receiver, movedBytes);
         try {
             // The request's own timeout ends with the head of the answer.
-            Reply reply = pending.get(2 * request.timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .body();
+            Reply reply = await(pending, request.patience(), movedBytes).body();
             check(node, request, reply.answer());
             return reply;
         } catch (ExecutionException | TimeoutException e) {
@@ -231,14 +254,31 @@ public final class Connection implements AutoCloseable {
         }
     }
 
-    private CompletableFuture<HttpResponse<Reply>> begin(String node, Request request, BodyHandler<Reply> handler) {
+    private static <T> T await(CompletableFuture<T> pending, Duration patience, AtomicLong movedBytes)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        while (true) {
+            long beforeBytes = movedBytes.get();
+            try {
+                return pending.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException silence) {
+                if (movedBytes.get() - beforeBytes < MIN_PROGRESS_BYTES) {
+                    throw silence;
+                }
+            }
+        }
+    }
+
+    private CompletableFuture<HttpResponse<Reply>> begin(
+            String node, Request request, Receiver receiver, AtomicLong movedBytes) {
         try {
             Endpoint endpoint = route.endpoint(node, request.port);
             String trust = endpoint.tls()
                     .map(tls -> endpoint.name() + tls.cas() + tls.pinned())
                     .orElse("plain");
             return clients.computeIfAbsent(trust, _ -> endpoint.client())
-                    .sendAsync(request.to(endpoint.origin(), route.authorization(request.port)), handler);
+                    .sendAsync(
+                            request.to(endpoint.origin(), route.authorization(request.port), movedBytes),
+                            head -> receiver.receive(head, movedBytes));
         } catch (IOException e) {
             throw failure(silence(node, request.port, e), true);
         }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.cli.output.FailedException;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -11,9 +13,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A request to a node. Build it on one thread; sending does not change it. */
 public final class Request {
+
+    private static final int MAX_SMALL_BYTES = 128 << 10;
 
     final Port port;
     private final String method;
@@ -62,7 +67,7 @@ public final class Request {
         return body("application/json", document.toString().getBytes(UTF_8));
     }
 
-    /** How long one node may take; 10 s unless set. */
+    /** How long one node may take; 10 s unless set. It starts again while a large body makes progress. */
     public Request timeout(Duration limit) {
         timeout = limit;
         return this;
@@ -74,14 +79,36 @@ public final class Request {
         return this;
     }
 
-    HttpRequest to(String origin, String authorization) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(origin + path))
-                .timeout(timeout)
-                .method(method, BodyPublishers.ofByteArray(body));
+    /** How long to wait without progress. A node is silent while it replicates a large value, and gets 1 s for each MiB. */
+    Duration patience() {
+        return timeout.multipliedBy(2).plusSeconds(body.length >> 20);
+    }
+
+    /** Adds to {@code movedBytes} what is sent of a large body. */
+    HttpRequest to(String origin, String authorization, AtomicLong movedBytes) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(origin + path));
+        if (body.length <= MAX_SMALL_BYTES) {
+            request.timeout(timeout).method(method, BodyPublishers.ofByteArray(body));
+        } else {
+            request.method(
+                    method,
+                    BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> counted(movedBytes)), body.length));
+        }
         headers.forEach(request::header);
         if (!authorization.isEmpty()) {
             request.header("Authorization", authorization);
         }
         return request.build();
+    }
+
+    private InputStream counted(AtomicLong movedBytes) {
+        return new ByteArrayInputStream(body) {
+            @Override
+            public synchronized int read(byte[] into, int offset, int length) {
+                int read = super.read(into, offset, length);
+                movedBytes.addAndGet(Math.max(0, read));
+                return read;
+            }
+        };
     }
 }
