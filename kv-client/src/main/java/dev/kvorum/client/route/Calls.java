@@ -45,7 +45,10 @@ final class Calls {
         this.clockMs = clockMs;
     }
 
-    /** Starts a request. The receiver gets exactly one reply, at the latest in the first tick after the deadline, unless a large value is on its way. */
+    /**
+     * Starts a request. The receiver gets exactly one reply, at the latest in the first tick after the deadline, unless
+     * a large value is on its way.
+     */
     void begin(Command command, long deadlineMs, Consumer<Reply> receiver) {
         Call call = new Call(command, deadlineMs, receiver);
         call.index = open.size();
