@@ -43,6 +43,9 @@ abstract class TransferCommand extends BucketCommand implements Callable<Integer
             String cause = FailedException.describe(e);
             throw new FailedException(
                     cause + advice(cause) + (tally.keys() > 0 ? "\nStopped with " + summary(tally) : ""), e);
+        } catch (OutOfMemoryError _) {
+            // The one value that has filled the heap is garbage by now.
+            throw new FailedException(outOfMemory() + "\nStopped with " + summary(tally));
         }
         String json = Json.object()
                 .put("keys", tally.keys())
@@ -52,6 +55,13 @@ abstract class TransferCommand extends BucketCommand implements Callable<Integer
         Consumer<String> print = printsPairs() ? terminal()::note : terminal()::line;
         print.accept(terminal().isJson() ? json : summary(tally));
         return tally.problems() > 0 ? 1 : 0;
+    }
+
+    private static String outOfMemory() {
+        return "a value or line does not fit into the command's "
+                + (Runtime.getRuntime().maxMemory() >> 20)
+                + " MiB of memory; allow more, as with JAVA_TOOL_OPTIONS=-Xmx4g."
+                + " In a file, a line end or a quote may be missing";
     }
 
     private String advice(String cause) {

@@ -79,7 +79,7 @@ public final class Request {
         return this;
     }
 
-    /** How long to wait without progress. A node is silent while it replicates a large value, and gets 1 s for each MiB. */
+    /** How long to wait without progress. A node replicates a large value in silence, and gets 1 s a MiB. */
     Duration patience() {
         return timeout.multipliedBy(2).plusSeconds(body.length >> 20);
     }

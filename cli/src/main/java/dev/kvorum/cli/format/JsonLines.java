@@ -19,18 +19,22 @@ final class JsonLines {
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNameLength(Pair.MAX_BYTES)
+                    .maxStringLength(SavedText.MAX_RECORD_CHARACTERS)
                     .build())
             .build();
 
     private JsonLines() {}
 
     static String line(Pair pair) {
-        List<String> fields = new ArrayList<>();
+        // Joining copies a large value only once.
+        List<String> pieces = new ArrayList<>();
         Row.of(pair, Texts::of).forEach((field, text) -> {
             boolean isJson = field == Field.VALUE && pair.kind() != Kind.STRING;
-            fields.add("\"" + field + "\":" + (isJson ? text : Texts.json(text)));
+            pieces.add((pieces.isEmpty() ? "{\"" : ",\"") + field + "\":");
+            pieces.add(isJson ? text : Texts.json(text));
         });
-        return "{" + String.join(",", fields) + "}\n";
+        pieces.add("}\n");
+        return String.join("", pieces);
     }
 
     static Map<Field, String> row(String line, FileHints hints) {

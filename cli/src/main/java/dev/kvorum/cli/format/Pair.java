@@ -16,10 +16,10 @@ public record Pair(byte[] key, Kind kind, List<byte[]> parts, String contentType
     public static final String OCTETS = "application/octet-stream";
 
     /** The highest {@code maxPairBytes} of a bucket. */
-    public static final int MAX_STRING_BYTES = 4_202_496;
+    public static final int MAX_STRING_BYTES = 67_117_056;
 
     /** A collection is read at one moment and held whole, so its size is bounded. */
-    public static final int MAX_BYTES = 8_000_000;
+    public static final int MAX_BYTES = 256_000_000;
 
     /** What each part counts beside its bytes. */
     public static final int PART_BYTES = 16;

@@ -39,7 +39,11 @@ public final class PairReader {
      * @throws FormatException if the rest of the file cannot be read
      */
     public static void read(InputStream file, FileHints hints, PairSink sink) throws IOException {
-        new PairReader(new SavedText(file, hints.encoding()), hints, sink).all();
+        read(new SavedText(file, hints.encoding(), SavedText.MAX_RECORD_CHARACTERS), hints, sink);
+    }
+
+    static void read(SavedText text, FileHints hints, PairSink sink) throws IOException {
+        new PairReader(text, hints, sink).all();
     }
 
     private void all() throws IOException {

@@ -19,13 +19,15 @@ import java.util.HexFormat;
 final class SavedText extends Reader {
 
     /** Holds any exported pair, of which a byte takes at most three characters. */
-    static final int MAX_RECORD_CHARACTERS = 25_000_000;
+    static final int MAX_RECORD_CHARACTERS = 800_000_000;
 
     private final Reader decoded;
+    private final int maxRecordCharacters;
     private long recordCharacters;
     private char last = '\n';
 
-    SavedText(InputStream file, Charset otherwise) throws IOException {
+    SavedText(InputStream file, Charset otherwise, int maxRecordCharacters) throws IOException {
+        this.maxRecordCharacters = maxRecordCharacters;
         BufferedInputStream in = new BufferedInputStream(file);
         in.mark(8);
         Charset charset = charset(HexFormat.of().formatHex(in.readNBytes(8)), otherwise);
@@ -71,8 +73,9 @@ final class SavedText extends Reader {
             last = into[offset + count - 1];
             recordCharacters += count;
         }
-        if (recordCharacters > MAX_RECORD_CHARACTERS) {
-            throw new FormatException("it is longer than 25 million characters; a line end or a quote may be missing");
+        if (recordCharacters > maxRecordCharacters) {
+            throw new FormatException("it is longer than " + maxRecordCharacters / 1_000_000
+                    + " million characters; a line end or a quote may be missing");
         }
         return count;
     }

@@ -18,6 +18,12 @@ public final class Texts {
 
     /** The text of these bytes, if they are UTF-8 with no control characters but tabs and line ends. */
     public static Optional<String> of(byte[] bytes) {
+        for (byte one : bytes) {
+            // Most binary values end here, before they are copied.
+            if (one >= 0 && one < ' ' && one != '\t' && one != '\r' && one != '\n') {
+                return Optional.empty();
+            }
+        }
         String text = new String(bytes, UTF_8);
         boolean isPlain = text.chars().noneMatch(c -> Character.isISOControl(c) && "\t\r\n".indexOf(c) < 0);
         return isPlain && Arrays.equals(text.getBytes(UTF_8), bytes) ? Optional.of(text) : Optional.empty();

@@ -2,6 +2,7 @@ package dev.kvorum.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.kvorum.cli.format.Kind;
 import dev.kvorum.cli.format.Pair;
 import dev.kvorum.cli.format.PairSink;
 import java.util.ArrayList;
@@ -30,6 +31,22 @@ final class Batches implements PairSink {
 
     @Override
     public void pair(long line, Pair pair) {
+        if (pair.kind() == Kind.STRING && pair.parts().getFirst().length > Pair.MAX_STRING_BYTES) {
+            problem(Tally.about(line, pair.key(), Walk.tooLong(pair.parts().getFirst().length)));
+            return;
+        }
+        StagedCollection staged = Writes.isLarge(pair) ? new StagedCollection(session, pair) : null;
+        if (staged != null && staged.isPossible()) {
+            flush();
+            Optional<String> error = staged.store();
+            nowMs = session.ask("TIME").timeMs();
+            count(line, pair, error);
+        } else {
+            add(line, pair);
+        }
+    }
+
+    private void add(long line, Pair pair) {
         List<List<Words>> steps = Writes.steps(pair);
         Session.Call call = new Session.Call(steps.getFirst(), reply -> {
             if (steps.size() > 1 && reply.error().isEmpty()) {
@@ -62,7 +79,7 @@ final class Batches implements PairSink {
         }
     }
 
-    /** Adds the rest of a large collection. If that is refused, deletes the part, which would pass for the whole. */
+    /** Adds the rest of an unstaged collection. If refused, deletes the part, which would pass for the whole. */
     private Optional<String> complete(Pair pair, List<List<Words>> steps) {
         for (List<Words> step : steps.subList(1, steps.size())) {
             Optional<String> error = session.attempt(step).error();

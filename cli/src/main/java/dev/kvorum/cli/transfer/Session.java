@@ -17,7 +17,9 @@ public final class Session implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Pattern PASSING = Pattern.compile(
-            "(BUSY|LOADING|CLUSTERDOWN|NOQUORUM|TIMEOUT|TRYAGAIN|MASTERDOWN|ERR (overloaded|starting|fenced)) ");
+            "(BUSY|LOADING|CLUSTERDOWN|NOQUORUM|TIMEOUT|TRYAGAIN|MASTERDOWN|ERR (overloaded|starting|fenced)"
+                    // A long reply to a read was lost before it began.
+                    + "|ERR timeout the command has run,) ");
     private static final Pattern HOPELESS =
             Pattern.compile("(NOAUTH|READONLY|OOM|ERR (storage_full|bucket_unknown|tls_required)) ");
 

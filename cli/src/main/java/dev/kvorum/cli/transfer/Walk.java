@@ -4,10 +4,12 @@ import dev.kvorum.cli.format.Kind;
 import dev.kvorum.cli.format.Pair;
 import dev.kvorum.cli.format.PairSink;
 import dev.kvorum.cli.format.Texts;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -25,6 +27,9 @@ public final class Walk {
     /** How many bytes of a hash's field names may wait in memory for the next round of its page. */
     private static final int MAX_WAITING_BYTES = 4_096;
 
+    /** A larger value is asked for alone, because Redis keeps all replies of a pipeline until they are read. */
+    private static final int MAX_PIPELINED_BYTES = 256 << 10;
+
     private static final String HIDDEN = "it was written and deleted at the same time, and is left out";
     private static final Pattern SIBLINGS = Pattern.compile("it has \\d+ siblings$");
 
@@ -32,7 +37,7 @@ public final class Walk {
     private final Dialect dialect;
     private final PairSink sink;
     private final List<Session.Call> calls = new ArrayList<>();
-    private final List<byte[]> largeHashes = new ArrayList<>();
+    private final Queue<Runnable> largeReads = new ArrayDeque<>();
 
     enum Dialect {
         KVORUM,
@@ -66,14 +71,10 @@ public final class Walk {
                 .map(Reply::bytes)
                 .forEach(dialect == Dialect.KVORUM ? this::askVersions : this::askKind);
         runCalls();
-        for (byte[] key : largeHashes) {
-            ask(
-                    key,
-                    List.of(Words.of("HKEYS", key)),
-                    reply -> askFieldExpiries(key, reply.item(0).items()));
+        while (!largeReads.isEmpty()) {
+            largeReads.remove().run();
             runCalls();
         }
-        largeHashes.clear();
         return page.item(0).text();
     }
 
@@ -164,14 +165,23 @@ public final class Walk {
         };
         ask(key, List.of(Words.of(command, key)), reply -> {
             long size = reply.item(0).number();
+            long leastBytes = kind == Kind.STRING ? size : size * kind.partsPerElement() * Pair.PART_BYTES;
+            Runnable reading = () -> ask(
+                    key, withExpiry(read(key, kind).expecting(leastBytes), key), value -> onValue(key, kind, value));
             if (kind == Kind.STRING && size > Pair.MAX_STRING_BYTES) {
-                problem(key, "it has " + size + " bytes, and no bucket takes more than " + Pair.MAX_STRING_BYTES);
-            } else if (size * kind.partsPerElement() * Pair.PART_BYTES > Pair.MAX_BYTES) {
+                problem(key, tooLong(size));
+            } else if (leastBytes > Pair.MAX_BYTES) {
                 problem(key, Wire.TOO_LARGE);
+            } else if (leastBytes > MAX_PIPELINED_BYTES) {
+                largeReads.add(reading);
             } else {
-                ask(key, withExpiry(read(key, kind), key), value -> onValue(key, kind, value));
+                reading.run();
             }
         });
+    }
+
+    static String tooLong(long stringBytes) {
+        return "it has " + stringBytes + " bytes, and no bucket takes more than " + Pair.MAX_STRING_BYTES;
     }
 
     private static Words read(byte[] key, Kind kind) {
@@ -200,7 +210,10 @@ public final class Walk {
                             .mapToLong(name -> name.bytes().length + Pair.PART_BYTES)
                             .sum()
                     > MAX_WAITING_BYTES) {
-                largeHashes.add(key);
+                largeReads.add(() -> ask(
+                        key,
+                        List.of(Words.of("HKEYS", key)),
+                        keys -> askFieldExpiries(key, keys.item(0).items())));
             } else {
                 askFieldExpiries(key, names);
             }

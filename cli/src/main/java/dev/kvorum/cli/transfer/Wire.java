@@ -7,38 +7,85 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ProtocolException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** One RESP2 connection. Unlike a client library, it skips a reply that is too large instead of holding it. */
 final class Wire implements AutoCloseable {
 
-    static final String TOO_LARGE = "it is larger than 8 MB, counting 16 extra bytes for each element, name and score";
+    static final String TOO_LARGE =
+            "it is larger than 256 MB, counting 16 extra bytes for each element, name and score";
 
     private static final int MAX_SILENCE_MS = 20_000;
+
+    /** A node is silent while it replicates a large value, or takes the snapshot of a large collection. */
+    private static final int SILENCE_MS_PER_MIB = 1_000;
+
+    private static final int SLICE_BYTES = 65_536;
     private static final int MAX_LINE_BYTES = 16_384;
     private static final int MAX_DEPTH = 8;
 
     private final Socket socket;
     private final InputStream in;
     private final OutputStream out;
+    private final AtomicLong sentSlices = new AtomicLong();
     private long roomBytes;
 
     Wire(Socket socket) throws IOException {
         this.socket = socket;
         socket.setSoTimeout(MAX_SILENCE_MS);
         socket.setTcpNoDelay(true);
-        in = new BufferedInputStream(socket.getInputStream());
-        out = new BufferedOutputStream(socket.getOutputStream(), 65_536);
+        in = new BufferedInputStream(patient(socket.getInputStream()), SLICE_BYTES);
+        out = new BufferedOutputStream(counted(socket.getOutputStream()), SLICE_BYTES);
+    }
+
+    /** Waits beyond the time limit as long as the server takes what is sent. */
+    private InputStream patient(InputStream raw) {
+        return new FilterInputStream(raw) {
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                while (true) {
+                    long before = sentSlices.get();
+                    try {
+                        return raw.read(into, offset, length);
+                    } catch (SocketTimeoutException silence) {
+                        if (sentSlices.get() == before) {
+                            throw silence;
+                        }
+                    }
+                }
+            }
+        };
+    }
+
+    /** Counts only full slices, because the socket takes a short command also if the server has stalled. */
+    private OutputStream counted(OutputStream raw) {
+        return new FilterOutputStream(raw) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                int at = 0;
+                for (; length - at > SLICE_BYTES; at += SLICE_BYTES) {
+                    raw.write(bytes, offset + at, SLICE_BYTES);
+                    sentSlices.incrementAndGet();
+                }
+                raw.write(bytes, offset + at, length - at);
+            }
+        };
     }
 
     /** Writes on another thread: a server may wait until replies are read, and only reads have a time limit. */
-    void send(List<Words> commands) {
+    void send(List<Words> commands) throws IOException {
+        long workMib = commands.stream().mapToLong(Words::workBytes).sum() >> 20;
+        socket.setSoTimeout(Math.toIntExact(MAX_SILENCE_MS + SILENCE_MS_PER_MIB * workMib));
         Thread.startVirtualThread(() -> {
             try {
                 for (Words command : commands) {

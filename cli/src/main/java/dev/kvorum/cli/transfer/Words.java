@@ -14,6 +14,7 @@ final class Words {
     private static final byte[] END = {'\r', '\n'};
 
     private final List<byte[]> all = new ArrayList<>();
+    private long replyBytes;
 
     /** Takes byte arrays as they are, and anything else as its text. */
     static Words of(Object... words) {
@@ -31,6 +32,17 @@ final class Words {
         more.forEach(word ->
                 all.add(word instanceof byte[] bytes ? bytes : word.toString().getBytes(UTF_8)));
         return this;
+    }
+
+    /** Notes that the reply will have at least this size. */
+    Words expecting(long bytes) {
+        replyBytes = bytes;
+        return this;
+    }
+
+    /** What the server must store or collect before it answers. */
+    long workBytes() {
+        return replyBytes + all.stream().mapToLong(word -> word.length).sum();
     }
 
     void writeTo(OutputStream out) throws IOException {

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_32LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class PairReaderTest {
 
+    private static final int MAX_CHARACTERS = 21_000_000;
     private static final String TABLE =
             "key,value,expiresAt\nGr\u00fc\u00dfe,'tis 5 \u20ac,2040-01-31T12:00:00.001Z\n007,\"a \"\"b\"\"\",\n";
     private static final String LINES = json("""
@@ -132,9 +134,16 @@ class PairReaderTest {
 
     @Test
     void aLineOrQuoteWithoutEndIsRefused() throws IOException {
-        String endless = "x".repeat(SavedText.MAX_RECORD_CHARACTERS + 100_000);
+        String endless = "x".repeat(MAX_CHARACTERS + 100_000);
         refused(LINES + endless, "line 3: it is longer");
         refused(TABLE + "a,\"\n" + endless, "line 4: it is longer");
+    }
+
+    @Test
+    void aStringMayBeLongerThanTheJsonParserAllowsByDefault() throws IOException {
+        int length = StreamReadConstraints.DEFAULT_MAX_STRING_LEN + 1;
+        Read read = read(json("{`key`:`k`,`value`:`") + "x".repeat(length) + json("`}"));
+        assertThat(read.pairs()).map(pair -> pair.parts().getFirst().length).containsExactly(length);
     }
 
     @Test
@@ -210,7 +219,10 @@ class PairReaderTest {
     private static Read read(byte[] file, Charset encoding) throws IOException {
         Read read = new Read(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         try {
-            PairReader.read(new ByteArrayInputStream(file), new FileHints(encoding, List.of("remarks")), read);
+            PairReader.read(
+                    new SavedText(new ByteArrayInputStream(file), encoding, MAX_CHARACTERS),
+                    new FileHints(encoding, List.of("remarks")),
+                    read);
         } catch (FormatException e) {
             read.problem(String.valueOf(e.getMessage()));
         }

@@ -64,7 +64,7 @@ final class Servers {
         var buckets = Stream.concat(
                         Stream.of("default", "first", "second", "resumed", "siblings")
                                 .map(BucketSettings::named),
-                        Stream.of("led", "led-copy").map(BucketSettings::led))
+                        Stream.of("led", "led-copy", "staged").map(BucketSettings::led))
                 .toList();
         node.process()
                 .found(new Bootstrap(

@@ -4,11 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.cli.format.Pair;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,8 +29,14 @@ class SessionTest {
 
     @Test
     void aHugeReplyIsSkippedAndTheNextIsRead() {
-        run("+OK|*2|$9000000|" + "x".repeat(9_000_000) + "|:1|+2|+3|+4|");
+        run("+OK|*2|$" + Pair.MAX_BYTES + "|~|:1|+2|+3|+4|");
         assertThat(seen).containsExactly("a " + Wire.TOO_LARGE, "b 2", "c 3", "d 4");
+    }
+
+    @Test
+    void aReadWhoseLongReplyWasLostIsRepeated() {
+        run("+OK|-ERR timeout the command has run, but a part is gone|+2|+3|+4|+1|");
+        assertThat(seen).containsExactly("b 2", "c 3", "d 4", "a 1");
     }
 
     @Test
@@ -36,7 +45,7 @@ class SessionTest {
         assertThatThrownBy(() -> run("HTTP/1.1 400 Bad Request|")).hasMessageContaining("not RESP");
     }
 
-    /** Each script is all that one connection answers before it breaks. */
+    /** Each script is all that one connection answers before it breaks. A tilde stands for the most bytes of a pair. */
     private void run(String... scripts) {
         Iterator<String> next = List.of(scripts).iterator();
         try (Session session = Session.inBucket("shop", () -> answering(next.next()), "", "")) {
@@ -52,7 +61,15 @@ class SessionTest {
         return new Socket() {
             @Override
             public InputStream getInputStream() {
-                return new ByteArrayInputStream(script.replace("|", "\r\n").getBytes(UTF_8));
+                List<InputStream> pieces = new ArrayList<>();
+                byte[] filler = new byte[Pair.MAX_BYTES / 1_000];
+                for (String text : script.replace("|", "\r\n").split("~", -1)) {
+                    for (int i = pieces.isEmpty() ? 0 : 1_000; i > 0; i--) {
+                        pieces.add(new ByteArrayInputStream(filler));
+                    }
+                    pieces.add(new ByteArrayInputStream(text.getBytes(UTF_8)));
+                }
+                return new SequenceInputStream(Collections.enumeration(pieces));
             }
 
             @Override

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.kvorum.cli.Main;
 import dev.kvorum.cli.Run;
 import dev.kvorum.cli.format.FileHints;
+import dev.kvorum.cli.format.Kind;
 import dev.kvorum.cli.format.Pair;
 import dev.kvorum.cli.format.PairFormat;
 import dev.kvorum.testkit.Http;
@@ -105,6 +106,35 @@ class TransferIT {
                     .map(message -> message.split("\"", -1)[1])
                     .containsExactlyInAnyOrder("stream", "large", "large-end");
             assertThat(led.ask("EXISTS", "large-end").number()).isZero();
+        }
+    }
+
+    @Test
+    void aLargeCollectionReplacesItsKeyWholeOrNotAtAll() throws IOException {
+        String many = IntStream.range(0, 1_100).mapToObj(Integer::toString).collect(Collectors.joining(","));
+        String line = "{\"key\":\"%s\",\"kind\":\"list\",\"value\":[%s],\"expiresAt\":\"%s\"}\n";
+        List<String> keys = List.of("plain", "{tag}ged", "{}empty}", "{open");
+        try (Session bucket = Servers.bucket("staged")) {
+            bucket.ask("MSET", "plain", "old", "refused", "old", "expired", "old");
+            Tally tally = load(
+                    "staged",
+                    keys.stream().map(key -> line.formatted(key, many, "")).collect(Collectors.joining())
+                            + line.formatted("refused", many + ",\"" + "x".repeat(20_000) + "\"", "")
+                            + line.formatted("expired", many, "2001-01-01T00:00:00Z"));
+
+            assertThat(tally)
+                    .returns(4L, Tally::keys)
+                    .returns(1L, Tally::expired)
+                    .returns(1L, Tally::problems);
+            assertThat(bucket.ask("GET", "refused").text()).isEqualTo("old");
+            assertThat(bucket.ask("KEYS", "*").items()).hasSize(keys.size() + 1);
+            for (String key : keys) {
+                assertThat(new StagedCollection(bucket, new Pair(key.getBytes(UTF_8), Kind.LIST, List.of(), "", 0))
+                                .isPossible())
+                        .isTrue();
+                assertThat(bucket.ask("LLEN", key).number()).isEqualTo(1_100);
+                assertThat(bucket.ask("PTTL", key).number()).isEqualTo(Pair.NEVER);
+            }
         }
     }
 
