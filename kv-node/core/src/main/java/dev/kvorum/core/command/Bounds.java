@@ -57,6 +57,11 @@ public record Bounds(Width width, long memoryBytes, long nodeBytes) {
         };
     }
 
+    /** The most words of a command. It parses them all before it counts any work. */
+    int words() {
+        return width == Width.BRIEF ? 4_096 : Integer.MAX_VALUE;
+    }
+
     /** The most bytes of the request, and unless the run is wide, of its changed keys and pages. */
     public int changeBytes() {
         return isWide() ? Math.clamp(nodeBytes / 3, NARROW_CHANGE_BYTES, MAX_CHANGE_BYTES) : NARROW_CHANGE_BYTES;

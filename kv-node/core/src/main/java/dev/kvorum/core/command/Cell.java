@@ -131,6 +131,8 @@ final class Cell {
             return;
         }
         cells.requireFit("key and value", (long) key.bytes().length + length);
+        // A brief run thus ends before it makes many chunks.
+        cells.spend(cells.bounds.isWide() ? 0 : length - (chunked == null ? 0 : chunked.length()));
         ChunkedString former = chunked != null ? chunked : ChunkedString.EMPTY.written(cells.pages, 0, piece);
         byte[] links = former.written(cells.pages, offset, part).toValue();
         onChange(exists(), 0);

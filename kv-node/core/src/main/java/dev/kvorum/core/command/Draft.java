@@ -14,6 +14,7 @@ import dev.kvorum.core.request.Result;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.Watched;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
@@ -38,6 +39,11 @@ public final class Draft {
 
         /** A number that no other request that changes this slot gets. */
         long unique();
+
+        /** See {@link Programs.Times}. */
+        default long shownUpTo() {
+            return Long.MAX_VALUE;
+        }
 
         /** Whether these keys are in memory. If not, they will be before the next run. */
         default boolean load(Collection<Key> wanted) {
@@ -182,11 +188,7 @@ public final class Draft {
         if (keyspace != null) {
             keyspace.cells.close(key);
         }
-        ClientReply reply = runPlain(key, operation);
-        if (keyspace != null && !(reply instanceof ClientReply.Written && operation instanceof Operation.Append)) {
-            keyspace.cells.pages.onShown();
-        }
-        return reply;
+        return runPlain(key, operation);
     }
 
     private DraftKeyspace keyspace(Key inSlot) {
@@ -212,6 +214,10 @@ public final class Draft {
 
     private ClientReply runPlain(Key key, Operation operation) {
         KvObject before = object(key);
+        Sibling value = before.latest();
+        if (value != null && value.kind() == Kind.CHUNKED && !(operation instanceof Operation.Append)) {
+            pages(key).onShown();
+        }
         if (!(operation instanceof Operation.Write write)) {
             return new ClientReply.Value(before.withoutReceipts(), nowMs, Achieved.NOTHING);
         }

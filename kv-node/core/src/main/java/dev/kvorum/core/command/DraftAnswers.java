@@ -5,6 +5,7 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A list that a command answers. It moves to a scratch file when it grows large, if the run has any. */
@@ -19,6 +20,7 @@ final class DraftAnswers implements AnswerList {
     private long sizeBytes;
     private long heapBytes;
     private long count;
+    private int firstPart;
     private @Nullable SpilledAnswer spilled;
     private WireWriter part = new WireWriter(0);
 
@@ -26,13 +28,16 @@ final class DraftAnswers implements AnswerList {
      * Begins an empty list.
      *
      * @param spill null if the list must stay in memory
-     * @param shownBytes the size of the run's earlier answers. Many small lists would take as many files
+     * @param shownBytes the size of the run's earlier answers. A small list stays in memory all the same
      */
     DraftAnswers(Cells cells, @Nullable Spill spill, long shownBytes) {
         this.cells = cells;
         this.spill = spill;
-        this.maxBytes =
-                spill == null ? Long.MAX_VALUE : Math.max(spill.memoryBytes / 3 - shownBytes, spill.memoryBytes / 96);
+        // A file is lost with its leader, so it takes only what a reply cannot. A read can be repeated, and a pop
+        // cannot.
+        long memoryBytes = spill == null ? 0 : spill.memoryBytes;
+        long replyBytes = Math.min(memoryBytes / 3 * (cells.isReadOnly ? 2 : 4), cells.bounds.answerBytes() / 3 * 2L);
+        this.maxBytes = Math.max(replyBytes - shownBytes, memoryBytes / 256);
     }
 
     @Override
@@ -49,8 +54,9 @@ final class DraftAnswers implements AnswerList {
             sizeBytes += Answer.sizeBytes(element);
             cells.keepForCommand(bytes);
         }
-        if (spill != null && sizeBytes > maxBytes) {
-            SpilledAnswer file = spill.newAnswer();
+        if (spill != null && (sizeBytes > maxBytes || heapBytes > 3 * maxBytes)) {
+            SpilledAnswer file = spill.answer();
+            firstPart = file.size();
             spilled = file;
             elements.forEach(each -> write(file, each));
             elements.clear();
@@ -59,7 +65,8 @@ final class DraftAnswers implements AnswerList {
     }
 
     private void write(SpilledAnswer file, Answer element) {
-        if (Answer.write(element, part).size() >= Math.min(MAX_PART_BYTES, maxBytes)) {
+        if (Answer.write(element, part).size()
+                >= Math.min(MAX_PART_BYTES, Objects.requireNonNull(spill).memoryBytes / 4)) {
             file.add(part.toBytes());
             part = new WireWriter();
         }
@@ -84,6 +91,6 @@ final class DraftAnswers implements AnswerList {
         if (part.size() > 0) {
             file.add(part.toBytes());
         }
-        return new Answer.Streamed(type, count, 0, cells.hiddenBucket(), file.names());
+        return new Answer.Streamed(type, count, 0, cells.hiddenBucket(), Long.MAX_VALUE, file.endList(firstPart));
     }
 }

@@ -109,6 +109,9 @@ final class DraftKeyspace implements Keyspace {
     private Answer execute(Spec spec, Words words) {
         cells.beginCommand();
         spend(COMMAND_STEPS + words.size() + words.sizeBytes() / 8);
+        if (words.size() > cells.bounds.words()) {
+            throw Effort.tooMuchWork();
+        }
         int number = commands++;
         Answer error = undone.get(number);
         if (error != null) {
@@ -245,7 +248,7 @@ final class DraftKeyspace implements Keyspace {
             return Answer.bulk(cells.read(string, from, to));
         }
         cells.pages.onShown();
-        return string.streamed(from, to).in(cells.hiddenBucket());
+        return string.streamed(from, to, Long.MAX_VALUE).in(cells.hiddenBucket());
     }
 
     @Override

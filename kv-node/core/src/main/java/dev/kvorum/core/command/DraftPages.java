@@ -161,11 +161,14 @@ final class DraftPages implements Pages {
 
     @Override
     public boolean isUnshown(PageId chunk) {
-        return chunk.revision() == draft.keys.unique() && chunk.index() >= firstUnshown;
+        return chunk.revision() == draft.keys.unique()
+                ? chunk.index() >= firstUnshown
+                : chunk.revision() > draft.keys.shownUpTo() && !draft.effort.hasShownChunks;
     }
 
     void onShown() {
         firstUnshown = made;
+        draft.effort.hasShownChunks = true;
     }
 
     @Override

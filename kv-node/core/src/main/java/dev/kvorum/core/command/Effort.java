@@ -4,6 +4,7 @@ import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import java.io.UncheckedIOException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the runs of one request share. A leader keeps it while it loads the keys that a run has lacked. */
@@ -11,6 +12,8 @@ public final class Effort {
 
     /** Ends an attempt that has found no memory. No client gets it: the request waits, and starts again. */
     public static final Failed CROWDED = Failed.notApplied(ErrorCode.OVERLOADED, "the request must wait for memory");
+
+    private static final long STEPS_BETWEEN_LOOKS = 1 << 17;
 
     /** Charges what a run keeps in memory. */
     public interface Memory {
@@ -24,6 +27,7 @@ public final class Effort {
     private final Memory memory;
 
     private volatile @Nullable Failed interruption;
+    private BooleanSupplier isOverdue = () -> false;
     private boolean hasPassedBounds;
     private boolean lacksMemory;
 
@@ -32,6 +36,9 @@ public final class Effort {
 
     long instructions;
     long steps;
+
+    /** Whether an answer may name chunks of a string. */
+    boolean hasShownChunks;
 
     /** How many runs have ended for lack of a key or page. */
     int misses;
@@ -56,6 +63,17 @@ public final class Effort {
             steps = earlier.steps;
             instructions = earlier.instructions;
         }
+    }
+
+    /**
+     * Lets a run also pass its limit on work by taking too long. Code that is not compiled yet is fifty times slower.
+     */
+    public void endWhen(BooleanSupplier overdue) {
+        isOverdue = overdue;
+    }
+
+    public boolean hasShownChunks() {
+        return hasShownChunks;
     }
 
     /** Whether a run has ended at one of its {@link Bounds}. */
@@ -110,7 +128,8 @@ public final class Effort {
         if (ending != null) {
             throw ending;
         }
-        if (more > bounds.workOfAllRuns() - steps) {
+        boolean looksAtTime = (steps + more) / STEPS_BETWEEN_LOOKS > steps / STEPS_BETWEEN_LOOKS;
+        if (more > bounds.workOfAllRuns() - steps || (looksAtTime && isOverdue.getAsBoolean())) {
             throw tooMuchWork();
         }
         steps += more;

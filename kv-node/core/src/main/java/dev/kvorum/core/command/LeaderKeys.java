@@ -36,11 +36,13 @@ final class LeaderKeys implements Draft.Keys {
     boolean hasSeenCollection;
 
     final long revision;
+    private final long shownUpTo;
 
-    LeaderKeys(Function<Key, @Nullable KvObject> loaded, long revision, Bounds bounds) {
+    LeaderKeys(Function<Key, @Nullable KvObject> loaded, Programs.Times times, Bounds bounds) {
         this.bounds = bounds;
         this.loaded = loaded;
-        this.revision = revision;
+        this.revision = times.revision();
+        this.shownUpTo = times.shownUpTo();
         this.nowMs = Hlc.millis(revision);
     }
 
@@ -63,6 +65,11 @@ final class LeaderKeys implements Draft.Keys {
     @Override
     public long unique() {
         return revision;
+    }
+
+    @Override
+    public long shownUpTo() {
+        return shownUpTo;
     }
 
     @Override

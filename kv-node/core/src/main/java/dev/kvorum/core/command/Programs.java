@@ -63,8 +63,15 @@ public final class Programs {
      *
      * @param revision the shard's time for this request, above that of all earlier changes
      * @param decidedHlc the time of the last decided round
+     * @param shownUpTo no answer has named a chunk that was made after this time, so such a chunk may change in place
      */
-    public record Times(long revision, long decidedHlc, long horizonMs) {}
+    public record Times(long revision, long decidedHlc, long horizonMs, long shownUpTo) {
+
+        /** For a run that changes no chunk of an earlier run in place. */
+        public Times(long revision, long decidedHlc, long horizonMs) {
+            this(revision, decidedHlc, horizonMs, Long.MAX_VALUE);
+        }
+    }
 
     /** How a run ended. */
     public sealed interface Run {}
@@ -98,7 +105,7 @@ public final class Programs {
         if (refusal != null) {
             return unchanged(refusal.equals(CROSS_SLOT) ? refusal : effort.passed(refusal));
         }
-        LeaderKeys keys = new LeaderKeys(loaded, times.revision(), effort.bounds);
+        LeaderKeys keys = new LeaderKeys(loaded, times, effort.bounds);
         named(request.key(), request.operation()).forEach(keys::require);
         Key receipt = receiptKey(request);
         if (receipt != null) {

@@ -3,8 +3,6 @@ package dev.kvorum.core.command;
 import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +22,7 @@ public final class Spill {
 
     private final Supplier<Scratch> files;
     private final long id;
-    private final List<SpilledAnswer> answers = new ArrayList<>(0);
+    private @Nullable SpilledAnswer answer;
     private SpilledPages pages = new SpilledPages(this::scratch);
     private @Nullable Scratch scratch;
 
@@ -46,22 +44,27 @@ public final class Spill {
         return scratch;
     }
 
-    /** Each answer has a file of its own, which outlives the run. */
-    SpilledAnswer newAnswer() {
-        answers.add(new SpilledAnswer(id ^ ((long) answers.size() << 40), files.get()));
-        return answers.getLast();
+    /** The answers have a file of their own, which outlives the run. */
+    SpilledAnswer answer() {
+        if (answer == null) {
+            answer = new SpilledAnswer(id, files.get());
+        }
+        return answer;
     }
 
-    /** The caller must close them. */
-    public List<SpilledAnswer> takeAnswers() {
-        List<SpilledAnswer> taken = List.copyOf(answers);
-        answers.clear();
+    /** Null if all answers are in memory. The caller must close it. */
+    public @Nullable SpilledAnswer takeAnswer() {
+        SpilledAnswer taken = answer;
+        answer = null;
         return taken;
     }
 
     /** Discards everything. The run may then begin again. */
     public void close() {
-        takeAnswers().forEach(SpilledAnswer::close);
+        if (answer != null) {
+            answer.close();
+            answer = null;
+        }
         pages = new SpilledPages(this::scratch);
         if (scratch != null) {
             scratch.close();

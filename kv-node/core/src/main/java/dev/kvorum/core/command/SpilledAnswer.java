@@ -11,8 +11,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The elements of an {@link Answer.Streamed} in a scratch file of the leader. Its parts are read like hidden keys,
- * whose name is the answer's id and the part's number. Reading the part after the last ends it.
+ * The elements of a reply's {@linkplain Answer.Streamed streamed lists} in a scratch file of the leader. Its parts are
+ * read like hidden keys, whose name is the answer's id and the part's number. A read of a special number says that one
+ * list is done with.
  */
 public final class SpilledAnswer {
 
@@ -24,6 +25,7 @@ public final class SpilledAnswer {
     private final long id;
     private final Scratch file;
     private final List<Scratch.Extent> parts = new ArrayList<>();
+    private int unreadLists;
 
     SpilledAnswer(long id, Scratch file) {
         this.id = id;
@@ -69,10 +71,21 @@ public final class SpilledAnswer {
         parts.add(file.append(part));
     }
 
-    List<byte[]> names() {
-        return IntStream.range(0, parts.size())
+    int size() {
+        return parts.size();
+    }
+
+    /** The names of the parts of the list that began with this one. */
+    List<byte[]> endList(int first) {
+        unreadLists++;
+        return IntStream.range(first, parts.size())
                 .mapToObj(number -> name(id, number))
                 .toList();
+    }
+
+    /** Returns whether it was the last. */
+    public boolean onListRead() {
+        return --unreadLists == 0;
     }
 
     /** Null if there is no such part. */

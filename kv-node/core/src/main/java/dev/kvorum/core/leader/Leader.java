@@ -72,6 +72,9 @@ final class Leader {
 
     private boolean isDue;
 
+    /** See {@link Programs.Times}. */
+    private long shownUpTo = Long.MAX_VALUE;
+
     /** When a round was last decided, or an object loaded or published. */
     long progressMs;
 
@@ -162,13 +165,17 @@ final class Leader {
         }
     }
 
+    /** For a long run. It changes no earlier chunk in place, because a read may name that before the run ends. */
     Programs.Times nextTimes() {
         return new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard));
     }
 
     private void runBriefly(LeaderRequest job) {
-        Programs.Times times = nextTimes();
+        Programs.Times times =
+                new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard), shownUpTo);
+        job.effort.endWhen(here.deferrals::isOverdue);
         Programs.Run run = Programs.run(job.call.request(), key -> keys.show(job, key), times, here, job.effort);
+        onRunEnded(job.effort);
         if (job.effort.hasPassedBounds() || (run instanceof Programs.Missing && ++job.reruns > MAX_RERUNS)) {
             longRuns.add(job);
             return;
@@ -178,6 +185,10 @@ final class Leader {
             case Programs.Done done when done.reply().equals(Effort.CROWDED) -> keys.crowdOut(job);
             case Programs.Done done -> onRun(job, done, times.revision());
         }
+    }
+
+    void onRunEnded(Effort effort) {
+        shownUpTo = effort.hasShownChunks() ? rounds.nextTime() : shownUpTo;
     }
 
     private boolean waitsForTurn(LeaderRequest job) {
@@ -298,6 +309,7 @@ final class Leader {
 
     private void start(Achieved achieved) {
         here.trace(Event.TERM_STARTED, shard);
+        shownUpTo = rounds.decidedTime();
         announce(achieved);
         adopted.loadMore();
         for (int left = queued.size(); left > 0; left--) {

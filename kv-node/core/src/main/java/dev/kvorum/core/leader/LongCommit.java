@@ -4,6 +4,7 @@ import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Restamp;
 import dev.kvorum.core.command.Spill;
+import dev.kvorum.core.command.SpilledAnswer;
 import dev.kvorum.core.command.SpilledPages;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.state.LaneState;
@@ -77,7 +78,11 @@ final class LongCommit {
         }
         job.call.prolong(
                 LongRuns.LEAST_LEFT_MS + 2 * Retry.carryingMs(done.reply().heapBytes()));
-        run.spill.takeAnswers().forEach(leader.shared.answers::keep);
+        SpilledAnswer spilled = run.spill.takeAnswer();
+        if (spilled != null) {
+            leader.shared.answers.keep(spilled);
+        }
+        leader.onRunEnded(run.effort);
         if (needsRound) {
             job.expired = run.expired;
             leader.rounds.reach(run.highestRevision);

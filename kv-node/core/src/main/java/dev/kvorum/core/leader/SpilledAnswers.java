@@ -38,10 +38,11 @@ final class SpilledAnswers {
     /** A part that another leader has written, or that cannot be read, is absent. */
     void read(Leading.Call call) {
         Key key = call.request().key();
-        Kept kept = byId.remove(SpilledAnswer.idOf(key));
+        Kept kept = byId.get(SpilledAnswer.idOf(key));
         Scratch.Extent extent = kept == null ? null : kept.answer.extentOf(key);
         if (kept == null || extent == null) {
-            if (kept != null) {
+            if (kept != null && kept.answer.onListRead()) {
+                byId.remove(kept.answer.id());
                 kept.answer.close();
             }
             answer(call, null);

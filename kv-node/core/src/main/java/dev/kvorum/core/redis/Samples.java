@@ -63,7 +63,10 @@ public final class Samples {
         tree.loadFor(ranks, rank -> tree.range(rank, rank + 1));
         for (long rank : ranks) {
             Tree.Entry entry = tree.firstOf(rank, rank + 1).getFirst();
-            keyspace.spendInPassing((long) entry.name().length + entry.value().length);
+            long bytes = (long) entry.name().length + entry.value().length;
+            // With repeats, the answer can be far larger than the collection.
+            keyspace.spend(count < 0 ? bytes : 0);
+            keyspace.spendInPassing(count < 0 ? 0 : bytes);
             sink.accept(entry);
         }
     }

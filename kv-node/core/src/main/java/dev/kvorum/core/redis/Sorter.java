@@ -17,8 +17,10 @@ import java.util.function.Supplier;
 public final class Sorter {
 
     /** By name, and then by value. */
-    public static final Comparator<Entry> BY_BYTES = Comparator.comparing(Entry::name, Arrays::compareUnsigned)
-            .thenComparing(Entry::value, Arrays::compareUnsigned);
+    public static final Comparator<Entry> BY_BYTES = (one, other) -> {
+        int order = Arrays.compareUnsigned(one.name(), other.name());
+        return order != 0 ? order : Arrays.compareUnsigned(one.value(), other.value());
+    };
 
     /** About the heap for an entry without its bytes. */
     private static final int ENTRY_BYTES = 72;
@@ -120,7 +122,7 @@ public final class Sorter {
     }
 
     private void merge(List<Run> group, Consumer<Entry> sink) {
-        PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::entry, order));
+        PriorityQueue<Head> heads = new PriorityQueue<>((one, other) -> order.compare(one.entry, other.entry));
         group.forEach(run -> run.offerNext(heads));
         for (Head head = heads.poll(); head != null; head = heads.poll()) {
             sink.accept(head.entry);

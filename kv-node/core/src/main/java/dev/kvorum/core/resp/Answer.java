@@ -86,14 +86,16 @@ public sealed interface Answer {
      * @param count the bytes of the string, or the elements of the list
      * @param skippedBytes how much of the first part precedes the string
      * @param bucket the bucket number of the parts, which are hidden keys; 0 until the answer is placed {@link #in} one
+     * @param revision a newer part has changed since a replica other than the leader has shown the string
      */
-    record Streamed(char type, long count, int skippedBytes, int bucket, List<byte[]> parts) implements Answer {
+    record Streamed(char type, long count, int skippedBytes, int bucket, long revision, List<byte[]> parts)
+            implements Answer {
         public boolean isString() {
             return type == '$';
         }
 
         public Streamed in(int hiddenBucket) {
-            return new Streamed(type, count, skippedBytes, hiddenBucket, parts);
+            return new Streamed(type, count, skippedBytes, hiddenBucket, revision, parts);
         }
     }
 
@@ -177,6 +179,7 @@ public sealed interface Answer {
                         .putVar(it.count)
                         .putVar(it.skippedBytes)
                         .putVar(it.bucket)
+                        .putLong(it.revision)
                         .putVar(it.parts.size());
                 it.parts.forEach(out::putBytes);
                 yield out;
@@ -205,7 +208,13 @@ public sealed interface Answer {
             case '(' -> new BigNumber(in.getText());
             case '=' -> new Verbatim(in.getText(), new Bulk(in.getBytes()));
             case '>' ->
-                new Streamed((char) in.getByte(), in.getVar(), (int) in.getVar(), (int) in.getVar(), readParts(in));
+                new Streamed(
+                        (char) in.getByte(),
+                        in.getVar(),
+                        (int) in.getVar(),
+                        (int) in.getVar(),
+                        in.getLong(),
+                        readParts(in));
             default -> throw new MalformedException("unknown type of answer " + type);
         };
     }

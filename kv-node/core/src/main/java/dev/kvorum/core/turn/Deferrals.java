@@ -49,6 +49,10 @@ public final class Deferrals {
         return admits;
     }
 
+    public boolean isOverdue() {
+        return scheduler != null && scheduler.isOverdue();
+    }
+
     /** Runs the request in a later step, or refuses it from {@code untilMs} on. */
     public void defer(ClientRequest request, long untilMs, Runnable run, Consumer<Failed> refuse) {
         long id = ids.getAsLong();

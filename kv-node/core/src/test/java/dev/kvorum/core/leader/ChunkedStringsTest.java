@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.Upload;
+import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.Condition;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +78,17 @@ class ChunkedStringsTest {
         assertThat(nodes.whole(1, begun)).isEqualTo(Answer.bulk(bytes));
         nodes.run(3_000);
         assertThat(nodes.strayPages(2)).isEmpty();
+    }
+
+    @Test
+    void chunkIsCopiedOnlyOnceAfterEachRead() {
+        put(upload(text(950)));
+        for (int read = 0; read < 2; read++) {
+            call("GET key");
+            IntStream.range(0, 20).forEach(bit -> call("BITFIELD key INCRBY u8 0 1"));
+        }
+        nodes.run(1_000);
+        assertThat(nodes.strayPages(2)).filteredOn(PageId::isChunk).hasSize(2);
     }
 
     @Test

@@ -16,6 +16,11 @@ record LaneTurns(TurnBudget turn, Consumer<ReplicationInput> lanes) implements S
     }
 
     @Override
+    public boolean isOverdue() {
+        return turn.isOverdue();
+    }
+
+    @Override
     public void resumeLater(long id, ClientRequest request) {
         String command = request.operation() instanceof Operation.Call call
                 ? call.words().name()

@@ -5,11 +5,15 @@ import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.request.Uploaded;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
+import io.netty.channel.Channel;
+import io.netty.channel.socket.DuplexChannel;
 import io.vertx.core.Future;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +27,15 @@ public final class IncomingValue {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int MAX_UNWRITTEN = 2;
 
+    /** A transaction may never end. */
+    private static final int MAX_KEPT_MINUTES = 5;
+
     /** The buffers, and what the socket delivers before it is paused. */
     private static final int HEAP_BYTES = 5 * BUFFER_BYTES;
 
     private final ScratchFiles files;
     private final Scratch file;
+    private final Channel client;
     private final Holding holding;
     private final Runnable onWritten;
     private final long id = ThreadLocalRandom.current().nextLong();
@@ -36,12 +44,13 @@ public final class IncomingValue {
     private int buffered;
     private int length;
     private int unwritten;
-    private boolean hasEnded;
+    private @Nullable ScheduledFuture<?> expiry;
     private volatile boolean hasFailed;
 
-    private IncomingValue(ScratchFiles files, Holding holding, Runnable onWritten) {
+    private IncomingValue(ScratchFiles files, Holding holding, Channel client, Runnable onWritten) {
+        this.client = client;
         this.files = files;
-        this.file = files.newFile();
+        this.file = files.newUploadFile();
         this.holding = holding;
         this.onWritten = onWritten;
     }
@@ -51,9 +60,9 @@ public final class IncomingValue {
      *
      * @param onWritten is called when the value is no longer {@linkplain #isBehind behind}
      */
-    public static @Nullable IncomingValue begin(ScratchFiles files, Budget budget, Runnable onWritten) {
+    public static @Nullable IncomingValue begin(ScratchFiles files, Budget budget, Channel client, Runnable onWritten) {
         Holding holding = new Holding(budget.clients());
-        return holding.tryResize(HEAP_BYTES) ? new IncomingValue(files, holding, onWritten) : null;
+        return holding.tryResize(HEAP_BYTES) ? new IncomingValue(files, holding, client, onWritten) : null;
     }
 
     public int length() {
@@ -96,7 +105,7 @@ public final class IncomingValue {
                     return hasFailed;
                 })
                 .onComplete(_ -> {
-                    if (--unwritten == 0 && hasEnded) {
+                    if (--unwritten == 0 && expiry != null) {
                         holding.release();
                     }
                     if (unwritten == MAX_UNWRITTEN) {
@@ -109,7 +118,7 @@ public final class IncomingValue {
      * All bytes have arrived. A put with the result in place of its value finds this through {@link ScratchFiles#find}.
      */
     public Uploaded end() {
-        hasEnded = true;
+        expiry = client.eventLoop().schedule(this::release, MAX_KEPT_MINUTES, TimeUnit.MINUTES);
         write(Arrays.copyOf(buffer, buffered));
         buffer = new byte[0];
         files.incoming.put(id, this);
@@ -123,7 +132,20 @@ public final class IncomingValue {
                 .toList());
     }
 
+    /**
+     * False once it is released, or its client has stopped sending. That client has probably given up and gone, and the
+     * write must not replace what it writes next.
+     */
+    public boolean isWanted() {
+        return files.incoming.containsKey(id)
+                && client.isActive()
+                && !(client instanceof DuplexChannel socket && socket.isInputShutdown());
+    }
+
     public void release() {
+        if (expiry != null) {
+            expiry.cancel(false);
+        }
         files.incoming.remove(id);
         holding.release();
         file.close();

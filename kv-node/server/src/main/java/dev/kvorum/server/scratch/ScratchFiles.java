@@ -32,12 +32,13 @@ public final class ScratchFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScratchFiles.class);
 
-    private static final int MAX_FILES = 1_024;
+    /** This and the next two limits hold for the files of leaders and for those of uploads separately. */
+    private static final int MAX_FILES = 512;
 
     /** So much may lie in the disk's reserve, because removing elements needs it too. */
     private static final long LEAST_BYTES = 64 << 20;
 
-    /** Beyond that, the files take at most half of the free space, and leave this much. */
+    /** Beyond that, the files stay smaller than what is free without this much. A single file stays half as small. */
     private static final long KEPT_FREE_BYTES = 256 << 20;
 
     /** A file asks for space in steps of this size. */
@@ -54,8 +55,8 @@ public final class ScratchFiles {
 
     private final Path directory;
     private final BooleanSupplier isDiskFull;
-    private final AtomicInteger files = new AtomicInteger();
-    private final AtomicLong usedBytes = new AtomicLong();
+    private final Share ofLeaders = new Share(new AtomicInteger(), new AtomicLong());
+    private final Share ofUploads = new Share(new AtomicInteger(), new AtomicLong());
 
     final Map<Long, IncomingValue> incoming = new ConcurrentHashMap<>();
 
@@ -66,7 +67,11 @@ public final class ScratchFiles {
 
     /** Does not block: the first write opens the file. */
     public Scratch newFile() {
-        return new File();
+        return new File(ofLeaders);
+    }
+
+    Scratch newUploadFile() {
+        return new File(ofUploads);
     }
 
     /** Null if the value was released. */
@@ -75,7 +80,7 @@ public final class ScratchFiles {
     }
 
     public long usedBytes() {
-        return usedBytes.get();
+        return ofLeaders.bytes.get() + ofUploads.bytes.get();
     }
 
     /** Runs work on a file, and completes on the caller's event loop. */
@@ -84,23 +89,31 @@ public final class ScratchFiles {
                 CompletableFuture.supplyAsync(work, thread), Objects.requireNonNull(Vertx.currentContext()));
     }
 
-    private void requireRoom(long moreBytes) throws IOException {
-        long allBytes = usedBytes.addAndGet(moreBytes);
+    private void requireRoom(long allBytes, long fileBytes) throws IOException {
         long freeBytes = directory.toFile().getUsableSpace();
         boolean fits = allBytes <= LEAST_BYTES
                 ? freeBytes > LEAST_BYTES
-                : !isDiskFull.getAsBoolean() && allBytes + KEPT_FREE_BYTES <= freeBytes;
+                : !isDiskFull.getAsBoolean() && allBytes + fileBytes + KEPT_FREE_BYTES <= freeBytes;
         if (!fits) {
             throw new IOException("temporary files take " + allBytes + " bytes, and " + freeBytes + " are free");
         }
     }
 
+    private record Share(AtomicInteger files, AtomicLong bytes) {}
+
     private final class File implements Scratch {
+
+        private final Share share;
 
         private @Nullable RandomAccessFile open;
         private long sizeBytes;
         private long chargedBytes;
+        private long position;
         private volatile boolean isClosed;
+
+        File(Share share) {
+            this.share = share;
+        }
 
         @Override
         public synchronized Extent append(byte[] bytes) {
@@ -117,9 +130,10 @@ public final class ScratchFiles {
                 if (offset + bytes.length > chargedBytes) {
                     long moreBytes = offset + bytes.length + Math.min(STEP_BYTES, chargedBytes) - chargedBytes;
                     chargedBytes += moreBytes;
-                    requireRoom(moreBytes);
+                    requireRoom(share.bytes.addAndGet(moreBytes), chargedBytes);
                 }
                 file.write(bytes);
+                position = offset + bytes.length;
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }
@@ -130,6 +144,7 @@ public final class ScratchFiles {
             try {
                 byte[] bytes = new byte[extent.length()];
                 at(extent.offset()).readFully(bytes);
+                position = extent.offset() + bytes.length;
                 return bytes;
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
@@ -142,14 +157,17 @@ public final class ScratchFiles {
             }
             if (open == null) {
                 open = create();
-                files.incrementAndGet();
+                share.files.incrementAndGet();
             }
-            open.seek(offset);
+            if (position != offset) {
+                open.seek(offset);
+            }
+            position = -1;
             return open;
         }
 
         private RandomAccessFile create() throws IOException {
-            if (files.get() >= MAX_FILES) {
+            if (share.files.get() >= MAX_FILES) {
                 throw new IOException(MAX_FILES + " temporary files are open");
             }
             Path path = Files.createTempFile(directory, ".scratch", "");
@@ -170,10 +188,10 @@ public final class ScratchFiles {
         private synchronized void free() {
             RandomAccessFile file = open;
             open = null;
-            usedBytes.addAndGet(-chargedBytes);
+            share.bytes.addAndGet(-chargedBytes);
             chargedBytes = 0;
             if (file != null) {
-                files.decrementAndGet();
+                share.files.decrementAndGet();
                 try {
                     file.close();
                 } catch (IOException failed) {

@@ -75,6 +75,11 @@ public final class TurnBudget {
         return System.nanoTime() - untilNs < 0;
     }
 
+    /** Whether the turn, or the slice of a task that has waited, has been overrun by a further turn. */
+    public boolean isOverdue() {
+        return isInTurn && System.nanoTime() - untilNs > TURN_NS;
+    }
+
     /** For work that may take long. It must not run on another part's time, whose cheap tasks would wait for it. */
     public boolean hasTimeFor(Part part) {
         return (running == null || running == part) && hasTime() && !isResting;

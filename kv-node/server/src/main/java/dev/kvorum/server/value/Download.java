@@ -29,6 +29,8 @@ import java.util.Objects;
 public final class Download {
 
     private static final int PARTS_AHEAD = 2;
+    private static final int WAIT_MS = 100;
+    private static final int MAX_WAITS = 200;
 
     /** The parts on their way and the one that is being sent, each in two forms. */
     private static final int HEAP_BYTES = 2 * (PARTS_AHEAD + 1) * ChunkedString.CHUNK_BYTES;
@@ -46,6 +48,7 @@ public final class Download {
     private final Holding holding;
     private final ArrayDeque<Future<ClientReply>> asked = new ArrayDeque<>();
     private int taken;
+    private int waits;
     private long leftBytes;
     private boolean isClosed;
 
@@ -71,8 +74,14 @@ public final class Download {
 
     /** The next bytes of a string, or a part with further {@linkplain SpilledAnswer#elements elements} of a list. */
     public Future<byte[]> next() {
-        if (isClosed || (taken == 0 && !holding.tryResize(HEAP_BYTES))) {
-            return Future.failedFuture(new Patience.GaveUp(NO_MEMORY));
+        if (isClosed || (taken == 0 && !holding.tryResizeFully(HEAP_BYTES))) {
+            // The answer of a pop cannot be asked for again.
+            return isClosed || ++waits > MAX_WAITS
+                    ? Future.failedFuture(new Patience.GaveUp(NO_MEMORY))
+                    : Objects.requireNonNull(Vertx.currentContext())
+                            .owner()
+                            .timer(WAIT_MS)
+                            .compose(_ -> next());
         }
         while (asked.size() < PARTS_AHEAD
                 && taken + asked.size() < answer.parts().size()) {
@@ -85,7 +94,7 @@ public final class Download {
 
     private byte[] bytes(ClientReply.Value read, int skippedBytes) {
         Sibling part = read.object().newest(0);
-        if (part == null) {
+        if (part == null || part.hlc() > answer.revision()) {
             throw new Patience.GaveUp(LOST);
         }
         if (!answer.isString()) {

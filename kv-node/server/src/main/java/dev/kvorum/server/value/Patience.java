@@ -26,9 +26,16 @@ final class Patience {
 
         final transient Failed failed;
 
+        final boolean isAfterRetries;
+
         GaveUp(Failed failed) {
+            this(failed, false);
+        }
+
+        private GaveUp(Failed failed, boolean isAfterRetries) {
             super(failed.detail(), null, false, false);
             this.failed = failed;
+            this.isAfterRetries = isAfterRetries;
         }
     }
 
@@ -53,7 +60,7 @@ final class Patience {
                     } else if (isPassing(failed.code()) && Clock.nowMs() < untilMs) {
                         loop.owner().setTimer(REPEAT_MS, _ -> ask(store, attempt, answer, untilMs));
                     } else {
-                        answer.fail(new GaveUp(failed));
+                        answer.fail(new GaveUp(failed, isPassing(failed.code())));
                     }
                 }));
     }

@@ -38,6 +38,9 @@ public final class Uploads implements Requests {
     private static final Failed NO_FILE = Failed.notApplied(
             ErrorCode.STORAGE_FULL, "the disk of this node has no room for the value while it is uploaded");
 
+    private static final Failed UNWANTED = Failed.notApplied(
+            ErrorCode.TIMEOUT, "the large value has waited too long, or its connection was closed before the reply");
+
     private final Requests store;
     private final ScratchFiles files;
     private final ArrayDeque<Job> waiting = new ArrayDeque<>();
@@ -76,8 +79,21 @@ public final class Uploads implements Requests {
             done.onComplete((_, failure) -> {
                 running--;
                 job.end(failure);
+                failAlike(job, failure);
                 beginMore();
             });
+        }
+    }
+
+    /** Each of the others for a slot that cannot be written would keep the uploads to healthy shards waiting too. */
+    private void failAlike(Job job, @Nullable Throwable failure) {
+        if (failure instanceof Patience.GaveUp gaveUp && gaveUp.isAfterRetries) {
+            List<Job> alike = waiting.stream()
+                    .filter(other ->
+                            other.request.key().slot() == job.request.key().slot())
+                    .toList();
+            waiting.removeAll(alike);
+            alike.forEach(other -> other.end(failure));
         }
     }
 
@@ -87,6 +103,7 @@ public final class Uploads implements Requests {
         private final ClientRequest request;
         private final ReplySink sink;
         private final List<Upload> begun = new ArrayList<>();
+        private final List<IncomingValue> values = new ArrayList<>();
 
         Job(ClientRequest request, ReplySink sink) {
             this.request = request;
@@ -103,8 +120,9 @@ public final class Uploads implements Requests {
             Uploaded value = Objects.requireNonNull(Uploaded.of(step.operation()));
             IncomingValue file = files.find(value.id());
             if (file == null) {
-                return Future.failedFuture(new Patience.GaveUp(Upload.LOST));
+                return Future.failedFuture(new Patience.GaveUp(UNWANTED));
             }
+            values.add(file);
             return read(file, value, 0)
                     .compose(contents -> Patience.ask(store, () -> {
                         begun.add(new Upload(
@@ -134,7 +152,9 @@ public final class Uploads implements Requests {
 
         private Future<List<byte[]>> read(IncomingValue file, Uploaded value, int first) {
             int to = Math.min(value.length(), (first + CHUNKS_AT_ONCE) * value.chunkBytes());
-            return file.read(first * value.chunkBytes(), to, value.chunkBytes());
+            return !file.isWanted()
+                    ? Future.failedFuture(new Patience.GaveUp(UNWANTED))
+                    : file.read(first * value.chunkBytes(), to, value.chunkBytes());
         }
 
         private ClientRequest onAnchor(Upload upload, Operation operation) {
@@ -146,6 +166,10 @@ public final class Uploads implements Requests {
             if (failure != null) {
                 Failed why = failure instanceof Patience.GaveUp gaveUp ? gaveUp.failed : NO_FILE;
                 onReply(Failed.notApplied(why.code(), why.detail()));
+                return;
+            }
+            if (!values.stream().allMatch(IncomingValue::isWanted)) {
+                onReply(UNWANTED);
                 return;
             }
             Operation operation = request.operation() instanceof Operation.Program program

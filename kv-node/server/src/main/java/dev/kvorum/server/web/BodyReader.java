@@ -142,7 +142,8 @@ public final class BodyReader {
 
     /** Moves the body into a file. If the node has no memory for that, refuses the request and returns false. */
     private boolean beginFile(Overflow to) {
-        IncomingValue begun = IncomingValue.begin(to.files, to.budget, request::resume);
+        IncomingValue begun =
+                memory == null ? null : IncomingValue.begin(to.files, to.budget, memory.channel(), this::resume);
         if (begun == null) {
             finish();
             refused.accept(new Refused(NO_ROOM));
@@ -151,6 +152,12 @@ public final class BodyReader {
         file = begun;
         begun.append(bytes, 0, size);
         return grow(0);
+    }
+
+    private void resume() {
+        if (!request.isEnded()) {
+            request.resume();
+        }
     }
 
     private void append(IncomingValue to, Buffer buffer) {

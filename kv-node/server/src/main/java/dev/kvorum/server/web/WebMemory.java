@@ -89,6 +89,10 @@ final class WebMemory {
         return closed || (bytes > MAX_RESERVE_BYTES ? bodies.tryResize(allBytes) : bodies.tryResizeFully(allBytes));
     }
 
+    Channel channel() {
+        return channel;
+    }
+
     void onBodyMoved() {
         bodyMovedAtMs = WebPeer.nowMs();
     }

@@ -6,8 +6,9 @@ import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.lane.ReplicationMessage.Yield;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.change.Move;
+import dev.kvorum.core.ring.change.Row;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -225,8 +226,10 @@ public final class Claims {
             return null;
         }
         boolean isLate = claim.state == Claim.State.HOME && !claim.isBackedBy(from);
-        Move move = here.table().row(claim.shard).move();
-        boolean isTarget = move != null && move.target().equals(from);
+        Row row = here.table().row(claim.shard);
+        // While it counts only together with its source, it cannot have made another home's majority.
+        boolean isTarget =
+                row.hasTwoSets() && Objects.requireNonNull(row.move()).target().equals(from);
         if (isLate && !isTarget) {
             // It may have backed another home meanwhile, with a former backer whose withdrawal has not arrived.
             here.homes.takeOverAgain(claim.shard);

@@ -14,9 +14,8 @@ final class Events {
         }
     }
 
-    /** Deletes a key that is about to get so many elements instead. */
-    static void replace(Keyspace keyspace, char group, String event, byte[] key, long size) {
-        boolean existed = keyspace.delete(key);
+    /** The key was deleted, and has got so many elements instead. */
+    static void replaced(Keyspace keyspace, char group, String event, byte[] key, long size, boolean existed) {
         if (size > 0) {
             keyspace.notify(group, event, key);
         } else if (existed) {

@@ -46,7 +46,13 @@ public record Scores(Tree tree) {
             entries.add(byScore(scored.score(), scored.member()), NOTHING);
         });
         long size = entries.size() / 2;
-        Events.replace(keyspace, 'z', words.name().toLowerCase(Locale.ROOT), words.get(1), size);
+        Events.replaced(
+                keyspace,
+                'z',
+                words.name().toLowerCase(Locale.ROOT),
+                words.get(1),
+                size,
+                keyspace.delete(words.get(1)));
         Tree target = keyspace.tree(words.get(1), Kind.SORTED_SET);
         entries.drain(entry -> target.put(entry.name(), entry.value()));
         return Answer.integer(size);

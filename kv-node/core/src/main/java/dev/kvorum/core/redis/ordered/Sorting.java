@@ -89,9 +89,10 @@ public final class Sorting {
             return chosen.array();
         }
         // A source that is also the target stays readable.
-        Events.replace(keyspace, 'l', "sortstore", words.get(targetAt), wanted);
+        boolean existed = keyspace.delete(words.get(targetAt));
         Tree target = keyspace.tree(words.get(targetAt), Kind.LIST);
         sort(keyspace, source, kind, limited(wanted, element -> target.insertAt(target.size(), element)));
+        Events.replaced(keyspace, 'l', "sortstore", words.get(targetAt), wanted, existed);
         return Answer.integer(wanted);
     }
 

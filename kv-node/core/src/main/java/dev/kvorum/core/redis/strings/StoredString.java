@@ -14,17 +14,22 @@ public final class StoredString {
 
     /** The key's string, or nil if it has no value. */
     public static final KeyShape VALUE =
-            (newest, _, _) -> newest == null || newest.kind().isAnyString()
-                    ? answer(newest)
+            (newest, _, result) -> newest == null || newest.kind().isAnyString()
+                    ? answer(newest, result == null && newest != null ? newest.hlc() : Long.MAX_VALUE)
                     : CommandError.wrongType().answer();
 
     private StoredString() {}
 
     /** Nil unless the value is a string. The caller must place a streamed answer in the key's slot. */
     public static Answer answer(@Nullable Sibling value) {
+        return answer(value, value == null ? 0 : value.hlc());
+    }
+
+    /** A write's previous value comes from the leader, and may have a revision that was not the final one. */
+    private static Answer answer(@Nullable Sibling value, long revision) {
         if (value != null && value.kind() == Kind.CHUNKED) {
             ChunkedString string = ChunkedString.open(value.value());
-            return string.streamed(0, string.length());
+            return string.streamed(0, string.length(), revision);
         }
         return Answer.bulk(value != null && value.kind().isString() ? value.value() : null);
     }

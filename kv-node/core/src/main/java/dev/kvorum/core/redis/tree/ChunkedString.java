@@ -60,11 +60,11 @@ public record ChunkedString(List<PageId> chunks, int chunkBytes, int length) {
     }
 
     /** The answer with the bytes between two offsets, of which there must be some. */
-    public Answer.Streamed streamed(int from, int to) {
+    public Answer.Streamed streamed(int from, int to, long revision) {
         List<byte[]> names = chunks.subList(from / chunkBytes, Math.ceilDiv(to, chunkBytes)).stream()
                 .map(PageId::name)
                 .toList();
-        return new Answer.Streamed('$', to - from, from % chunkBytes, 0, names);
+        return new Answer.Streamed('$', to - from, from % chunkBytes, 0, revision, names);
     }
 
     public byte[] read(Pages pages, int from, int to) {

@@ -67,7 +67,7 @@ public interface Pages {
     /** May close the pages of all trees, and move the changed ones to disk. No tree may be amid a change. */
     default void makeRoom() {}
 
-    /** Whether this run has made the chunk, and no answer names it, so that it may still change. */
+    /** Whether no answer names the chunk, so that it may still change. */
     default boolean isUnshown(PageId chunk) {
         return false;
     }

@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.connection;
 import dev.kvorum.server.resp.wire.LargeArguments;
 import dev.kvorum.server.resp.wire.RespWriter;
 import dev.kvorum.server.scratch.IncomingValue;
+import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,22 +15,21 @@ final class CommandFiles {
     /** A pipeline of large values would otherwise fill the disk faster than they are uploaded. */
     private static final int MAX_UNANSWERED = 2;
 
-    /** A command on many keys may never be answered once its connection has closed. */
-    private static final int AFTER_CLOSE_MS = 600_000;
+    /** Of one command or transaction. */
+    private static final int MAX_FILES = 32;
 
     final LargeArguments arguments;
 
-    private final RespLoop loop;
     private final ReplyQueue owed;
     private final List<IncomingValue> present = new ArrayList<>(0);
     private final List<Release> unanswered = new ArrayList<>(0);
 
     /** @param onWritten called when the disk has caught up with the socket */
-    CommandFiles(RespLoop loop, ReplyQueue owed, Runnable onWritten) {
-        this.loop = loop;
+    CommandFiles(RespLoop loop, Channel client, ReplyQueue owed, Runnable onWritten) {
         this.owed = owed;
         this.arguments = new LargeArguments(
-                () -> IncomingValue.begin(loop.commands().node().scratch(), loop.budget(), onWritten));
+                () -> IncomingValue.begin(loop.commands().node().scratch(), loop.budget(), client, onWritten),
+                () -> MAX_FILES - present.size());
     }
 
     /** Whether the connection must read no further for now. */
@@ -55,13 +55,15 @@ final class CommandFiles {
         }
     }
 
-    /** A complete command is still carried out, as in Redis. */
-    void onClosed() {
+    /** Also for a transaction with a refused command, which will never run. */
+    void releasePresent() {
         present.forEach(IncomingValue::release);
         present.clear();
-        if (!unanswered.isEmpty()) {
-            loop.after(AFTER_CLOSE_MS, () -> List.copyOf(unanswered).forEach(Release::onRemoved));
-        }
+    }
+
+    void onClosed() {
+        releasePresent();
+        List.copyOf(unanswered).forEach(Release::onRemoved);
     }
 
     /** Stands behind the reply of the command, and writes nothing. */

@@ -61,7 +61,7 @@ public final class RespConnection {
         this.socket = socket;
         this.lastReadMs = loop.nowMs();
         this.client = RespClient.on(channel(), lastReadMs);
-        this.files = new CommandFiles(loop, owed, this::onDrained);
+        this.files = new CommandFiles(loop, channel(), owed, this::onDrained);
         this.parser = new RespParser(
                 loop.config().respArrayElements(),
                 new EarlyArguments(loop.budget(), loop.shared(), loop.config().halfRequestBytes()),
@@ -373,6 +373,7 @@ public final class RespConnection {
     public void refuse(String line) {
         loop.meter().refused(line);
         session.onRefusal();
+        files.releasePresent();
         reply(Reply.error(line));
     }
 

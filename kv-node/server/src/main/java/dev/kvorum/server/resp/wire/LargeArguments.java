@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,18 +47,31 @@ public final class LargeArguments {
     private final Supplier<@Nullable IncomingValue> values;
     private final IdentityHashMap<byte[], Uploaded> ended = new IdentityHashMap<>(0);
     private final List<IncomingValue> untaken = new ArrayList<>(0);
+    private final IntSupplier allowed;
     private @Nullable IncomingValue arriving;
     private int newBytes;
 
-    /** @param values gives null if the node has no memory for another */
-    public LargeArguments(Supplier<@Nullable IncomingValue> values) {
+    /**
+     * Creates the list of one connection.
+     *
+     * @param values gives null if the node has no memory for another
+     * @param allowed how many the present command may have
+     */
+    public LargeArguments(Supplier<@Nullable IncomingValue> values, IntSupplier allowed) {
+        this.allowed = allowed;
         this.values = values;
     }
 
-    /** Whether a command that begins with this word may have any. It may be a prefix of the command. */
-    static boolean areFor(String word) {
+    /** Why the command that begins with this word, which may be a prefix, can have no further one; null if it can. */
+    @Nullable
+    String refusal(String word) {
         String name = word.toLowerCase(Locale.ROOT);
-        return VALUES.containsKey(name) || name.startsWith("kv.");
+        if (!VALUES.containsKey(name) && !name.startsWith("kv.")) {
+            return TOO_LARGE;
+        }
+        return untaken.size() < allowed.getAsInt()
+                ? null
+                : "value_too_large the command or transaction has too many values above 4 MiB: split it";
     }
 
     public static boolean isValue(String command, int place) {

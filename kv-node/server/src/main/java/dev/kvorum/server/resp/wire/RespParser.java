@@ -340,8 +340,9 @@ public final class RespParser {
                     + argumentMostBytes.getAsInt() + " (maxPairBytes)";
             return true;
         }
-        if (length > keptBytes(length) && !LargeArguments.areFor(name())) {
-            problem = LargeArguments.TOO_LARGE;
+        String refusal = length > keptBytes(length) ? large.refusal(name()) : null;
+        if (refusal != null) {
+            problem = refusal;
             return true;
         }
         if (!early.canEverHold(count + 1, argumentBytes + keptBytes(length))) {

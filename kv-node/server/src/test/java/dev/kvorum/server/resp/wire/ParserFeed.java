@@ -28,7 +28,7 @@ public final class ParserFeed {
         parser = new RespParser(
                 1_024,
                 new EarlyArguments(budget, shared, Long.MAX_VALUE),
-                new LargeArguments(() -> null),
+                new LargeArguments(() -> null, () -> 0),
                 () -> maxArgumentBytes);
     }
 
