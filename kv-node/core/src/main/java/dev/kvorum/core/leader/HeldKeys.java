@@ -160,6 +160,9 @@ final class HeldKeys {
 
     /** Charges the request's keys. Without memory it lets them go, sends the request to wait, and returns false. */
     boolean charge(LeaderRequest job, long lastBytes) {
+        if (job.isLong && !job.isAnswered() && leader.longRuns.restartsToSpill(job)) {
+            return false;
+        }
         if (!job.isAnswered()
                 && job.keys.size() > 1
                 && job.loadedBytes > (job.isLong ? leader.longRuns.maxMemoryBytes() : MAX_BRIEF_BYTES)) {
@@ -176,7 +179,7 @@ final class HeldKeys {
     private void onTooLarge(LeaderRequest job) {
         if (job.isLong) {
             release(job);
-            job.call.answer(leader.longRuns.tooLarge(job));
+            job.call.answer(leader.longRuns.tooLargeForNow());
         } else {
             leader.longRuns.add(job);
         }

@@ -47,6 +47,9 @@ final class LeaderRequest {
 
     int reruns;
 
+    /** Until then a long request that has loaded much waits for rule 7 to end, so that it can spill; 0 before that. */
+    long catchUpUntilMs;
+
     @Nullable
     ClientReply reply;
 

@@ -88,10 +88,14 @@ final class LongCommit {
             leader.rounds.reach(run.highestRevision);
             journal();
         } else {
-            job.reply = done.reply().equals(Effort.CROWDED) ? leader.longRuns.tooLarge(job) : done.reply();
+            job.reply = done.reply().equals(Effort.CROWDED) ? tooLarge() : done.reply();
             leader.confirms.await(job);
         }
         return true;
+    }
+
+    private Failed tooLarge() {
+        return run.has(LongRun.Need.READ_STORE) ? leader.longRuns.tooLarge() : leader.longRuns.tooLargeForNow();
     }
 
     /** Returns true once all chunks are written, or if the change needs none. */

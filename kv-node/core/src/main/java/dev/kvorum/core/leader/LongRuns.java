@@ -35,6 +35,7 @@ final class LongRuns {
     private static final int LONG_MS = 100;
 
     static final int LEAST_LEFT_MS = 1_500;
+    private static final int CATCH_UP_MS = 5_000;
     private static final int MAX_WAIT_MS = 15_000;
     private static final int MAX_RUN_MS = 600_000;
 
@@ -64,6 +65,7 @@ final class LongRuns {
         LeaderRequest owner;
 
         long sinceMs;
+        long restsUntilMs;
         long memoryBytes;
 
         /** From the start of a run until its changes are in the journal. */
@@ -103,8 +105,25 @@ final class LongRuns {
 
     /** Starts the request again as a long one. Its loads may still be under way, so it becomes another request. */
     void add(LeaderRequest brief) {
+        add(brief, 0);
+    }
+
+    /** A new leader loads each page through its lane, and keeps it. It soon catches up, unless it has missed writes. */
+    boolean restartsToSpill(LeaderRequest job) {
+        boolean restarts = job.catchUpUntilMs == 0
+                && job.keys.size() > 1
+                && job.loadedBytes > here.charges.memory().spillBytes()
+                && here.table().has(Feature.SPILLING);
+        if (restarts) {
+            add(job, here.nowMs() + CATCH_UP_MS);
+        }
+        return restarts;
+    }
+
+    private void add(LeaderRequest brief, long catchUpUntilMs) {
         leader.keys.release(brief);
         LeaderRequest job = brief.asLong();
+        job.catchUpUntilMs = catchUpUntilMs;
         Lock lock = locks.computeIfAbsent(SlotOfBucket.of(job), _ -> new Lock());
         if (lock.owner != null || !lock.programs.isEmpty()) {
             job.call.releaseMemory();
@@ -158,6 +177,13 @@ final class LongRuns {
             return;
         }
         job.call.prolong(LEAST_LEFT_MS);
+        if (here.nowMs() < job.catchUpUntilMs
+                && !leader.keys.isCaughtUp(job.call.request().key().slot())) {
+            // The next load of its key compares the hashes again.
+            leader.keys.release(job);
+            lock.restsUntilMs = here.nowMs() + LONG_MS;
+            return;
+        }
         if (!job.call.hold(bytes, bytes)) {
             leader.keys.crowdOut(job);
             return;
@@ -211,13 +237,15 @@ final class LongRuns {
     }
 
     /** Until rule 7 has ended for the slot, a run keeps all that it reads in memory. */
-    Failed tooLarge(LeaderRequest job) {
-        if (here.table().has(Feature.SPILLING)
-                && !leader.keys.isCaughtUp(job.call.request().key().slot())) {
-            return Failed.notApplied(
-                    ErrorCode.OVERLOADED,
-                    "the leader of shard " + leader.shard + " must catch up before it can run so large a command");
-        }
+    Failed tooLargeForNow() {
+        return !here.table().has(Feature.SPILLING)
+                ? tooLarge()
+                : Failed.notApplied(
+                        ErrorCode.OVERLOADED,
+                        "the leader of shard " + leader.shard + " must catch up before it can run so large a command");
+    }
+
+    Failed tooLarge() {
         return Failed.notApplied(
                 ErrorCode.VALUE_TOO_LARGE,
                 "a command or transaction may take at most " + maxMemoryBytes()
@@ -267,7 +295,7 @@ final class LongRuns {
         }
         leader.checkTicket(owner);
         boolean isDone = lock.run != null && lock.hasEnded && !owner.isAnswered() && commit(lock, owner, lock.run);
-        if (!isDone && lock.run == null && owner.missing == 0) {
+        if (!isDone && lock.run == null && owner.missing == 0 && here.nowMs() >= lock.restsUntilMs) {
             leader.run(owner);
         }
         if (isDone || owner.isAnswered()) {

@@ -120,10 +120,11 @@ class ChunkedStringsTest {
                 1,
                 ThreeLanes.key("{key}whole"),
                 new Operation.Put(Kind.BYTES, "", bytes, Expiry.NEVER, Condition.NONE)));
-        List<String> templates = List.of(
-                ("GET K; STRLEN K; TYPE K; GETRANGE K # #; GETRANGE K -# -1; SETRANGE K # @; APPEND K @; INCR K; INCRBYFLOAT K 1; SETBIT K #0 1; GETBIT K #0;"
-                                + " BITCOUNT K # #; BITCOUNT K # #0 BIT; BITPOS K 1 #; BITFIELD K INCRBY i13 #3 77 GET u9 #1 SET u8 #0 5; BITFIELD_RO K GET i64 #0; HGET K x; GETEX K PERSIST")
-                        .split("; ", -1));
+        List<String> templates = List.of("""
+                GET K; STRLEN K; TYPE K; GETRANGE K # #; GETRANGE K -# -1; SETRANGE K # @; APPEND K @; INCR K
+                INCRBYFLOAT K 1; SETBIT K #0 1; GETBIT K #0; BITCOUNT K # #; BITCOUNT K # #0 BIT; BITPOS K 1 #
+                BITFIELD K INCRBY i13 #3 77 GET u9 #1 SET u8 #0 5; BITFIELD_RO K GET i64 #0; HGET K x
+                GETEX K PERSIST""".split("; |\\n", -1));
         for (int round = 0; round < 150; round++) {
             List<String> lines = Stream.generate(() -> Pattern.compile("[#@]")
                             .matcher(templates.get(random.nextInt(templates.size())))

@@ -26,15 +26,14 @@ class SpillingPropertyTest {
     private static final Operation MAKES_IT_LONG = ThreeLanes.command("EXISTS"
             + IntStream.range(0, 1_001).mapToObj(number -> " {key}-" + number).collect(Collectors.joining()));
 
-    private static final List<String> TEMPLATES =
-            """
-   ZADD Z 1 @; ZREMRANGEBYRANK Z # #; ZREMRANGEBYSCORE Z # #; ZREMRANGEBYRANK Z 5 -5; ZPOPMIN Z #; ZPOPMAX Z #
-   ZRANGE Z 0 -1 WITHSCORES; ZREVRANGE Z # -1; ZRANGESTORE Z Z # -1; ZUNIONSTORE Z 2 Z Z WEIGHTS 1 2; COPY Z Z REPLACE
-   ZINTERSTORE Z 2 Z S; ZDIFFSTORE Z 2 Z S; ZUNION 2 Z S WITHSCORES; ZINTER 2 Z Z; ZINTERCARD 2 Z Z LIMIT #; DEL Z
-   ZMPOP 1 Z MAX COUNT 1#; SMEMBERS S; SUNIONSTORE S S S; SINTERSTORE S S S; SDIFFSTORE S S S; SUNION S S; SREM S @
-   SINTERCARD 2 S S; RENAME S S; LRANGE L 0 -1; LREM L 0 same; LREM L -# same; LPOS L same COUNT 0 RANK -2; RPOP L #
-   LTRIM L # -9; LINSERT L AFTER same @; COPY L L REPLACE; SORT L ALPHA DESC LIMIT # 400 STORE L; SORT S ALPHA
-   SORT Z BY nosort DESC; HGETALL H; HVALS H; HDEL H @; COPY H H REPLACE""".lines().flatMap(line -> Stream.of(line.split("; ", -1))).toList();
+    private static final List<String> TEMPLATES = List.of("""
+            ZADD Z 1 @; ZREMRANGEBYRANK Z # #; ZREMRANGEBYSCORE Z # #; ZREMRANGEBYRANK Z 5 -5; ZPOPMIN Z #; ZPOPMAX Z #
+            ZRANGE Z 0 -1 WITHSCORES; ZREVRANGE Z # -1; ZRANGESTORE Z Z # -1; ZUNIONSTORE Z 2 Z Z WEIGHTS 1 2; COPY Z Z REPLACE
+            ZINTERSTORE Z 2 Z S; ZDIFFSTORE Z 2 Z S; ZUNION 2 Z S WITHSCORES; ZINTER 2 Z Z; ZINTERCARD 2 Z Z LIMIT #; DEL Z
+            ZMPOP 1 Z MAX COUNT 1#; SMEMBERS S; SUNIONSTORE S S S; SINTERSTORE S S S; SDIFFSTORE S S S; SUNION S S; SREM S @
+            SINTERCARD 2 S S; RENAME S S; LRANGE L 0 -1; LREM L 0 same; LREM L -# same; LPOS L same COUNT 0 RANK -2; RPOP L #
+            LTRIM L # -9; LINSERT L AFTER same @; COPY L L REPLACE; SORT L ALPHA DESC LIMIT # 400 STORE L; SORT S ALPHA
+            SORT Z BY nosort DESC; HGETALL H; HVALS H; HDEL H @; COPY H H REPLACE""".split("; |\\n", -1));
 
     private final ThreeLanes spilling = cluster();
     private final ThreeLanes plain = cluster();

@@ -143,13 +143,9 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.contexts = contexts;
         this.processEnd = new ProcessEnd(vertx, this::store, halt);
         this.ownCluster = new OwnCluster(config, contexts.control(), control, this, processEnd);
-        this.jobs = newJobs();
-        this.selfWatch = new SelfWatch(vertx, contexts, () -> storage);
-    }
-
-    private JobShell newJobs() {
         var work = new StoreWork(this, this::store, new Cuts(loops, lanes), new JobPace(background));
-        return new JobShell(contexts.control(), config.doors().keyring(), ownCluster, work);
+        this.jobs = new JobShell(contexts.control(), config.doors().keyring(), ownCluster, work);
+        this.selfWatch = new SelfWatch(vertx, contexts, () -> storage);
     }
 
     /** The event loops that serve clients and replicate data, in order. */
@@ -544,8 +540,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         readings.addAll(background.readings());
         readings.addAll(broker.readings());
         readings.addAll(jobs.readings());
-        var certificateEnd = config.doors().keyring().now().certificateEnd();
-        certificateEnd.map(NodeReadings::certificateEnd).ifPresent(readings::add);
+        config.doors()
+                .keyring()
+                .now()
+                .certificateEnd()
+                .ifPresent(end -> readings.add(NodeReadings.certificateEnd(end)));
         return readings;
     }
 

@@ -79,10 +79,6 @@ public final class ScratchFiles {
         return incoming.get(id);
     }
 
-    public long usedBytes() {
-        return ofLeaders.bytes.get() + ofUploads.bytes.get();
-    }
-
     /** Runs work on a file, and completes on the caller's event loop. */
     <T> Future<T> call(Supplier<T> work) {
         return Future.fromCompletionStage(

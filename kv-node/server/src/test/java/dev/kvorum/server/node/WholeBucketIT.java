@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,7 @@ class WholeBucketIT extends OnRealNodes {
         keysMayBeEmptyOrLong("default");
         keysMayBeEmptyOrLong("large");
         valuesMayHaveMegabytes();
+        stringsMayBeChunkedAndAnswersStreamed();
         flushKeepsToTheRightsAndTheBucket();
         aLimitMakesTheBucketACache();
         int slot = Slots.slotOf("redis".getBytes(UTF_8));
@@ -128,7 +131,7 @@ class WholeBucketIT extends OnRealNodes {
             assertThat(watch.until("progress"))
                     .anyMatch(event -> event.endsWith("\"valueBase64\":\"" + "dnZ2".repeat(200_000) + "\"}"));
         }
-        assertThat(ask(1, "large", "SETBIT b 33554431 1", "STRLEN b", "SETRANGE b 4202495 x")
+        assertThat(ask(1, "large", "SETBIT b 33554431 1", "STRLEN b", "SETRANGE b 67117055 x")
                         .toString())
                 .startsWith("[:0, :4194304, -ERR string exceeds");
         List<List<String>> commands = List.of(
@@ -144,6 +147,37 @@ class WholeBucketIT extends OnRealNodes {
                         reply -> assertThat(reply.contains(value)).isTrue(),
                         reply -> assertThat(reply).startsWith(":0"),
                         reply -> assertThat(reply.contains(value)).isTrue());
+    }
+
+    private void stringsMayBeChunkedAndAnswersStreamed() throws Exception {
+        String value =
+                IntStream.range(0, 620_000).mapToObj(number -> number + ",").collect(Collectors.joining());
+        String path = ":8080/v1/buckets/large/";
+        assertThat(admin.send(0, "PUT", path + "keys/a", value).statusCode()).isEqualTo(204);
+        assertThat(admin.send(1, "GET", path + "keys/a", "").body().equals(value))
+                .isTrue();
+        assertThat(admin.send(2, "POST", path + "batch", "{\"operations\":[{\"op\":\"get\",\"key\":\"a\"}]}")
+                        .body())
+                .contains("{\"kind\":\"string\",\"size\":" + value.length());
+
+        String element = value.substring(0, 3_000_000);
+        List<List<String>> commands = new ArrayList<>(Redis.parse("KV.BUCKET large; MULTI"));
+        commands.add(List.of("SET", "b", value + "!"));
+        commands.addAll(Redis.parse("GETRANGE b -200000 -1; EXEC; MGET a none; STRLEN b"));
+        commands.add(List.of("HSET", "hash", "field", value));
+        commands.add(List.of("RPUSH", "list", element, element, element));
+        commands.addAll(Redis.parse("LRANGE list 0 -1; PING"));
+        assertThat(Redis.ask(nodes.host(2), 6379, commands).subList(4, commands.size()))
+                .satisfiesExactly(
+                        reply -> assertThat(reply.contains(value.substring(value.length() - 199_999) + "!"))
+                                .isTrue(),
+                        reply -> assertThat(reply.contains(value)).isTrue(),
+                        reply -> assertThat(reply).startsWith(":" + (value.length() + 1)),
+                        reply -> assertThat(reply).startsWith("-ERR value_too_large only the value of SET"),
+                        reply -> assertThat(reply).startsWith(":3"),
+                        reply -> assertThat(reply.split(Pattern.quote(element.substring(0, 50)), -1))
+                                .hasSize(4),
+                        reply -> assertThat(reply).startsWith("+PONG"));
     }
 
     private void listingsSpanPages() {

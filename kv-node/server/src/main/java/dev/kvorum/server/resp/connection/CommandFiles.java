@@ -41,9 +41,8 @@ final class CommandFiles {
         arguments.moveTo(present);
     }
 
-    /** Called unless a transaction is still being queued. */
-    void afterCommand() {
-        if (!present.isEmpty()) {
+    void afterCommand(Session session) {
+        if (!present.isEmpty() && !session.isQueueing()) {
             var release = new Release(List.copyOf(present));
             present.clear();
             unanswered.add(release);

@@ -21,9 +21,13 @@ final class Intake {
     private final NetSocketInternal socket;
     private final RespLoop loop;
     private final RespOutput output;
+    private final Runnable lookAgain;
     private boolean paused;
+    private boolean lookDue;
 
-    Intake(NetSocketInternal socket, RespLoop loop, RespOutput output) {
+    /** @param lookAgain is called once a paused client may have stalled, of which no event would tell */
+    Intake(NetSocketInternal socket, RespLoop loop, RespOutput output, Runnable lookAgain) {
+        this.lookAgain = lookAgain;
         this.socket = socket;
         this.loop = loop;
         this.output = output;
@@ -49,6 +53,13 @@ final class Intake {
             // After pause() alone, Vert.x would read up to eight more times, and keep in memory what arrived.
             socket.channelHandlerContext().channel().config().setAutoRead(false);
         }
+        if (!lookDue && paused && output.hasUnsent() && output.stalledMs(loop.nowMs()) < STALL_MS) {
+            lookDue = true;
+            loop.after(STALL_MS, () -> {
+                lookDue = false;
+                lookAgain.run();
+            });
+        }
     }
 
     void warnOfClosing(long nowMs, long waitingBytes) {
@@ -58,10 +69,6 @@ final class Intake {
                 socket.remoteAddress(),
                 output.stalledMs(nowMs),
                 waitingBytes);
-    }
-
-    boolean isPaused() {
-        return paused;
     }
 
     /**

@@ -45,7 +45,6 @@ public final class RespConnection {
     private long halfSinceMs;
     private long turnNs;
 
-    private boolean lookDue;
     private boolean progress;
     private boolean inTurn;
     private boolean flushDue;
@@ -70,7 +69,7 @@ public final class RespConnection {
         this.arguments = new Arguments(parser);
         this.input = new InputBuffer(loop.shared(), loop.budget().clients());
         this.output = new RespOutput(socket, client, loop, loop.onLoop(this::onDrained), this::abort);
-        this.intake = new Intake(socket, loop, output);
+        this.intake = new Intake(socket, loop, output, this::lookAgain);
         this.turnWait = new TurnWait(loop, parser, input, this::onDrained);
         this.pipeline = new Pipeline(loop, this);
         this.admission = new Admission(this, loop.enter(socket, this::abort));
@@ -258,7 +257,7 @@ public final class RespConnection {
             lastReadMs = loop.nowMs();
             if (held) {
                 keepInput();
-                hold();
+                intake.hold();
             } else {
                 turn();
                 endIfAllIsRead();
@@ -287,7 +286,7 @@ public final class RespConnection {
         noteHalf();
         // A connection that only waits for its turn is paused when more bytes come, which saves two system calls.
         if (held && !turnWait.isOn()) {
-            hold();
+            intake.hold();
         } else if (!held) {
             intake.flow();
         }
@@ -296,8 +295,7 @@ public final class RespConnection {
     private void keepInput() {
         if (!ending && !input.keepRest()) {
             refuseAndEnd(NO_ROOM);
-        }
-        if (!ending && !admission.mayKeep(input.keptBytes())) {
+        } else if (!ending && !admission.mayKeep(input.keptBytes())) {
             endWhenAnswered();
         }
         if (ending) {
@@ -364,9 +362,7 @@ public final class RespConnection {
         } catch (Refusal refusal) {
             refuse(refusal.line());
         }
-        if (!session.isQueueing()) {
-            files.afterCommand();
-        }
+        files.afterCommand(session);
     }
 
     /** Replies to the present command with an error, and counts it as refused. */
@@ -471,25 +467,15 @@ public final class RespConnection {
             return;
         }
         if (mustHold()) {
-            hold();
+            intake.hold();
         } else {
             turn();
             endIfAllIsRead();
         }
     }
 
-    /** Sets a timer if needed, because no event says that a client has stalled. */
-    private void hold() {
-        intake.hold();
-        boolean mayStall = output.hasUnsent() && intake.isPaused() && output.stalledMs(loop.nowMs()) < Intake.STALL_MS;
-        if (!lookDue && mayStall) {
-            lookDue = true;
-            loop.after(Intake.STALL_MS, this::lookAgain);
-        }
-    }
-
     private void lookAgain() {
-        lookDue = false;
+
         if (!closed && intake.isHopeless(loop.nowMs())) {
             giveUp(loop.nowMs());
         }
