@@ -47,8 +47,8 @@ final class LeaderRequest {
 
     int reruns;
 
-    /** Until then a long request that has loaded much waits for rule 7 to end, so that it can spill; 0 before that. */
-    long catchUpUntilMs;
+    /** Whether it has begun again, to wait until it can spill. */
+    boolean awaitsSpill;
 
     @Nullable
     ClientReply reply;

@@ -94,6 +94,8 @@ final class LongRuns {
     private final LaneState here;
     private final Map<SlotOfBucket, Lock> locks = new LinkedHashMap<>(0);
 
+    private long catchUpUntilMs;
+
     LongRuns(Leader leader) {
         this.leader = leader;
         this.here = leader.here;
@@ -104,32 +106,36 @@ final class LongRuns {
     }
 
     /** Starts the request again as a long one. Its loads may still be under way, so it becomes another request. */
-    void add(LeaderRequest brief) {
-        add(brief, 0);
-    }
-
-    /** A new leader loads each page through its lane, and keeps it. It soon catches up, unless it has missed writes. */
-    boolean restartsToSpill(LeaderRequest job) {
-        boolean restarts = job.catchUpUntilMs == 0
-                && job.keys.size() > 1
-                && job.loadedBytes > here.charges.memory().spillBytes()
-                && here.table().has(Feature.SPILLING);
-        if (restarts) {
-            add(job, here.nowMs() + CATCH_UP_MS);
-        }
-        return restarts;
-    }
-
-    private void add(LeaderRequest brief, long catchUpUntilMs) {
+    LeaderRequest add(LeaderRequest brief) {
         leader.keys.release(brief);
         LeaderRequest job = brief.asLong();
-        job.catchUpUntilMs = catchUpUntilMs;
         Lock lock = locks.computeIfAbsent(SlotOfBucket.of(job), _ -> new Lock());
         if (lock.owner != null || !lock.programs.isEmpty()) {
             job.call.releaseMemory();
         }
         lock.programs.add(job);
         leader.becomeDue();
+        return job;
+    }
+
+    /**
+     * Until it has caught up, a leader loads each page through its lane, and keeps it. That is soon over unless it has
+     * missed writes, so large programs wait for it, but only once in a term.
+     */
+    boolean restartsToSpill(LeaderRequest job) {
+        if (job.awaitsSpill
+                || job.keys.size() <= 1
+                || job.loadedBytes <= here.charges.memory().spillBytes()
+                || !here.table().has(Feature.SPILLING)) {
+            return false;
+        }
+        catchUpUntilMs = catchUpUntilMs == 0 ? here.nowMs() + CATCH_UP_MS : catchUpUntilMs;
+        boolean restarts = here.nowMs() < catchUpUntilMs
+                || leader.keys.isCaughtUp(job.call.request().key().slot());
+        if (restarts) {
+            add(job).awaitsSpill = true;
+        }
+        return restarts;
     }
 
     /** Returns true if the request's changes must be discarded. It then runs again when its slot is free. */
@@ -177,7 +183,8 @@ final class LongRuns {
             return;
         }
         job.call.prolong(LEAST_LEFT_MS);
-        if (here.nowMs() < job.catchUpUntilMs
+        if (job.awaitsSpill
+                && here.nowMs() < catchUpUntilMs
                 && !leader.keys.isCaughtUp(job.call.request().key().slot())) {
             // The next load of its key compares the hashes again.
             leader.keys.release(job);
