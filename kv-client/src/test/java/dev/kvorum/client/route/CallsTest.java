@@ -1,81 +1,21 @@
 package dev.kvorum.client.route;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.client.error.ErrorCode;
 import dev.kvorum.client.error.KvorumException;
 import dev.kvorum.client.error.Outcome;
-import dev.kvorum.client.wire.Address;
-import dev.kvorum.client.wire.Exchange;
-import dev.kvorum.client.wire.Network;
 import dev.kvorum.client.wire.Reply;
 import dev.kvorum.client.wire.Request;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests routing, retries and deadlines, with two fake nodes and a clock that the test moves. */
-class CallsTest implements Network {
-
-    private static final Address A = new Address("a", 1);
-    private static final Address B = new Address("b", 1);
-    private static final int SLOT_OF_B = 9_000;
-    private static final int TIMEOUT_MS = 5_000;
-    private static final String WITH_IDS = "ok kvorum_commands:1 kvorum_idempotency:1";
-    private static final Request READ = Request.Resp.of(Request.Purpose.READ, "GET", "k");
-    private static final Request WRITE = Request.Resp.of(Request.Purpose.WRITE, "INCR", "k");
-
-    private final KvorumException lost = KvorumException.unknown(ErrorCode.CONNECTION_LOST, "reset");
-    private final KvorumException busy = new KvorumException(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED, "", 200);
-    private final KvorumException refused = KvorumException.notApplied(ErrorCode.UNAUTHENTICATED, "");
-    private final KvorumException tooOld = KvorumException.notApplied(ErrorCode.NODES_TOO_OLD, "");
-
-    private final Queue<Attempt> probes = new ArrayDeque<>();
-    private final Queue<Attempt> attempts = new ArrayDeque<>();
-    private final Map<Address, String> states = new HashMap<>(Map.of(A, "ok", B, "ok"));
-    private final Map<Address, String> views = new HashMap<>();
-    private final List<Reply> results = new ArrayList<>();
-    private final List<Address> renewed = new ArrayList<>();
-    private long nowMs;
-    private int joins;
-    private final Calls calls = new Calls(this, List.of(A), () -> nowMs);
-
-    @Override
-    public void renew(Address node) {
-        renewed.add(node);
-    }
-
-    private record Attempt(Address node, Exchange exchange) {
-        String text() {
-            return Stream.of(((Request.Resp) exchange.request()).words())
-                    .map(word -> new String(word, UTF_8))
-                    .collect(Collectors.joining(" "));
-        }
-
-        void answer(long number) {
-            exchange.onReply(new Reply.Count(number));
-        }
-
-        void fail(KvorumException failure) {
-            exchange.onReply(new Reply.Failed(failure));
-        }
-    }
-
-    @BeforeEach
-    void learnHomes() {
-        states.keySet().forEach(node -> views.put(node, view(" 0-8191 16383", " 8192-16382")));
-        pass(20);
-    }
+/** Tests routing, retries and deadlines. */
+class CallsTest extends OnFakeNodes {
 
     @Test
     void aRequestGoesToTheHomeOfItsSlot() {
@@ -429,76 +369,5 @@ class CallsTest implements Network {
         pass(20);
         assertThat(attempts).isEmpty();
         assertFailed(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED);
-    }
-
-    private static Command increment(int key) {
-        return new Command(new Target.HomeOf(SLOT_OF_B), WRITE, () -> WRITE, new Once.Numbered(key));
-    }
-
-    private void allSay(String state) {
-        states.replaceAll((node, old) -> state);
-        pass(2 * Router.PROBE_MS);
-    }
-
-    private void assertFailed(ErrorCode code, Outcome outcome) {
-        assertThat(results).hasSize(1);
-        KvorumException failure = ((Reply.Failed) results.getFirst()).failure();
-        assertThat(failure.code()).isEqualTo(code);
-        assertThat(failure.outcome()).isEqualTo(outcome);
-    }
-
-    private Attempt begin(Request request) {
-        return begin(Command.of(new Target.HomeOf(SLOT_OF_B), request));
-    }
-
-    private Attempt begin(Command command) {
-        calls.begin(command, nowMs + TIMEOUT_MS, results::add);
-        return attempts.remove();
-    }
-
-    private Address nodeFor(int slot) {
-        calls.begin(Command.of(new Target.HomeOf(slot), READ), nowMs + TIMEOUT_MS, results::add);
-        return attempts.remove().node();
-    }
-
-    @Override
-    public void send(Address node, Exchange exchange) {
-        (exchange.request().purpose() == Request.Purpose.PROBE ? probes : attempts).add(new Attempt(node, exchange));
-    }
-
-    private void pass(int ms) {
-        for (int passed = 0; passed < ms; passed += 20) {
-            nowMs += 20;
-            calls.tick();
-            while (!probes.isEmpty()) {
-                answer(probes.remove());
-            }
-        }
-    }
-
-    private void answer(Attempt probe) {
-        String state = states.get(probe.node());
-        if ("paused".equals(state)) {
-            return;
-        }
-        if ("foreign".equals(state)) {
-            probe.exchange().onOtherCluster(() -> {
-                joins++;
-                states.put(probe.node(), WITH_IDS);
-            });
-            probe.fail(lost);
-            return;
-        }
-        if (state == null || state.equals("refusing")) {
-            probe.fail(state == null ? lost : refused);
-            return;
-        }
-        boolean asksHomes = probe.exchange().request().equals(Homes.QUESTION);
-        String text = asksHomes ? views.getOrDefault(probe.node(), "") : "cluster_state:" + state;
-        probe.exchange().onReply(new Reply.Bytes(text.getBytes(UTF_8)));
-    }
-
-    private static String view(String slotsOfA, String slotsOfB) {
-        return "1 a:1@2 master - 0 0 1 connected" + slotsOfA + "\n2 b:1@2 master - 0 0 1 connected" + slotsOfB + "\n";
     }
 }

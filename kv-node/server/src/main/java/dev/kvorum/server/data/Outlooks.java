@@ -7,8 +7,10 @@ import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
+import dev.kvorum.server.door.ShardLeaders;
 import dev.kvorum.server.thread.Clock;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,14 @@ public record Outlooks(List<Loop> loops, Lanes lanes) {
     public int liveReplicas(int shard) {
         ShardOutlook outlook = of(shard);
         return outlook == null || loops.stream().anyMatch(Loop::isCatchingUp) ? 0 : outlook.liveReplicas(shard);
+    }
+
+    /** Takes each question to the event loop of its shard. */
+    public ShardLeaders leaders(Supplier<Ring> ring) {
+        return (question, sink) -> {
+            int lane = lanes.of(ring.get().shardOf(question.slots().first()));
+            loops.get(lanes.loopOf(lane)).askLeader(lane, question, sink);
+        };
     }
 
     public long homeRequests(int shard) {

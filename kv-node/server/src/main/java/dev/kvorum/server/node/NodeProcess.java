@@ -540,11 +540,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         readings.addAll(background.readings());
         readings.addAll(broker.readings());
         readings.addAll(jobs.readings());
-        config.doors()
-                .keyring()
-                .now()
-                .certificateEnd()
-                .ifPresent(end -> readings.add(NodeReadings.certificateEnd(end)));
+        var certificateEnd = config.doors().keyring().now().certificateEnd();
+        certificateEnd.map(NodeReadings::certificateEnd).ifPresent(readings::add);
         return readings;
     }
 
@@ -560,10 +557,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public ShardLeaders leaders() {
-        return (question, sink) -> {
-            int lane = lanes.of(joined().ring().shardOf(question.slots().first()));
-            loops.get(lanes.loopOf(lane)).askLeader(lane, question, sink);
-        };
+        return outlooks.leaders(() -> joined().ring());
     }
 
     @Override
