@@ -127,7 +127,7 @@ final class JournalChecker {
         Journal journal =
                 Objects.requireNonNull(reign.undecided.pollFirstEntry()).getValue();
         reign.decided = journal.round();
-        decided.addAll(journal.objects());
+        proposals.allOf(journal).forEach(decided::add);
         journal.objects().forEach(stored -> histories.onDecided(stored.key(), stored.object(), reign.decidedTime));
         reign.decidedTime = journal.time();
         tell(group.slots(), slot -> slot.onDecided(journal, world.schedule().nowUs()));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Tells from the leaders' messages what each round proposes, as a whole journal with whole pages. */
 final class Proposals {
@@ -24,6 +25,8 @@ final class Proposals {
 
     /** The only value that a chunk ever has. */
     private final Map<Key, byte[]> firstValues = new HashMap<>();
+
+    private final Map<StoredObject, StoredObject> replaced = new HashMap<>();
 
     /** For each term, the rounds from its last whole one on. */
     private final Map<ShardTerm, TreeMap<Long, Journal>> rounds = new HashMap<>();
@@ -67,9 +70,18 @@ final class Proposals {
             }
             for (StoredObject stored : reader.read(chunk)) {
                 remember(stored.key(), stored.object());
-                objects.put(stored.key(), stored);
+                StoredObject earlier = objects.put(stored.key(), stored);
+                if (earlier != null && !earlier.equals(stored)) {
+                    replaced.put(stored, earlier);
+                }
             }
         }
+    }
+
+    /** The journal's objects, and those that it has beside a staged change of the same keys. */
+    Stream<StoredObject> allOf(Journal journal) {
+        return journal.objects().stream()
+                .flatMap(stored -> Stream.concat(Stream.ofNullable(replaced.get(stored)), Stream.of(stored)));
     }
 
     Journal onWhole(int shard, Journal proposed) {
