@@ -83,7 +83,12 @@ final class Convergence {
         });
     }
 
-    /**
+    /** A sweep that has read the key just before its last write is followed by a rest of 1 ms for 32 bytes. */
+private long sweepUs(Key key) {
+ return voters.apply(key).stream().mapToLong(node -> node.disk().contents().values().stream().mapToLong(stored -> stored.length).sum()).max().orElse(0) / 32 * 1_000;
+}
+
+/**
      * Waits until the disks hold no hint. If the run removes tombstones, also waits until all dead keys are gone.
      * Called only when all nodes are up.
      */
@@ -94,8 +99,7 @@ final class Convergence {
                 () -> world.nodes().stream().noneMatch(node -> node.disk().hasHints()));
         long nowMs = WallClock.trueMs(world.schedule().nowMs());
         for (Key key : world.healing().has(Feature.REMOVAL) ? keys : List.<Key>of()) {
-            patience.until(
-                    key + " is removed",
+            patience.plus(sweepUs(key)).until(key + " is removed",
                     STEP_US,
                     () -> voters.apply(key).stream()
                             .allMatch(node -> node.disk().newest(key).deadSinceMs() > nowMs));

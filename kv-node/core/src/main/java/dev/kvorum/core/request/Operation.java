@@ -56,8 +56,13 @@ public sealed interface Operation {
         return switch (plain()) {
             case Put put -> put.value.length;
             case Append append -> append.tail.length;
-            case Call call ->
-                call.words.all().stream().mapToInt(word -> word.length).max().orElse(0);
+            case Call call -> {
+                int longest = 0;
+                for (byte[] word : call.words.all()) {
+                    longest = Math.max(longest, word.length);
+                }
+                yield longest;
+            }
             case Program program ->
                 program.steps.stream()
                         .mapToInt(step -> step.operation().longestValueBytes())

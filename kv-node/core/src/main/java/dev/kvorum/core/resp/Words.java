@@ -16,11 +16,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param protocol 2 or 3: some answers have another shape in RESP3
  */
-public record Words(List<byte[]> all, int protocol) {
+public record Words(List<byte[]> all, int protocol, long sizeBytes) {
 
     private static final int MAX_TEXT_BYTES = 128;
 
     /** A command in RESP2. */
+    /** The size is kept, because each step on a large transaction's way asks for it. */
+    public Words(List<byte[]> all, int protocol) {
+        this(all, protocol, sizeOf(all));
+    }
+
+    private static long sizeOf(List<byte[]> all) {
+        long bytes = 0;
+        for (byte[] word : all) {
+            bytes += word.length + 4L;
+        }
+        return bytes;
+    }
+
     public static Words of(String... words) {
         return new Words(Stream.of(words).map(word -> word.getBytes(UTF_8)).toList(), 2);
     }
@@ -81,10 +94,6 @@ public record Words(List<byte[]> all, int protocol) {
 
     public double real(int at) {
         return Numbers.real(get(at), Numbers.NO_FLOAT);
-    }
-
-    public long sizeBytes() {
-        return all.stream().mapToLong(word -> word.length + 4L).sum();
     }
 
     public void write(WireWriter out) {

@@ -65,7 +65,7 @@ public final class Download {
 
     /** Why {@link #next} has failed. The request that the answer belongs to has run all the same. */
     public static Failed failureOf(Throwable failure) {
-        return failure instanceof Patience.GaveUp gaveUp ? gaveUp.failed : LOST;
+        return failure instanceof Retries.GaveUp gaveUp ? gaveUp.failed : LOST;
     }
 
     public boolean hasNext() {
@@ -77,7 +77,7 @@ public final class Download {
         if (isClosed || (taken == 0 && !holding.tryResizeFully(HEAP_BYTES))) {
             // The answer of a pop cannot be asked for again.
             return isClosed || ++waits > MAX_WAITS
-                    ? Future.failedFuture(new Patience.GaveUp(NO_MEMORY))
+                    ? Future.failedFuture(new Retries.GaveUp(NO_MEMORY))
                     : Objects.requireNonNull(Vertx.currentContext())
                             .owner()
                             .timer(WAIT_MS)
@@ -86,7 +86,7 @@ public final class Download {
         while (asked.size() < PARTS_AHEAD
                 && taken + asked.size() < answer.parts().size()) {
             ClientRequest read = read(answer.parts().get(taken + asked.size()));
-            asked.add(Patience.ask(store, () -> read));
+            asked.add(Retries.ask(store, () -> read));
         }
         int skippedBytes = taken++ == 0 ? answer.skippedBytes() : 0;
         return asked.remove().map(reply -> bytes((ClientReply.Value) reply, skippedBytes));
@@ -95,7 +95,7 @@ public final class Download {
     private byte[] bytes(ClientReply.Value read, int skippedBytes) {
         Sibling part = read.object().newest(0);
         if (part == null || part.hlc() > answer.revision()) {
-            throw new Patience.GaveUp(LOST);
+            throw new Retries.GaveUp(LOST);
         }
         if (!answer.isString()) {
             holding.resize(isClosed ? 0 : Math.max(HEAP_BYTES, 2L * PARTS_AHEAD * part.value().length));

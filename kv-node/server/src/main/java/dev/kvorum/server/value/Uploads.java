@@ -39,7 +39,7 @@ public final class Uploads implements Requests {
             ErrorCode.STORAGE_FULL, "the disk of this node has no room for the value while it is uploaded");
 
     private static final Failed UNWANTED = Failed.notApplied(
-            ErrorCode.TIMEOUT, "the large value has waited too long, or its connection was closed before the reply");
+            ErrorCode.TIMEOUT, "a value above 4 MiB is written only if the client keeps its connection fully open until the reply, and within five minutes");
 
     private final Requests store;
     private final ScratchFiles files;
@@ -87,7 +87,7 @@ public final class Uploads implements Requests {
 
     /** Each of the others for a slot that cannot be written would keep the uploads to healthy shards waiting too. */
     private void failAlike(Job job, @Nullable Throwable failure) {
-        if (failure instanceof Patience.GaveUp gaveUp && gaveUp.isAfterRetries) {
+        if (failure instanceof Retries.GaveUp gaveUp && gaveUp.isAfterRetries) {
             List<Job> alike = waiting.stream()
                     .filter(other ->
                             other.request.key().slot() == job.request.key().slot())
@@ -120,11 +120,11 @@ public final class Uploads implements Requests {
             Uploaded value = Objects.requireNonNull(Uploaded.of(step.operation()));
             IncomingValue file = files.find(value.id());
             if (file == null) {
-                return Future.failedFuture(new Patience.GaveUp(UNWANTED));
+                return Future.failedFuture(new Retries.GaveUp(UNWANTED));
             }
             values.add(file);
             return read(file, value, 0)
-                    .compose(contents -> Patience.ask(store, () -> {
+                    .compose(contents -> Retries.ask(store, () -> {
                         begun.add(new Upload(
                                 step.key(),
                                 value.withId(ThreadLocalRandom.current().nextLong()),
@@ -144,16 +144,16 @@ public final class Uploads implements Requests {
                 return Future.succeededFuture();
             }
             return read(file, upload.value(), first)
-                    .compose(contents -> Patience.ask(store, () -> onAnchor(upload, upload.write(first, contents))))
+                    .compose(contents -> Retries.ask(store, () -> onAnchor(upload, upload.write(first, contents))))
                     .compose(reply -> ((ClientReply.Ran) reply).end() == ClientReply.Ran.End.DONE
                             ? send(file, upload, first + CHUNKS_AT_ONCE)
-                            : Future.failedFuture(new Patience.GaveUp(Upload.LOST)));
+                            : Future.failedFuture(new Retries.GaveUp(Upload.LOST)));
         }
 
         private Future<List<byte[]>> read(IncomingValue file, Uploaded value, int first) {
             int to = Math.min(value.length(), (first + CHUNKS_AT_ONCE) * value.chunkBytes());
             return !file.isWanted()
-                    ? Future.failedFuture(new Patience.GaveUp(UNWANTED))
+                    ? Future.failedFuture(new Retries.GaveUp(UNWANTED))
                     : file.read(first * value.chunkBytes(), to, value.chunkBytes());
         }
 
@@ -164,7 +164,7 @@ public final class Uploads implements Requests {
         /** Whatever has become of the chunks, the request itself has not been sent if they have failed. */
         void end(@Nullable Throwable failure) {
             if (failure != null) {
-                Failed why = failure instanceof Patience.GaveUp gaveUp ? gaveUp.failed : NO_FILE;
+                Failed why = failure instanceof Retries.GaveUp gaveUp ? gaveUp.failed : NO_FILE;
                 onReply(Failed.notApplied(why.code(), why.detail()));
                 return;
             }

@@ -1,4 +1,5 @@
 package dev.kvorum.server.resp.command;
+import dev.kvorum.server.resp.wire.LargeArguments;
 
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Sizes;
@@ -275,7 +276,7 @@ public final class Commands implements Interpreter {
 
     @Override
     public String skipped(String name, String problem) {
-        if (ScriptCommands.NAMES.contains(name.toLowerCase(Locale.ROOT))) {
+        if (ScriptCommands.NAMES.contains(name.toLowerCase(Locale.ROOT)) && !problem.equals(LargeArguments.TOO_LARGE)) {
             return "ERR " + problem + "; with scripts: true, a script may have " + BucketTraits.MAX_PAIR_BYTES;
         }
         if (name.isEmpty() || table.find(name) != null) {

@@ -108,7 +108,7 @@ public final class Arguments implements Options {
     /** The places of the keys. A malformed command has none; its handler reports it. */
     public int[] places(KeyPlaces keys) {
         try {
-            return keys.in(new Words(view(), 2));
+            return keys.in(new Words(view(), 2, 0));
         } catch (CommandError _) {
             return new int[0];
         }

@@ -15,8 +15,7 @@ final class CommandFiles {
     /** A pipeline of large values would otherwise fill the disk faster than they are uploaded. */
     private static final int MAX_UNANSWERED = 2;
 
-    /** Of one command or transaction. */
-    private static final int MAX_FILES = 32;
+    
 
     final LargeArguments arguments;
 
@@ -29,7 +28,7 @@ final class CommandFiles {
         this.owed = owed;
         this.arguments = new LargeArguments(
                 () -> IncomingValue.begin(loop.commands().node().scratch(), loop.budget(), client, onWritten),
-                () -> MAX_FILES - present.size());
+                present::size);
     }
 
     /** Whether the connection must read no further for now. */

@@ -42,12 +42,13 @@ public final class LargeArguments {
             "value_too_large only the value of SET, SETEX, PSETEX, SETNX, GETSET, MSET or KV.PUT may have more than "
                     + BucketTraits.MAX_PIECE_BYTES + " bytes";
 
+    private static final int MAX_FILES = 32;
     private static final int PROGRESS_BYTES = 1 << 20;
 
     private final Supplier<@Nullable IncomingValue> values;
     private final IdentityHashMap<byte[], Uploaded> ended = new IdentityHashMap<>(0);
     private final List<IncomingValue> untaken = new ArrayList<>(0);
-    private final IntSupplier allowed;
+    private final IntSupplier queued;
     private @Nullable IncomingValue arriving;
     private int newBytes;
 
@@ -55,10 +56,10 @@ public final class LargeArguments {
      * Creates the list of one connection.
      *
      * @param values gives null if the node has no memory for another
-     * @param allowed how many the present command may have
+     * @param queued how many the earlier commands of the transaction have
      */
-    public LargeArguments(Supplier<@Nullable IncomingValue> values, IntSupplier allowed) {
-        this.allowed = allowed;
+    public LargeArguments(Supplier<@Nullable IncomingValue> values, IntSupplier queued) {
+        this.queued = queued;
         this.values = values;
     }
 
@@ -69,9 +70,9 @@ public final class LargeArguments {
         if (!VALUES.containsKey(name) && !name.startsWith("kv.")) {
             return TOO_LARGE;
         }
-        return untaken.size() < allowed.getAsInt()
+        return untaken.size() + queued.getAsInt() < MAX_FILES
                 ? null
-                : "value_too_large the command or transaction has too many values above 4 MiB: split it";
+                : "value_too_large a command or transaction may have " + MAX_FILES + " values above 4 MiB: split it";
     }
 
     public static boolean isValue(String command, int place) {

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Repeats one step of an upload or a download while the shard changes its leader or is overloaded. */
-final class Patience {
+final class Retries {
 
     private static final int MAX_MS = 20_000;
     private static final int REPEAT_MS = 100;
@@ -39,7 +39,7 @@ final class Patience {
         }
     }
 
-    private Patience() {}
+    private Retries() {}
 
     /** Completes on the caller's event loop, and never within a step of a machine. */
     static Future<ClientReply> ask(Requests store, Supplier<ClientRequest> attempt) {
