@@ -84,11 +84,18 @@ final class Convergence {
     }
 
     /** A sweep that has read the key just before its last write is followed by a rest of 1 ms for 32 bytes. */
-private long sweepUs(Key key) {
- return voters.apply(key).stream().mapToLong(node -> node.disk().contents().values().stream().mapToLong(stored -> stored.length).sum()).max().orElse(0) / 32 * 1_000;
-}
+    private long sweepUs(Key key) {
+        return voters.apply(key).stream()
+                        .mapToLong(node -> node.disk().contents().values().stream()
+                                .mapToLong(stored -> stored.length)
+                                .sum())
+                        .max()
+                        .orElse(0)
+                / 32
+                * 1_000;
+    }
 
-/**
+    /**
      * Waits until the disks hold no hint. If the run removes tombstones, also waits until all dead keys are gone.
      * Called only when all nodes are up.
      */
@@ -99,10 +106,12 @@ private long sweepUs(Key key) {
                 () -> world.nodes().stream().noneMatch(node -> node.disk().hasHints()));
         long nowMs = WallClock.trueMs(world.schedule().nowMs());
         for (Key key : world.healing().has(Feature.REMOVAL) ? keys : List.<Key>of()) {
-            patience.plus(sweepUs(key)).until(key + " is removed",
-                    STEP_US,
-                    () -> voters.apply(key).stream()
-                            .allMatch(node -> node.disk().newest(key).deadSinceMs() > nowMs));
+            patience.plus(sweepUs(key))
+                    .until(
+                            key + " is removed",
+                            STEP_US,
+                            () -> voters.apply(key).stream()
+                                    .allMatch(node -> node.disk().newest(key).deadSinceMs() > nowMs));
             KvObject removed = checker.lastRemoved(key);
             if (removed != null) {
                 awaitRead(key, removed);

@@ -34,9 +34,9 @@ final class CallCodec {
 
     static Operation.Call read(WireReader in) {
         Words words = Words.read(in);
-        List<Key> keys = list(in, Key::read);
+        List<Key> keys = List.copyOf(list(in, Key::read));
         int flags = in.getByte();
-        var grant = new Grant(list(in, WireReader::getBytes), list(in, WireReader::getBytes));
+        var grant = new Grant(list(in, WireReader::getBytes), list(in, WireReader::getBytes)).shared();
         List<Library> libraries = (flags & HAS_LIBRARIES) == 0 ? List.of() : Library.readAll(in);
         return new Operation.Call(words, keys, (flags & ONLY_READS) != 0, grant, libraries);
     }

@@ -9,7 +9,14 @@ import java.util.List;
  */
 public record Grant(List<byte[]> readable, List<byte[]> writable) {
 
+    private static final byte[] EMPTY_KEY = {};
+
     public static final Grant ALL = new Grant(List.of(new byte[0]), List.of(new byte[0]));
+
+    /** {@link #ALL} if this allows as much, so that the steps of a large transaction share one object. */
+    public Grant shared() {
+        return mayRead(EMPTY_KEY) && mayWrite(EMPTY_KEY) && readable.size() + writable.size() == 2 ? ALL : this;
+    }
 
     public boolean mayRead(byte[] key) {
         return covers(readable, key);

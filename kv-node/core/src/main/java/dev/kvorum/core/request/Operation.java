@@ -56,13 +56,7 @@ public sealed interface Operation {
         return switch (plain()) {
             case Put put -> put.value.length;
             case Append append -> append.tail.length;
-            case Call call -> {
-                int longest = 0;
-                for (byte[] word : call.words.all()) {
-                    longest = Math.max(longest, word.length);
-                }
-                yield longest;
-            }
+            case Call call -> call.words.longestBytes();
             case Program program ->
                 program.steps.stream()
                         .mapToInt(step -> step.operation().longestValueBytes())

@@ -152,7 +152,13 @@ public final class RequestCodec {
     private static Operation.Program readProgram(WireReader in) {
         List<Step> steps = new ArrayList<>();
         for (int left = in.getCount(4); left > 0; left--) {
-            steps.add(new Step(Key.read(in), readOperation(in.getByte(), in)));
+            Key key = Key.read(in);
+            Operation operation = readOperation(in.getByte(), in);
+            // One object fewer for each step of a large transaction.
+            boolean isNamed = operation instanceof Operation.Call call
+                    && !call.keys().isEmpty()
+                    && call.keys().getFirst().equals(key);
+            steps.add(new Step(isNamed ? ((Operation.Call) operation).keys().getFirst() : key, operation));
         }
         List<Watched> watched = new ArrayList<>();
         for (int left = in.getCount(4); left > 0; left--) {

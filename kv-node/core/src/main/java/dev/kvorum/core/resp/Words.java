@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -18,9 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record Words(List<byte[]> all, int protocol, long sizeBytes) {
 
+    /** What {@link #sizeBytes} counts for each word beside its bytes. */
+    static final int WORD_BYTES = 4;
+
     private static final int MAX_TEXT_BYTES = 128;
 
-    /** A command in RESP2. */
+    /** No limit on one argument is lower. */
+    private static final int SMALL_BYTES = 8_192;
+
     /** The size is kept, because each step on a large transaction's way asks for it. */
     public Words(List<byte[]> all, int protocol) {
         this(all, protocol, sizeOf(all));
@@ -29,11 +33,12 @@ public record Words(List<byte[]> all, int protocol, long sizeBytes) {
     private static long sizeOf(List<byte[]> all) {
         long bytes = 0;
         for (byte[] word : all) {
-            bytes += word.length + 4L;
+            bytes += word.length + (long) WORD_BYTES;
         }
         return bytes;
     }
 
+    /** A command in RESP2. */
     public static Words of(String... words) {
         return new Words(Stream.of(words).map(word -> word.getBytes(UTF_8)).toList(), 2);
     }
@@ -98,16 +103,38 @@ public record Words(List<byte[]> all, int protocol, long sizeBytes) {
 
     public void write(WireWriter out) {
         out.putByte(protocol).putVar(size());
-        all.forEach(out::putBytes);
+        if (all instanceof PackedWords packed) {
+            out.putRaw(packed.bytes);
+        } else {
+            all.forEach(out::putBytes);
+        }
+    }
+
+    /** The same words in few objects, for a command that is kept for long. */
+    public Words packed() {
+        if (!PackedWords.isWorthIt(size(), sizeBytes)) {
+            return this;
+        }
+        WireWriter out = new WireWriter((int) sizeBytes + 8);
+        write(out);
+        return read(new WireReader(out.toBytes()));
+    }
+
+    /** The length of the longest word, or for packed ones a bound of it. */
+    public int longestBytes() {
+        if (all instanceof PackedWords packed && packed.bytes.length <= SMALL_BYTES) {
+            return packed.bytes.length;
+        }
+        int longest = 0;
+        for (byte[] word : all) {
+            longest = Math.max(longest, word.length);
+        }
+        return longest;
     }
 
     public static Words read(WireReader in) {
         int protocol = in.getByte();
-        List<byte[]> all = new ArrayList<>();
-        for (int left = in.getCount(1); left > 0; left--) {
-            all.add(in.getBytes());
-        }
-        return new Words(all, protocol);
+        return PackedWords.read(in, in.getCount(1), protocol);
     }
 
     @Override

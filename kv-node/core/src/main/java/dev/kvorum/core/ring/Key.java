@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The full name of a value: the number of its bucket and the key within the bucket. The slot is computed once. The
  * array must not be modified after it was passed in.
  */
-public final class Key {
+public final class Key implements Comparable<Key> {
 
     /** The length of the longest key, in bytes. The shortest is empty. */
     public static final int MAX_BYTES = 8_192;
@@ -105,6 +105,12 @@ public final class Key {
 
     public int slot() {
         return slot;
+    }
+
+    /** Lets hash maps stay fast with keys that a client has chosen to collide. */
+    @Override
+    public int compareTo(Key that) {
+        return STORE_ORDER.compare(this, that);
     }
 
     @Override

@@ -39,6 +39,16 @@ public final class WireReader {
         return position;
     }
 
+    /** A reader of the same bytes from here on, which moves by itself. */
+    public WireReader copy() {
+        return new WireReader(bytes, position, remaining());
+    }
+
+    public void skip(int count) {
+        need(count);
+        position += count;
+    }
+
     public int getByte() {
         need(1);
         return bytes[position++] & 0xFF;

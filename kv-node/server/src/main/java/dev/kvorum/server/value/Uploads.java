@@ -39,7 +39,8 @@ public final class Uploads implements Requests {
             ErrorCode.STORAGE_FULL, "the disk of this node has no room for the value while it is uploaded");
 
     private static final Failed UNWANTED = Failed.notApplied(
-            ErrorCode.TIMEOUT, "a value above 4 MiB is written only if the client keeps its connection fully open until the reply, and within five minutes");
+            ErrorCode.TIMEOUT,
+            "a value above 4 MiB is written only if the client keeps its connection fully open until the reply, and within five minutes");
 
     private final Requests store;
     private final ScratchFiles files;

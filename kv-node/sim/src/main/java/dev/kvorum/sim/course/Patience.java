@@ -21,13 +21,20 @@ public final class Patience {
      *
      * @param atTheEnd runs before a time-out is reported, to log what is stuck
      */
-    public Patience(Schedule schedule, long limitUs, Action atTheEnd) { this(schedule, limitUs, schedule.nowUs(), atTheEnd); }
+    public Patience(Schedule schedule, long limitUs, Action atTheEnd) {
+        this(schedule, limitUs, schedule.nowUs(), atTheEnd);
+    }
 
-private Patience(Schedule schedule, long limitUs, long sinceUs, Action atTheEnd) { this.schedule = schedule; this.limitUs = limitUs; this.sinceUs = sinceUs;
+    private Patience(Schedule schedule, long limitUs, long sinceUs, Action atTheEnd) {
+        this.schedule = schedule;
+        this.limitUs = limitUs;
+        this.sinceUs = sinceUs;
         this.atTheEnd = atTheEnd;
     }
 
-public Patience plus(long moreUs) { return new Patience(schedule, limitUs + moreUs, sinceUs, atTheEnd); }
+    public Patience plus(long moreUs) {
+        return new Patience(schedule, limitUs + moreUs, sinceUs, atTheEnd);
+    }
 
     /**
      * Lets virtual time pass in steps, and checks the condition after each of them.

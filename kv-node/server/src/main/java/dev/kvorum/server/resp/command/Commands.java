@@ -1,5 +1,4 @@
 package dev.kvorum.server.resp.command;
-import dev.kvorum.server.resp.wire.LargeArguments;
 
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Sizes;
@@ -22,6 +21,7 @@ import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.pubsub.ChannelCommands;
 import dev.kvorum.server.resp.wire.ErrorLines;
+import dev.kvorum.server.resp.wire.LargeArguments;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.RespParser;
 import dev.kvorum.server.web.Refused;

@@ -15,8 +15,6 @@ final class CommandFiles {
     /** A pipeline of large values would otherwise fill the disk faster than they are uploaded. */
     private static final int MAX_UNANSWERED = 2;
 
-    
-
     final LargeArguments arguments;
 
     private final ReplyQueue owed;

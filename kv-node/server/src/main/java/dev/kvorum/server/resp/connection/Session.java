@@ -195,12 +195,12 @@ public final class Session {
                         user.rights().prefixes(Access.READ, bucket.name()),
                         user.rights().prefixes(Access.WRITE, bucket.name()));
         Key first = keys.isEmpty() ? LibraryFetch.keyOf(bucket, spec.name()) : keys.getFirst();
-        return new Step(first, new Operation.Call(words, keys, spec.onlyReads(), grant));
+        return new Step(first, new Operation.Call(words, List.copyOf(keys), spec.onlyReads(), grant.shared()));
     }
 
     /** Submits a command of the home's table, unless the event loop is overloaded. */
     public void call(CurrentRing.Bucket bucket, Spec spec, Words words) {
-        Step step = step(bucket, spec, words);
+        Step step = step(bucket, spec, isQueueing() ? words.packed() : words);
         if (!admit(bucket, step.operation())) {
             return;
         }
