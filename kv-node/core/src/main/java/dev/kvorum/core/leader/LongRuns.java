@@ -188,6 +188,7 @@ final class LongRuns {
                 && !leader.keys.isCaughtUp(job.call.request().key().slot())) {
             // The next load of its key compares the hashes again.
             leader.keys.release(job);
+            job.loadedBytes = 0;
             lock.restsUntilMs = here.nowMs() + LONG_MS;
             return;
         }

@@ -115,6 +115,8 @@ final class KeyRequests {
                 checkWhole(request.getHeader("Content-Range"), value.length());
                 var put = new Operation.Put(
                         Kind.CHUNKED, contentType, value.toBytes(), headers.expiry(), headers.condition());
+                // An HTTP/2 client that gives up resets only its stream.
+                request.response().closeHandler(_ -> file.release()).exceptionHandler(_ -> file.release());
                 submit(request, target, asked, headers, put, file::release);
             } catch (Refused refused) {
                 file.release();

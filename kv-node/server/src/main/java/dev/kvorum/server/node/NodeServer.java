@@ -14,6 +14,7 @@ import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.server.resp.RespDoors;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
+import dev.kvorum.server.value.StaleStrings;
 import dev.kvorum.server.value.Uploads;
 import dev.kvorum.server.volume.ClosedMark;
 import io.netty.channel.epoll.Epoll;
@@ -174,7 +175,8 @@ public final class NodeServer {
             slots.asked(request.key());
             loop.submit(request, sink);
         };
-        var requests = new GatedRequests(config.doors().now().gate(), new Uploads(store, process.scratch()));
+        var requests = new GatedRequests(
+                config.doors().now().gate(), new Uploads(new StaleStrings(store, process), process.scratch()));
         HttpDoor http = new HttpDoor(vertx, config.doors(), requests, process, metrics.meter("http"));
         RespDoor resp = new RespDoor(vertx, config.doors(), requests, process, metrics.meter("resp"));
         metrics.overload().watch(requests.gate(), resp::inputBytes);

@@ -54,13 +54,19 @@ public final class Download {
 
     /** The caller must {@link #close} it in the end. */
     public Download(Answer.Streamed answer, Requests store, NodeView node, DoorSettings config) {
-        int majority = Objects.requireNonNull(node.founded()).ring().factor() / 2 + 1;
+
         this.answer = answer;
         this.store = store;
-        this.levels = new Levels(majority, majority, Durability.FSYNC, 1);
+        this.levels = levels(node);
         this.timeoutMs = config.now().requestTimeoutMs();
         this.holding = new Holding(config.budget().clients());
         this.leftBytes = answer.count();
+    }
+
+    /** Those of a read that only the leader answers. */
+    static Levels levels(NodeView node) {
+        int majority = Objects.requireNonNull(node.founded()).ring().factor() / 2 + 1;
+        return new Levels(majority, majority, Durability.FSYNC, 1);
     }
 
     /** Why {@link #next} has failed. The request that the answer belongs to has run all the same. */

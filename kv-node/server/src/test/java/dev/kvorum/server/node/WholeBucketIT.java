@@ -156,6 +156,9 @@ class WholeBucketIT extends OnRealNodes {
         assertThat(admin.send(0, "PUT", path + "keys/a", value).statusCode()).isEqualTo(204);
         assertThat(admin.send(1, "GET", path + "keys/a", "").body().equals(value))
                 .isTrue();
+        LoopbackNodes.awaitTrue(
+                "a stale read finds it too",
+                () -> admin.send(2, "GET", path + "keys/a?r=one", "").body().equals(value));
         assertThat(admin.send(2, "POST", path + "batch", "{\"operations\":[{\"op\":\"get\",\"key\":\"a\"}]}")
                         .body())
                 .contains("{\"kind\":\"string\",\"size\":" + value.length());
