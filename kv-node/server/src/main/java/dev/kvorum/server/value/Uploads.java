@@ -40,7 +40,8 @@ public final class Uploads implements Requests {
 
     private static final Failed UNWANTED = Failed.notApplied(
             ErrorCode.TIMEOUT,
-            "a value above 4 MiB is written only if the client keeps its connection fully open until the reply, and within five minutes");
+            "a value above 4 MiB is written only if the client keeps its connection fully open until the reply,"
+                    + " and within five minutes");
 
     private final Requests store;
     private final ScratchFiles files;
