@@ -33,11 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoreIT {
 
     private static final int KEYS = 100;
-    private static final BucketSettings CARTS = BucketSettings.led("carts").withDatabase(1);
+    private static final BucketSettings CARTS = BucketSettings.led("carts")
+            .withDatabase(1)
+            .with(new BucketTraits(false, false, BucketTraits.MAX_LEADER_PAIR_BYTES, false));
     private static final BucketSettings WIDE =
             BucketSettings.named("wide").withDatabase(2).with(new BucketTraits(false, false, 100_000, false));
     private static final String READS =
             "SELECT 1;LRANGE list 0 -1;ZRANGE scores 0 -1 WITHSCORES;PEXPIRETIME scores;GET word";
+    private static final String CHUNKED = each(700_000, "#,");
 
     @TempDir
     static Path directory;
@@ -62,6 +65,8 @@ class RestoreIT {
                 each(KEYS, "SET k# #;") + "SELECT 1;SET word w;ZADD scores" + each(1_000, " # m#")
                         + ";EXPIRE scores 9000;RPUSH list" + each(400, " #" + "x".repeat(1_000)));
         source.http(0, "PUT", "default/keys/typed", "Content-Type", "text/csv");
+        source.awaitFeature(Feature.CHUNKED_STRINGS);
+        assertThat(redis(source, "SELECT 1;SET {word}chunked " + CHUNKED)).containsOnly("+OK");
         collections = redis(source, READS);
         assertThat(collections).noneMatch(reply -> reply.startsWith("-") || reply.equals("*0"));
         assertThat(job(source, "backups", "{}").getString("phase")).isEqualTo("completed");
@@ -74,11 +79,13 @@ class RestoreIT {
 
     @Test
     void keysComeBackIntoTheRunningClusterAlsoAcrossModes() throws Exception {
-        redis(source, "SELECT 1;DEL list;ZREM scores m1;SET word changed");
-        assertThat(restore("'bucket':'carts'").getLong("keys")).isOne();
+        redis(source, "SELECT 1;DEL list;DEL {word}chunked;ZREM scores m1;SET word changed");
+        assertThat(restore("'bucket':'carts'").getLong("keys")).isEqualTo(2);
+        assertChunkedStringIsWhole(source);
         assertThat(restore("'bucket':'carts','existing':'overwrite'").getLong("keys"))
-                .isEqualTo(3);
+                .isEqualTo(4);
         assertThat(redis(source, READS)).isEqualTo(collections);
+        assertChunkedStringIsWhole(source);
 
         assertThat(restore("'bucket':'carts','into':'wide'").encode()).contains("partial");
         assertThat(redis(source, READS.replace("SELECT 1", "SELECT 2")).subList(2, 5))
@@ -220,8 +227,16 @@ class RestoreIT {
                 .isEqualTo(redis(source, each(KEYS, "GET k#;") + "PING"));
         awaitLeaders(nodes);
         assertThat(redis(nodes, READS)).isEqualTo(collections);
+        assertChunkedStringIsWhole(nodes);
         assertThat(redis(nodes, "SELECT 1;APPEND word x;STRLEN word").getLast()).isEqualTo(":2");
         assertThat(objects(nodes, 1)).isEqualTo(objects(nodes, 0)).isEqualTo(objects(nodes, 2));
+    }
+
+    private static void assertChunkedStringIsWhole(LoopbackNodes nodes) {
+        String reply = redis(nodes, "SELECT 1;GET {word}chunked").getLast();
+        assertThat(reply.equals("$" + CHUNKED.length() + " " + CHUNKED))
+                .as("the reply that begins with %.100s is the whole string", reply)
+                .isTrue();
     }
 
     private static void backUpBesideTheSource(Administrator copy) {
