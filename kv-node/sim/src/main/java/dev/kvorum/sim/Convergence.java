@@ -105,16 +105,18 @@ final class Convergence {
                 STEP_US,
                 () -> world.nodes().stream().noneMatch(node -> node.disk().hasHints()));
         long nowMs = WallClock.trueMs(world.schedule().nowMs());
+        // A sweep shrinks the disks, so its time is added once, for all that follows it.
+        Patience withSweep =
+                patience.plus(keys.stream().mapToLong(this::sweepUs).max().orElse(0));
         for (Key key : world.healing().has(Feature.REMOVAL) ? keys : List.<Key>of()) {
-            patience.plus(sweepUs(key))
-                    .until(
-                            key + " is removed",
-                            STEP_US,
-                            () -> voters.apply(key).stream()
-                                    .allMatch(node -> node.disk().newest(key).deadSinceMs() > nowMs));
+            withSweep.until(
+                    key + " is removed",
+                    STEP_US,
+                    () -> voters.apply(key).stream()
+                            .allMatch(node -> node.disk().newest(key).deadSinceMs() > nowMs));
             KvObject removed = checker.lastRemoved(key);
             if (removed != null) {
-                awaitRead(key, removed);
+                awaitRead(key, removed, withSweep);
             }
         }
     }
@@ -123,7 +125,7 @@ final class Convergence {
      * Checks that a client which saw a tombstone can still read the key after the tombstone was removed. The client
      * sends the tombstone's version as the context of its read, although no replica has that version any more.
      */
-    private void awaitRead(Key key, KvObject removed) {
+    private void awaitRead(Key key, KvObject removed, Patience withSweep) {
         var read = new ClientRequest(
                 key,
                 new Operation.Read(),
@@ -133,7 +135,7 @@ final class Convergence {
                 200);
         for (Node node : voters.apply(key)) {
             List<ClientReply.Value> values = new ArrayList<>();
-            patience.until(node + " reads " + key + " with a context from before its removal", 10_000, () -> {
+            withSweep.until(node + " reads " + key + " with a context from before its removal", 10_000, () -> {
                 node.submit(read, reply -> {
                     if (reply instanceof ClientReply.Value value) {
                         values.add(value);
