@@ -22,6 +22,9 @@ public sealed interface ReplicationEffect {
     /** Answer the client request that came with {@link ReplicationInput.Submit} and this id. */
     record Reply(long requestId, ClientReply reply) implements ReplicationEffect {}
 
+    /** The client request with this id may take so much longer. Only the event loop at which it arrived cares. */
+    record Prolonged(long requestId, int moreMs) implements ReplicationEffect {}
+
     /** Answer the question that came with {@link ReplicationInput.AskLeader} and this id. */
     record LeaderAnswered(long requestId, WatchMessage.Answer answer) implements ReplicationEffect {}
 

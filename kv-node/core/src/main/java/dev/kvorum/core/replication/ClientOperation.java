@@ -2,6 +2,7 @@ package dev.kvorum.core.replication;
 
 import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.Timers;
 import dev.kvorum.core.request.ClientReply;
@@ -38,7 +39,7 @@ abstract sealed class ClientOperation permits WriteOperation, ReadOperation, For
         return answered ? deadlineMs : here.charges.givesUpAtMs(origin, deadlineMs, request.timeoutMs());
     }
 
-    /** Moves the deadline, and tells the node that waits for the answer. */
+    /** Moves the deadline, and tells the node or event loop that waits for the answer. */
     void prolong(LaneState here, int moreMs, int graceMs, Timers.Cause cause) {
         deadlineMs += moreMs;
         prolongedTimerMs = deadlineMs + graceMs;
@@ -46,6 +47,8 @@ abstract sealed class ClientOperation permits WriteOperation, ReadOperation, For
         int totalMs = here.charges.prolong(origin, moreMs);
         if (origin instanceof Origin.Peer peer) {
             here.send(peer.node(), new LeaderMessage.Prolonged(peer.id(), totalMs));
+        } else if (origin instanceof Origin.Door(long requestId)) {
+            here.emit(new ReplicationEffect.Prolonged(requestId, moreMs));
         }
     }
 

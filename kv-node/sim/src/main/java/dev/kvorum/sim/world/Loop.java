@@ -202,7 +202,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         node.later(lastHandedUs - nowUs, () -> {
             switch (input) {
                 case LoopInput.ForLane handed -> step(handed.aged(node.nowMs()));
-                case LoopInput.Answer _, LoopInput.DroppedWrite _ -> {
+                case LoopInput.Answer _, LoopInput.Prolonged _, LoopInput.DroppedWrite _ -> {
                     data.take(node.nowMs(), input);
                     flush();
                 }
@@ -255,6 +255,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Reply reply -> world.witness().onReply(node, reply.reply());
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store store -> store(store);
+            case ReplicationEffect.Prolonged _ -> {}
             case ReplicationEffect.Overwritten(Key key, KvObject object) -> onOverwritten(key, object);
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));

@@ -162,6 +162,7 @@ public final class LaneLoop {
             case LoopInput.ForLane handed -> take(now, handed.aged(now));
             case LoopInput.DroppedWrite(var home, long id) ->
                 shell.perform(new ReplicationEffect.Send(home, new Refused(id, Refused.Reason.OVERLOADED, null)));
+            case LoopInput.Prolonged(long requestId, int moreMs) -> elsewhere.prolong(requestId, moreMs);
             case LoopInput.Answer(long requestId, ClientReply reply) -> {
                 if (elsewhere.end(requestId)) {
                     nowMs = now;
@@ -262,6 +263,8 @@ public final class LaneLoop {
         shell.perform(effect);
         if (effect instanceof ReplicationEffect.Reply(long tag, ClientReply reply)) {
             answer(tag, reply);
+        } else if (effect instanceof ReplicationEffect.Prolonged(long tag, int moreMs) && tag % MAX_LOOPS != number) {
+            shell.hand((int) (tag % MAX_LOOPS), new LoopInput.Prolonged(tag / MAX_LOOPS, moreMs));
         }
     }
 

@@ -39,6 +39,9 @@ public sealed interface LoopInput {
     /** The answer to a client request, on its way back to the event loop that has the client's connection. */
     record Answer(long requestId, ClientReply reply) implements LoopInput {}
 
+    /** The deadline of a client request has moved, so the event loop that has its connection must wait longer. */
+    record Prolonged(long requestId, int moreMs) implements LoopInput {}
+
     /** Stands for a replica write that was dropped on its way to this loop, for lack of memory. */
     record DroppedWrite(NodeId from, long id) implements LoopInput {}
 }

@@ -33,6 +33,10 @@ final class LoopRequests {
         away.put(requestId, new Away(isRead, nowMs + request.timeoutMs() + GRACE_MS));
     }
 
+    void prolong(long requestId, int moreMs) {
+        away.computeIfPresent(requestId, (_, request) -> new Away(request.isRead(), request.untilMs() + moreMs));
+    }
+
     /**
      * Called when the event loop that carried out the request has answered. Returns false if the answer is too late,
      * and the client has already been sent a timeout error.
