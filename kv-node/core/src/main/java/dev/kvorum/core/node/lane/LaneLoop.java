@@ -162,7 +162,7 @@ public final class LaneLoop {
             case LoopInput.ForLane handed -> take(now, handed.aged(now));
             case LoopInput.DroppedWrite(var home, long id) ->
                 shell.perform(new ReplicationEffect.Send(home, new Refused(id, Refused.Reason.OVERLOADED, null)));
-            case LoopInput.Prolonged(long requestId, int moreMs) -> elsewhere.prolong(requestId, moreMs);
+            case LoopInput.Prolonged(long requestId, int moreMs) -> prolong(requestId, moreMs);
             case LoopInput.Answer(long requestId, ClientReply reply) -> {
                 if (elsewhere.end(requestId)) {
                     nowMs = now;
@@ -263,9 +263,18 @@ public final class LaneLoop {
         shell.perform(effect);
         if (effect instanceof ReplicationEffect.Reply(long tag, ClientReply reply)) {
             answer(tag, reply);
-        } else if (effect instanceof ReplicationEffect.Prolonged(long tag, int moreMs) && tag % MAX_LOOPS != number) {
-            shell.hand((int) (tag % MAX_LOOPS), new LoopInput.Prolonged(tag / MAX_LOOPS, moreMs));
+        } else if (effect instanceof ReplicationEffect.Prolonged(long tag, int moreMs)) {
+            if (tag % MAX_LOOPS == number) {
+                prolong(tag / MAX_LOOPS, moreMs);
+            } else {
+                shell.hand((int) (tag % MAX_LOOPS), new LoopInput.Prolonged(tag / MAX_LOOPS, moreMs));
+            }
         }
+    }
+
+    private void prolong(long requestId, int moreMs) {
+        elsewhere.prolong(requestId, moreMs);
+        reads.prolong(requestId, moreMs);
     }
 
     private void answer(long tag, ClientReply reply) {

@@ -98,6 +98,14 @@ final class SharedReads {
         }
     }
 
+    /** A read that waits behind a long program gets more time, and so do those that share it. */
+    void prolong(long requestId, int moreMs) {
+        Flight flight = flights.get(requestId);
+        if (flight != null) {
+            flight.sharing.replaceAll(reader -> new Reader(reader.id, reader.request, reader.deadlineMs + moreMs));
+        }
+    }
+
     void onTick(long nowMs) {
         for (Flight flight : flights.inOrder()) {
             if (nowMs - flight.begunMs >= PATIENCE_MS) {

@@ -61,6 +61,18 @@ class SharedReadsTest implements LaneLoop.Shell {
     }
 
     @Test
+    void readersGetTheTimeByWhichTheirSharedReadIsProlonged() {
+        reads.ask(0, 3, HOT);
+        reads.ask(1, 4, HOT);
+        reads.onReply(10, 2, value(1));
+        reads.prolong(4, 5_000);
+        reads.onTick(6_999);
+        assertThat(answered).containsOnlyKeys(2L);
+        reads.onReply(6_999, 4, value(2));
+        assertThat(answered).containsEntry(3L, value(2));
+    }
+
+    @Test
     void eachReaderKeepsItsOwnDeadline() {
         reads.ask(0, 3, HOT);
         reads.ask(0, 4, HOT.withTimeoutMs(200));
