@@ -6,13 +6,14 @@ import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The keys that one leader has in memory, and the slots in which its own store is known to lack nothing. */
@@ -27,6 +28,9 @@ final class HeldKeys {
 
     private final Leader leader;
     private final Map<Key, Held> held = new LinkedHashMap<>();
+    /** The loads under way. Most keys in {@link #held} may be patched pages, which a tick must not visit. */
+    final Set<KeyLoad> loads = new LinkedHashSet<>(0);
+
     private final BitSet caughtUp = new BitSet();
 
     /** Loads with lower ids may have seen an object that the disk then refused. */
@@ -143,6 +147,7 @@ final class HeldKeys {
         if (load == null) {
             load = new KeyLoad(leader, one);
             one.load = load;
+            loads.add(load);
             load.begin();
         }
         return load;
@@ -187,6 +192,9 @@ final class HeldKeys {
 
     void crowdOut(LeaderRequest job) {
         release(job);
+        if (job.isLong) {
+            LongRuns.allowWaitForMemory(job);
+        }
         job.call.answer(Effort.CROWDED);
     }
 
@@ -250,25 +258,15 @@ final class HeldKeys {
     }
 
     void onTick() {
-        if (!held.isEmpty()) {
-            loads().forEach(KeyLoad::onTick);
+        if (!loads.isEmpty()) {
+            List.copyOf(loads).forEach(KeyLoad::onTick);
         }
     }
 
     void end() {
-        for (KeyLoad load : loads()) {
+        for (KeyLoad load : List.copyOf(loads)) {
             load.end();
             load.waiting.stream().filter(job -> !job.isAnswered()).forEach(job -> job.call.routeAnew());
         }
-    }
-
-    private List<KeyLoad> loads() {
-        List<KeyLoad> loads = new ArrayList<>();
-        for (Held one : held.values()) {
-            if (one.load != null) {
-                loads.add(one.load);
-            }
-        }
-        return loads;
     }
 }

@@ -56,9 +56,14 @@ final class JournalRoom {
         return fits && (lane == null || lane.hasRoom());
     }
 
-    /** Whether patched pages must be published before their time. */
-    boolean isTight() {
-        return lane != null ? lane.isTight() : heldBytes > pageBytes() || journalBytes > patchBytes();
+    /** Whether the oldest patched pages must be published before their time, so that their rounds leave the journal. */
+    boolean hasTooManyPatches() {
+        return lane != null ? lane.hasTooManyPatches() : journalBytes > patchBytes();
+    }
+
+    /** Whether some patched pages must be published before their time, to free memory. */
+    boolean hasTooManyPages() {
+        return lane != null ? lane.hasTooManyPages() : heldBytes > pageBytes();
     }
 
     /** A round repeats this many bytes of earlier rounds rather than cost each replica a further note. */

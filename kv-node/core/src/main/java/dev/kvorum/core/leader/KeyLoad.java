@@ -218,6 +218,7 @@ final class KeyLoad implements LocalObjects.Task {
     void end() {
         hasEnded = true;
         held.load = null;
+        leader.keys.loads.remove(this);
         leader.shared.loads.remove(id);
     }
 }

@@ -41,7 +41,7 @@ final class LongRun implements WorkerTask, Host {
 
     private static final int READ_STEPS = 512;
 
-    private static final Failed KILLED =
+    static final Failed KILLED =
             Failed.notApplied(ErrorCode.BAD_REQUEST, "Script killed by user with SCRIPT KILL; it has had no effect");
 
     /** What the run is to do besides running its request. */
@@ -84,6 +84,8 @@ final class LongRun implements WorkerTask, Host {
     long heldBytes;
     long wantedBytes;
     long highestRevision;
+
+    volatile boolean isKilled;
 
     LongRun(Leader leader, ClientRequest request, Bounds bounds, Map<Key, KvObject> objects, EnumSet<Need> needs) {
         this.request = request;
@@ -195,6 +197,7 @@ final class LongRun implements WorkerTask, Host {
 
     @Override
     public void kill() {
+        isKilled = true;
         effort.interrupt(KILLED);
     }
 

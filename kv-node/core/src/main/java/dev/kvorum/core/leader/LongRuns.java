@@ -36,6 +36,7 @@ final class LongRuns {
 
     static final int LEAST_LEFT_MS = 1_500;
     private static final int CATCH_UP_MS = 5_000;
+    private static final int MEMORY_WAIT_MS = 4_000;
     private static final int MAX_WAIT_MS = 15_000;
     private static final int MAX_RUN_MS = 600_000;
 
@@ -230,13 +231,26 @@ final class LongRuns {
         }
         lock.hasEnded = true;
         leader.becomeDue();
-        if (run.result instanceof Programs.Missing(List<Key> missing)) {
+        if (run.isKilled) {
+            // It may have ended for lack of a key or of memory just then, and must not run again.
+            job.call.answer(LongRun.KILLED);
+        } else if (run.result instanceof Programs.Missing(List<Key> missing)) {
             lock.run = null;
             job.effort = run.effort;
             leader.keys.load(job, missing);
         } else if (run.effort.lacksMemory() && run.memoryBytes < maxMemoryBytes()) {
             lock.run = null;
             lock.memoryBytes = Math.min(maxMemoryBytes(), Math.max(4 * run.memoryBytes, run.wantedBytes));
+        }
+    }
+
+    /**
+     * Memory and links stay full for seconds after a large change, while the slowest replica takes it. A client that
+     * sends one such write after another is no overload.
+     */
+    static void allowWaitForMemory(LeaderRequest job) {
+        if (!job.call.request().operation().onlyReads() && job.call.prolongedMs() < MAX_WAIT_MS) {
+            job.call.prolong(MEMORY_WAIT_MS);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The decided objects that one leader is publishing, one at a time for each key, and the flushes that wait. A patched
@@ -62,7 +63,7 @@ final class Publishing implements Leading.Publisher {
     private final ArrayDeque<Flush> flushes = new ArrayDeque<>(0);
 
     private final LinkedHashMap<Key, Pending> queued = new LinkedHashMap<>();
-    private final LinkedHashMap<Key, Pending> patched = new LinkedHashMap<>();
+    private final PatchedPages patched = new PatchedPages();
 
     /** What was decided during the pause. */
     private final Map<Key, Pending> withheld = new LinkedHashMap<>();
@@ -97,8 +98,8 @@ final class Publishing implements Leading.Publisher {
             leader.longRuns.onPublishable(pending.stored, pending.round);
         } else if (former != null) {
             former.next = former.next == null ? pending : joined(former.next, pending);
-        } else if (!queued.containsKey(key) && (pending.dueAtMs > 0 || patched.containsKey(key))) {
-            patched.merge(key, pending, this::joined);
+        } else if (!queued.containsKey(key) && (pending.dueAtMs > 0 || patched.has(key))) {
+            patched.add(pending, this::joined);
         } else if (queued.isEmpty() && hasRoom()) {
             begin(pending);
         } else {
@@ -114,9 +115,9 @@ final class Publishing implements Leading.Publisher {
 
     /** Whether an object in the slot of this key is still to be published. */
     boolean hasAnyIn(Key other) {
-        return Stream.of(running, queued, patched, withheld)
-                .anyMatch(each -> each.keySet().stream()
-                        .anyMatch(key -> key.slot() == other.slot() && key.baseBucket() == other.baseBucket()));
+        return Stream.concat(
+                        patched.keys(), Stream.of(running, queued, withheld).flatMap(each -> each.keySet().stream()))
+                .anyMatch(key -> key.slot() == other.slot() && key.baseBucket() == other.baseBucket());
     }
 
     boolean hasRoom() {
@@ -128,17 +129,27 @@ final class Publishing implements Leading.Publisher {
         while (!queued.isEmpty() && hasRoom()) {
             begin(queued.pollFirstEntry().getValue());
         }
-        while (!patched.isEmpty() && hasRoom() && isDue(patched.firstEntry().getValue())) {
-            begin(patched.pollFirstEntry().getValue());
+        while (!patched.isEmpty() && hasRoom()) {
+            Pending page = duePage();
+            if (page == null) {
+                return;
+            }
+            patched.remove(page);
+            begin(page);
         }
     }
 
-    private boolean isDue(Pending page) {
-        return isPaused
+    private @Nullable Pending duePage() {
+        Pending oldest = patched.oldest();
+        boolean mayMakeRoom = running.size() < MAX_RUNNING_WITH_PATCHED;
+        if (isPaused
                 || !flushes.isEmpty()
                 || leader.longRuns.isPublishing()
-                || Math.min(page.dueAtMs, patchedMs + IDLE_MS) <= leader.here.nowMs()
-                || (running.size() < MAX_RUNNING_WITH_PATCHED && leader.rounds.room.isTight());
+                || Math.min(oldest.dueAtMs, patchedMs + IDLE_MS) <= leader.here.nowMs()
+                || (mayMakeRoom && leader.rounds.room.hasTooManyPatches())) {
+            return oldest;
+        }
+        return mayMakeRoom && leader.rounds.room.hasTooManyPages() ? patched.leastUseful() : null;
     }
 
     private void begin(Pending pending) {

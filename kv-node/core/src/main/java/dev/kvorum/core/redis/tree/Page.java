@@ -31,6 +31,9 @@ final class Page {
     private static final int MAX_NAMED_BYTES = 4 << 10;
 
     private static final int MAX_CHANGED_BYTES = 2 << 10;
+    /** A leaf with so many elements is split at half that size. With fewer, the links would cost what that saves. */
+    private static final int MANY_ELEMENTS = 24;
+
     private static final int MAX_LINKS = 128;
     private static final int MAX_NUMBER_BYTES = 8;
 
@@ -198,7 +201,11 @@ final class Page {
 
     /** Whether a leaf that is changed by name should be split, so that further changes publish fewer bytes. */
     boolean isLargeForChanges() {
-        return isLeaf() && count > 1 && nameBytes(count - 1) > 0 && bytes.length > MAX_CHANGED_BYTES;
+        return isLeaf() && count > 1 && nameBytes(count - 1) > 0 && isLargeForChanges(count, bytes.length);
+    }
+
+    static boolean isLargeForChanges(long elements, long bytes) {
+        return bytes > (elements < MANY_ELEMENTS ? MAX_CHANGED_BYTES : MAX_CHANGED_BYTES / 2);
     }
 
     boolean fits() {

@@ -7,8 +7,6 @@ import java.util.List;
 
 /** The elements of a collection that lie in pages. All changes go by rank, so names only serve to find one. */
 final class Trunk {
-    /** Two neighbours become one page when they have no more than this together. */
-    private static final int MERGED_BYTES = 3 << 9;
 
     /** A page that a range needs, and the rank of its first element. */
     private record Part(Link link, long rank) {}
@@ -193,13 +191,15 @@ final class Trunk {
         }
     }
 
+    /** Two neighbours become one page if that could grow by a third before it is split again. */
     private Page merged(Page page, int at, int depth) {
         if (at < 0 || at + 1 >= page.count) {
             return page;
         }
         Link left = page.link(at);
         Link right = page.link(at + 1);
-        if (left.bytes() + right.bytes() > MERGED_BYTES) {
+        if (Page.isLargeForChanges(
+                (left.elements() + right.elements()) * 4 / 3, (left.bytes() + right.bytes()) * 4 / 3)) {
             return page;
         }
         Page both = pages.get(left, depth).plus(pages.get(right, depth));
