@@ -28,7 +28,7 @@ final class BoardClients {
     private static final int MEMBERS = 120;
     private static final String PADDING = " ".repeat(80);
 
-    private static final Words MANY_KEYS = Words.of(Stream.concat(
+    static final Words MANY_KEYS = Words.of(Stream.concat(
                     Stream.of("EXISTS"),
                     IntStream.rangeClosed(0, Bounds.BRIEF.keys()).mapToObj(number -> "{q}-" + number))
             .toArray(String[]::new));

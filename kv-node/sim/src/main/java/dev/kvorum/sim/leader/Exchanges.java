@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Exchanges {
 
-    private static final int TIMEOUT_MS = 1_000;
+    static final int TIMEOUT_MS = 1_000;
 
     /** The slot of all keys. */
     private static final String TAG = "{q}";
@@ -105,6 +105,12 @@ final class Exchanges {
     /** One attempt through any node. The sink gets null if that node crashes. */
     void submit(Key key, Operation operation, Consumer<@Nullable ClientReply> then) {
         dice.pick(world.nodes()).submit(request(key, operation), then);
+    }
+
+    /** One attempt of a command through this node. */
+    void submit(Node node, Words command, Consumer<@Nullable ClientReply> then) {
+        Step step = step(command);
+        node.submit(request(step.key(), step.operation()), then);
     }
 
     private ClientRequest request(Key key, Operation operation) {

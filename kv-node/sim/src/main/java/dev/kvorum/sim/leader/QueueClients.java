@@ -147,6 +147,9 @@ final class QueueClients {
             patience.until("the queue is emptied (L6)", STEP_US / 10, this::isAllAnswered);
         } while (!isEmpty);
         Violation.unless(taken.nextClearBit(0) == jobs, "L6: job %d is lost", taken.nextClearBit(0));
+        if (world.healing().has(Feature.LONG_PROGRAMS) && (world.settings().mostLoops() > 1 || dice.chance(100))) {
+            new SlowCommands(world, exchanges, dice).run();
+        }
     }
 
     /** Every expiry is short, so only keys without one may keep their pages. */

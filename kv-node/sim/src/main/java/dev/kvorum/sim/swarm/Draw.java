@@ -149,7 +149,8 @@ public final class Draw {
         RunSettings settings = leader(flaws, dice);
         settings.faults().remove(Fault.CLOCK_JUMP);
         settings.faults().add(Fault.KILL);
-        return settings;
+        WorldSettings world = dice.chance(250) ? settings.world().withLoops(2) : settings.world();
+        return new RunSettings(world, settings.load(), settings.faults(), settings.strikeMostMs(), settings.unsafeMs());
     }
 
     /** The buckets stay as they were founded. */

@@ -43,7 +43,9 @@ final class Workers implements WorkerTask.Worker, NodeMemory {
 
     /** The task reads the store at some moment between its start and its end. */
     void run(WorkerTask task, Action then) {
-        long us = TASK_US[luck.nextInt(task.isBrief() ? BRIEF_TASKS : TASK_US.length)];
+        long us = task.isBrief()
+                ? TASK_US[luck.nextInt(BRIEF_TASKS)]
+                : Math.max(node.world().leastTaskUs(), TASK_US[luck.nextInt(TASK_US.length)]);
         long readsAtUs = luck.nextLong(us);
         node.later(readsAtUs, () -> {
             task.run(this);

@@ -61,6 +61,7 @@ public final class World extends SimulatedWorld {
     private final TreeMap<String, Integer> hosts = new TreeMap<>();
     private final EnumMap<Event, Integer> counts = new EnumMap<>(Event.class);
     private boolean mayLackHints;
+    private long leastTaskUs;
 
     public World(WorldSettings settings, Healing healing, Luck luck, Trail trail, Witness witness) {
         super(new Network(settings.network(), settings.nodes(), luck.network()), trail);
@@ -223,6 +224,15 @@ public final class World extends SimulatedWorld {
 
     void onDataLost() {
         mayLackHints = true;
+    }
+
+    /** From now on, each long task of a worker thread takes at least this time. */
+    public void slowDownWorkers(long leastUs) {
+        leastTaskUs = leastUs;
+    }
+
+    long leastTaskUs() {
+        return leastTaskUs;
     }
 
     Witness witness() {

@@ -29,6 +29,12 @@ public record WorldSettings(
         Clocks clocks,
         Flaws flaws) {
 
+    /** Nodes have this many lanes, and up to as many event loops. */
+    public WorldSettings withLoops(int most) {
+        return new WorldSettings(
+                nodes, zones, factor, read, write, shards, most, most, rememberedKeys, network, disk, clocks, flaws);
+    }
+
     /**
      * How wrong the clocks of nodes are.
      *
