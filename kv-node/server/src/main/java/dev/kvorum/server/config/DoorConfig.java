@@ -83,7 +83,7 @@ public record DoorConfig(
         @Setting(byDefault = "60000", unit = "ms", least = 0, most = 86_400_000)
         int httpSpreadMs,
 
-        @Setting(byDefault = "65536", least = 3, most = 1_048_576)
+        @Setting(byDefault = "1048576", least = 3, most = 1_048_576)
         int respArrayElements,
 
         @Setting(byDefault = "1024", least = 1, most = 65_536)

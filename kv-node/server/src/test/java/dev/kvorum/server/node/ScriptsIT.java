@@ -8,6 +8,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,8 @@ class ScriptsIT extends OnRealNodes {
         assertThat(ask(0, "default", "EVAL|return 1|0")).contains("scripts: true");
         aScriptThatOneNodeLoadedRunsThroughAll();
         anErrorKeepsEarlierWritesAndALimitDiscardsAll();
+        aKilledScriptHasNoEffect();
+        aCommandMayHaveVeryManyArguments();
         aQuorumBucketAllowsOneKey();
         List.of("redis", "locks", "slots").forEach(this::aLibraryBelongsToItsBucketAtEveryNode);
         someThingsNeedOneSlot();
@@ -102,6 +105,25 @@ class ScriptsIT extends OnRealNodes {
                     .contains("the script needs more");
         }
         assertThat(ask(2, "redis", "EVAL_RO|return redis.call('get', 'a')|0")).isEqualTo("$1 1");
+    }
+
+    private void aKilledScriptHasNoEffect() throws Exception {
+        for (int node = 0; node < 3; node++) {
+            int other = (node + 1) % 3;
+            var reply = new FutureTask<>(() -> ask(other, "redis", "EVAL|redis.call('incr', 'a') while true do end|0"));
+            Thread.ofPlatform().start(reply);
+            int killer = node;
+            LoopbackNodes.awaitTrue(
+                    "the script is killed",
+                    () -> ask(killer, "redis", "SCRIPT|KILL").equals("+OK"));
+            assertThat(reply.get()).contains("killed by user");
+        }
+        assertThat(ask(0, "redis", "SCRIPT|KILL")).startsWith("-NOTBUSY");
+        assertThat(ask(0, "redis", "GET|a")).isEqualTo("$1 1");
+    }
+
+    private void aCommandMayHaveVeryManyArguments() {
+        assertThat(ask(1, "redis", "RPUSH|many" + "|x".repeat(70_000))).isEqualTo(":70000");
     }
 
     private void aQuorumBucketAllowsOneKey() {

@@ -90,6 +90,10 @@ public final class EarlyArguments {
         return arguments.get(argument);
     }
 
+    void releaseCharge() {
+        holding.release();
+    }
+
     void clear() {
         holding.release();
         loop.earlyBytes -= bytes;

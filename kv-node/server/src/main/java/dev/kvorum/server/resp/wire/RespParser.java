@@ -161,6 +161,11 @@ public final class RespParser {
         spans = spans.length > SPANS_KEPT ? new int[16] : spans;
     }
 
+    /** For a request that keeps the present command's arguments, and is charged for them from now on. */
+    public void releaseCharge() {
+        early.releaseCharge();
+    }
+
     /** The array that holds the argument, from {@link #offset}. */
     public byte[] bytes(int argument) {
         return argument < early.count() ? early.get(argument) : bytes;
