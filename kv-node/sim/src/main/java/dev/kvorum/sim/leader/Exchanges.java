@@ -74,11 +74,7 @@ final class Exchanges {
 
     /** Runs one command alone, or several as a transaction. */
     void send(List<Words> commands, Consumer<List<Answer>> then) {
-        List<Step> steps = commands.stream().map(this::step).toList();
-        Operation operation = steps.size() == 1
-                ? steps.getFirst().operation()
-                : new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
-        ClientRequest request = request(steps.getFirst().key(), operation);
+        ClientRequest request = request(commands);
         new Exchange(
                 request, commands.getFirst().name() + " " + commands.getFirst().text(1)) {
             @Override
@@ -107,10 +103,17 @@ final class Exchanges {
         dice.pick(world.nodes()).submit(request(key, operation), then);
     }
 
-    /** One attempt of a command through this node. */
-    void submit(Node node, Words command, Consumer<@Nullable ClientReply> then) {
-        Step step = step(command);
-        node.submit(request(step.key(), step.operation()), then);
+    /** One attempt through this node. */
+    void submit(Node node, List<Words> commands, Consumer<@Nullable ClientReply> then) {
+        node.submit(request(commands), then);
+    }
+
+    private ClientRequest request(List<Words> commands) {
+        List<Step> steps = commands.stream().map(this::step).toList();
+        Operation operation = steps.size() == 1
+                ? steps.getFirst().operation()
+                : new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
+        return request(steps.getFirst().key(), operation);
     }
 
     private ClientRequest request(Key key, Operation operation) {

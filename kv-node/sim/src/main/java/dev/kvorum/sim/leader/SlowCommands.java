@@ -3,6 +3,7 @@ package dev.kvorum.sim.leader;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
@@ -22,6 +23,8 @@ final class SlowCommands {
     private static final int BATCH = 3;
     private static final long RUN_US = 1_600L * Exchanges.TIMEOUT_MS;
     private static final long LIMIT_US = 60_000_000;
+    private static final List<Words> READ = List.of(BoardClients.MANY_KEYS);
+    private static final List<Words> WRITE = List.of(Words.of("INCR", "{q}slow"), BoardClients.MANY_KEYS);
 
     private final World world;
     private final Exchanges exchanges;
@@ -53,7 +56,7 @@ final class SlowCommands {
         List<Node> nodes = world.nodes().stream().filter(Node::answers).toList();
         List<Optional<String>> outcomes = new ArrayList<>();
         for (int sent = 0; sent < BATCH; sent++) {
-            exchanges.submit(dice.pick(nodes), BoardClients.MANY_KEYS, reply -> outcomes.add(failure(reply)));
+            exchanges.submit(dice.pick(nodes), dice.chance(500) ? READ : WRITE, reply -> outcomes.add(failure(reply)));
         }
         patience.until("long commands succeed (L11)", 100_000, () -> outcomes.size() == BATCH);
         return outcomes.stream().flatMap(Optional::stream).toList();
