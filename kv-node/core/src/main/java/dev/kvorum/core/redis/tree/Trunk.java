@@ -198,8 +198,9 @@ final class Trunk {
         }
         Link left = page.link(at);
         Link right = page.link(at + 1);
-        if (Page.isLargeForChanges(
-                (left.elements() + right.elements()) * 4 / 3, (left.bytes() + right.bytes()) * 4 / 3)) {
+        // The leaves of a list have no names, and are not split for their number of elements.
+        long elements = page.name(at + 1, 1).length == 0 ? 0 : left.elements() + right.elements();
+        if (Page.isLargeForChanges(elements * 4 / 3, (left.bytes() + right.bytes()) * 4 / 3)) {
             return page;
         }
         Page both = pages.get(left, depth).plus(pages.get(right, depth));

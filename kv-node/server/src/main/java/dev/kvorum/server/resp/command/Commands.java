@@ -271,7 +271,9 @@ public final class Commands implements Interpreter {
 
     private static boolean isKeylessAndLarge(Command command, Arguments arguments) {
         // A message is only passed on, and its bucket limits it.
-        return !command.hasKeys() && !command.name().endsWith("publish") && arguments.sizeBytes() > MAX_KEYLESS_BYTES;
+        return !command.hasKeys()
+                && !command.name().endsWith("publish")
+                && Math.max(arguments.sizeBytes(), arguments.count()) > MAX_KEYLESS_BYTES;
     }
 
     @Override
