@@ -26,7 +26,7 @@ final class PatchedPages {
     }
 
     Stream<Key> keys() {
-        return Stream.concat(leaves.keySet().stream(), inner.keySet().stream());
+        return Stream.concat(leaves.sequencedKeySet().stream(), inner.sequencedKeySet().stream());
     }
 
     /** A page that waits already keeps its place. */
