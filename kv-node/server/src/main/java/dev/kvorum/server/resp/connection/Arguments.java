@@ -100,8 +100,9 @@ public final class Arguments implements Options {
         return parser.owned(first + argument);
     }
 
-    /** A copy of the whole command. */
+    /** A copy of the whole command. Whoever keeps it must charge it to the memory budget. */
     public Words words(RespConnection connection) {
+        parser.releaseCharge();
         return new Words(List.copyOf(view()), connection.client().askedVersion());
     }
 

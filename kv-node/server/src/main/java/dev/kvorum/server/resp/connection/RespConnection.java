@@ -150,10 +150,6 @@ public final class RespConnection {
         advance();
     }
 
-    void releaseChargeOfArguments() {
-        parser.releaseCharge();
-    }
-
     /** Submits a multi-key command that has already passed the gate. The client gets one reply for all keys. */
     void submitAll(ManyKeysReply pending) {
         // The early arguments have become the command's keys and values, and must not be charged twice.
