@@ -216,7 +216,6 @@ public final class Session {
 
     private void submitCall(TransactionKeys unit, Step step) {
         Holding holding = new Holding(connection.loop().budget().clients());
-
         if (unit.heapBytes() > Gate.REQUEST_BYTES && !holding.tryResize(unit.heapBytes())) {
             throw new Refusal(RespConnection.NO_ROOM);
         }
