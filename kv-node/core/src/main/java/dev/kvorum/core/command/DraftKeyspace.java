@@ -23,6 +23,7 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
@@ -144,6 +145,7 @@ final class DraftKeyspace implements Keyspace {
         if (!spec.accepts(words)) {
             throw CommandError.arity(spec.name());
         }
+        require(spec.feature(), spec.name());
         if (spec.group() == Spec.Group.SCRIPTING) {
             return;
         }
@@ -396,6 +398,13 @@ final class DraftKeyspace implements Keyspace {
     @Override
     public boolean hasOneSlot() {
         return cells.bucket.oneSlot();
+    }
+
+    @Override
+    public void require(Feature feature, String option) {
+        if (feature != Feature.REDIS && !draft.host.has(feature)) {
+            throw new CommandError(feature.refusalOf(option));
+        }
     }
 
     @Override

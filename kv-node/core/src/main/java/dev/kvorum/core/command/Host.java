@@ -21,8 +21,13 @@ public interface Host {
 
     BucketSettings settings(Key key);
 
+    /** Whether all nodes know the feature. */
+    default boolean has(Feature feature) {
+        return true;
+    }
+
     default KeyLimit keyLimit() {
-        return KeyLimit.WIDE;
+        return has(Feature.LARGE_VALUES) ? KeyLimit.WIDE : KeyLimit.NARROW;
     }
 
     /** Null unless the run is on a worker thread that reads the store, and all nodes know {@link Feature#SPILLING}. */

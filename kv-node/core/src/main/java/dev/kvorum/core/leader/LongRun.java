@@ -14,9 +14,9 @@ import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import java.util.Collections;
@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,7 @@ final class LongRun implements WorkerTask, Host {
     private final ClientRequest request;
     private final BucketSettings bucket;
     private final Audience audience;
-    private final KeyLimit keyLimit;
+    private final Set<Feature> features;
     private final Map<Key, KvObject> objects;
     private final EnumSet<Need> needs;
 
@@ -94,7 +95,7 @@ final class LongRun implements WorkerTask, Host {
         this.times = leader.nextTimes();
         this.bucket = leader.here.settings(request.key());
         this.audience = leader.here.audience;
-        this.keyLimit = leader.here.keyLimit();
+        this.features = leader.here.table().features();
         this.memoryBytes = bounds.memoryBytes();
         this.effort = new Effort(this::fits, bounds);
         this.maxPageBytes = leader.here.charges.memory().spillBytes();
@@ -207,8 +208,8 @@ final class LongRun implements WorkerTask, Host {
     }
 
     @Override
-    public KeyLimit keyLimit() {
-        return keyLimit;
+    public boolean has(Feature feature) {
+        return features.contains(feature);
     }
 
     @Override

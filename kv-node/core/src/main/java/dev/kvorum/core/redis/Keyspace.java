@@ -5,6 +5,7 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.version.Kind;
 import java.util.Comparator;
 import java.util.List;
@@ -96,6 +97,9 @@ public interface Keyspace {
     boolean allows(Spec spec, Words words);
 
     boolean hasOneSlot();
+
+    /** Fails unless all nodes know the feature. For an option that is newer than its command. */
+    void require(Feature feature, String option);
 
     /** The bucket's libraries. For an {@code FCALL}, those without its function may be left out. */
     List<Library> libraries();

@@ -2,6 +2,7 @@ package dev.kvorum.core.redis;
 
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.Feature;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name in upper case
  * @param arity the number of words with the name; if negative, the least number
+ * @param feature what all nodes must know before the command runs
  */
 public record Spec(
         String name,
@@ -20,7 +22,8 @@ public record Spec(
         KeyPlaces places,
         String summary,
         Body body,
-        @Nullable Blocking blocking) {
+        @Nullable Blocking blocking,
+        Feature feature) {
 
     /** What a command does, given words of the right arity. */
     @FunctionalInterface
@@ -52,24 +55,28 @@ public record Spec(
         SERVER;
 
         public Spec read(String name, int arity, String summary, Body body) {
-            return new Spec(name, arity, this, Use.READ, KeyPlaces.ONE, summary, body, null);
+            return new Spec(name, arity, this, Use.READ, KeyPlaces.ONE, summary, body, null, Feature.REDIS);
         }
 
         public Spec write(String name, int arity, String summary, Body body) {
-            return new Spec(name, arity, this, Use.WRITE, KeyPlaces.ONE, summary, body, null);
+            return new Spec(name, arity, this, Use.WRITE, KeyPlaces.ONE, summary, body, null, Feature.REDIS);
         }
 
         public Spec both(String name, int arity, String summary, Body body) {
-            return new Spec(name, arity, this, Use.BOTH, KeyPlaces.ONE, summary, body, null);
+            return new Spec(name, arity, this, Use.BOTH, KeyPlaces.ONE, summary, body, null, Feature.REDIS);
         }
     }
 
     public Spec on(KeyPlaces keys) {
-        return new Spec(name, arity, group, use, keys, summary, body, blocking);
+        return new Spec(name, arity, group, use, keys, summary, body, blocking, feature);
     }
 
     public Spec waiting(Blocking how) {
-        return new Spec(name, arity, group, use, places, summary, body, how);
+        return new Spec(name, arity, group, use, places, summary, body, how, feature);
+    }
+
+    public Spec needing(Feature later) {
+        return new Spec(name, arity, group, use, places, summary, body, blocking, later);
     }
 
     public boolean onlyReads() {

@@ -62,10 +62,12 @@ public enum Feature {
      */
     SPILLING(14),
     /** A leader bucket may allow strings that are stored in chunks. */
-    CHUNKED_STRINGS(14);
+    CHUNKED_STRINGS(14),
+    /** Consumer groups, expiries of hash fields, HyperLogLogs, geo commands, and scans in scripts. */
+    EXTENDED_COMMANDS(15);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 14;
+    public static final int KNOWN_LEVEL = 15;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;
@@ -78,6 +80,11 @@ public enum Feature {
 
     public int level() {
         return level;
+    }
+
+    /** The error line for a Redis command or option that has to wait for this feature. */
+    public String refusalOf(String command) {
+        return "ERR nodes_too_old " + command + " needs feature level " + level + ": update all nodes";
     }
 
     public static EnumSet<Feature> upTo(int level) {

@@ -35,7 +35,9 @@ final class VolumeFormat {
      * number is on disk. Called before a state with them is stored, and before the lanes hear of it.
      */
     void before(Set<Feature> features) {
-        if (features.contains(Feature.CHUNKED_STRINGS)) {
+        if (features.contains(Feature.EXTENDED_COMMANDS)) {
+            raiseTo(IdentityFile.EXTENDED_COMMANDS);
+        } else if (features.contains(Feature.CHUNKED_STRINGS)) {
             raiseTo(IdentityFile.CHUNKED_STRINGS);
         } else if (features.contains(Feature.PARTIAL_ROUNDS)) {
             raiseTo(IdentityFile.LARGE_DATA);

@@ -39,8 +39,11 @@ public final class IdentityFile {
     /** The format that may hold strings in chunks. */
     public static final int CHUNKED_STRINGS = 10;
 
+    /** The format that may hold consumer groups, expiries of hash fields, and sets of Redis databases. */
+    public static final int EXTENDED_COMMANDS = 11;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = CHUNKED_STRINGS;
+    public static final int FORMAT = EXTENDED_COMMANDS;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;

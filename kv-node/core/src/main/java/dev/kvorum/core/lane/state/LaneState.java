@@ -17,7 +17,6 @@ import dev.kvorum.core.lane.state.memory.Charges;
 import dev.kvorum.core.lane.state.slowstart.SlowStart;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.request.Achieved;
-import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
@@ -100,8 +99,8 @@ public final class LaneState implements ShardOutlook, Host {
     }
 
     @Override
-    public KeyLimit keyLimit() {
-        return table().has(Feature.LARGE_VALUES) ? KeyLimit.WIDE : KeyLimit.NARROW;
+    public boolean has(Feature feature) {
+        return table().has(feature);
     }
 
     @Override

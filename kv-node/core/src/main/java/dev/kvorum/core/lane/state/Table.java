@@ -12,11 +12,13 @@ import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.change.Row;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 
 /**
@@ -91,6 +93,11 @@ public final class Table {
     /** Whether every node of the cluster understands the messages of this feature, so that it may be used. */
     public boolean has(Feature feature) {
         return features.contains(feature);
+    }
+
+    /** A view that never changes, so other threads may read it. */
+    public Set<Feature> features() {
+        return Collections.unmodifiableSet(features);
     }
 
     /** The fallbacks that may keep hints for the given replica, best first. */

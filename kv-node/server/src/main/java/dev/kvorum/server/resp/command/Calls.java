@@ -30,7 +30,7 @@ final class Calls {
 
     /** Submits the command, or queues it after {@code MULTI}. */
     void run(RespConnection connection, Spec spec, Words words) {
-        requireLevel(spec.name());
+        require(spec.feature(), spec.name());
         if (BlockedCall.waits(connection, spec, words)) {
             BlockedCall.run(connection, node, keys.bucket(connection), spec, words);
         } else {
@@ -39,14 +39,13 @@ final class Calls {
     }
 
     CurrentRing.Bucket bucketOfChannels(RespConnection connection) {
-        requireLevel("pub/sub");
+        require(Feature.REDIS, "pub/sub");
         return keys.bucket(connection);
     }
 
-    void requireLevel(String command) {
-        if (!keys.founded().has(Feature.REDIS)) {
-            throw new Refusal("ERR nodes_too_old " + command + " needs feature level " + Feature.REDIS.level()
-                    + ": update all nodes");
+    private void require(Feature feature, String command) {
+        if (!keys.founded().has(feature)) {
+            throw new Refusal(feature.refusalOf(command));
         }
     }
 }
