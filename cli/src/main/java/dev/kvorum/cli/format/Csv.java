@@ -35,11 +35,11 @@ final class Csv {
     private final CSVFormat format;
     private final List<String> header;
     private final long headerLine;
-    private final FileHints hints;
+    private final Columns names;
     private final Map<Integer, Field> columns = new TreeMap<>();
 
-    private Csv(CSVFormat format, List<String> header, long headerLine, FileHints hints) {
-        this.hints = hints;
+    private Csv(CSVFormat format, List<String> header, long headerLine, Columns names) {
+        this.names = names;
         this.format = format;
         this.header = header;
         this.headerLine = headerLine;
@@ -64,7 +64,17 @@ final class Csv {
     }
 
     /** The table under this line, if the line is a header. Blanks around cells count unless the header has some. */
-    static Optional<Csv> under(String line, long number, FileHints hints) {
+    static Optional<Csv> under(String line, long number, Columns names) {
+        return under(line, number, names, Field::find);
+    }
+
+    /** Throws if the line would be a header but for a misnamed column, as in {@code key,vaule}. */
+    static void refuseIfMisnamed(String line, long number, Columns names) {
+        under(line, number, names, Resemblance::of).ifPresent(Csv::nameColumns);
+    }
+
+    private static Optional<Csv> under(
+            String line, long number, Columns names, Function<String, Optional<Field>> meaning) {
         if (line.length() > MAX_HEADER_CHARACTERS) {
             return Optional.empty();
         }
@@ -75,12 +85,12 @@ final class Csv {
                     .setIgnoreSurroundingSpaces(
                             line.contains(delimiter + " ") || line.contains(" " + delimiter) || line.endsWith(" "))
                     .get();
-            List<String> names = split(line.replace("\uFEFF", ""), format);
+            List<String> cells = split(line.replace("\uFEFF", ""), format);
             List<Field> known =
-                    names.stream().flatMap(name -> Field.find(name).stream()).toList();
+                    cells.stream().flatMap(name -> meaning.apply(name).stream()).toList();
             if ((known.contains(Field.KEY) || known.contains(Field.KEY_BASE64))
                     && (known.contains(Field.VALUE) || known.contains(Field.VALUE_BASE64))) {
-                return Optional.of(new Csv(format, names, number, hints));
+                return Optional.of(new Csv(format, cells, number, names));
             }
         }
         return Optional.empty();
@@ -121,8 +131,10 @@ final class Csv {
 
     private void nameColumns() {
         for (int i = 0; i < header.size(); i++) {
-            if (!header.get(i).isBlank() && !ignores(i)) {
-                Field field = Field.named(header.get(i));
+            Field field = header.get(i).isBlank()
+                    ? null
+                    : names.named(name(i), headerLine).orElse(null);
+            if (field != null) {
                 if (columns.containsValue(field)) {
                     throw new FormatException("the column " + field + " is given twice");
                 }
@@ -131,9 +143,8 @@ final class Csv {
         }
     }
 
-    private boolean ignores(int column) {
-        return column < header.size()
-                && hints.ignores(unguarded(header.get(column).strip()));
+    private String name(int column) {
+        return column < header.size() ? unguarded(header.get(column).strip()) : "";
     }
 
     private static String unguarded(String cell) {
@@ -170,9 +181,8 @@ final class Csv {
             String cell = cells.get(i);
             if (field != null) {
                 row.put(field, header.get(i).startsWith(GUARD) ? unguarded(cell) : cell);
-            } else if (!cell.isBlank() && !ignores(i)) {
-                throw new FormatException("cell " + (i + 1)
-                        + " has no name in the header; remove it, or put a value that holds the separator in quotes");
+            } else if (!cell.isBlank() && !names.ignores(name(i))) {
+                checkSkipped(i, cells.size());
             }
         }
         if (row.size() < columns.size()) {
@@ -180,5 +190,13 @@ final class Csv {
                     + " cells; separators are missing, or the file is cut off");
         }
         return row;
+    }
+
+    /** In a line with too many cells, what stands under {@code Remarks} may be the rest of the value. */
+    private void checkSkipped(int column, int cells) {
+        if (name(column).isEmpty() || cells > header.size()) {
+            throw new FormatException("cell " + (name(column).isEmpty() ? column + 1 : cells)
+                    + " has no name in the header; remove it, or put a value that holds the separator in quotes");
+        }
     }
 }

@@ -30,13 +30,6 @@ enum Field {
                 .findFirst();
     }
 
-    /** Refuses an unknown name: to ignore one such as {@code ttl} would lose what it says. */
-    static Field named(String name) {
-        return find(name)
-                .orElseThrow(() -> new FormatException(Texts.quoted(name)
-                        + " is unknown; name it in --ignore, or use one of " + Arrays.toString(values())));
-    }
-
     @Override
     public String toString() {
         return word;

@@ -37,13 +37,13 @@ final class JsonLines {
         return String.join("", pieces);
     }
 
-    static Map<Field, String> row(String line, FileHints hints) {
+    static Map<Field, String> row(String line, long number, Columns columns) {
         if (!line.startsWith("{")) {
             throw new FormatException("it is not a JSON object");
         }
         try (JsonParser json = FACTORY.createParser(line.toCharArray())) {
             json.nextToken();
-            Map<Field, String> row = fields(json, line, hints);
+            Map<Field, String> row = fields(json, line, number, columns);
             if (!PairReader.bare(line.substring((int) json.currentLocation().getCharOffset()))
                     .isEmpty()) {
                 throw new FormatException("something follows the object; a line holds one, and no comma after it");
@@ -59,20 +59,26 @@ final class JsonLines {
                             ? "its JSON is nested too deeply, or has an overlong part"
                             : at >= line.length()
                                     ? "it ends within its JSON; the file may be cut off"
-                                    : "it is not JSON near character " + (at + 1));
+                                    : "it is not JSON near " + place(line, (int) at));
         }
     }
 
-    private static Map<Field, String> fields(JsonParser json, String line, FileHints hints) throws IOException {
+    private static String place(String object, int offset) {
+        List<String> before = object.substring(0, offset + 1).lines().toList();
+        return "character " + before.getLast().length() + (before.size() > 1 ? " of its line " + before.size() : "");
+    }
+
+    private static Map<Field, String> fields(JsonParser json, String line, long number, Columns columns)
+            throws IOException {
         Map<Field, String> row = new EnumMap<>(Field.class);
         boolean isJson = false;
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             JsonToken token = json.nextToken();
-            if (hints.ignores(json.currentName())) {
+            Field field = columns.named(json.currentName(), number).orElse(null);
+            if (field == null) {
                 json.skipChildren();
                 continue;
             }
-            Field field = Field.named(json.currentName());
             if (field == Field.VALUE) {
                 isJson = token != JsonToken.VALUE_STRING && token != JsonToken.VALUE_NULL;
             } else if (token.isStructStart() || token.isBoolean()) {
@@ -94,6 +100,24 @@ final class JsonLines {
             return json.getText();
         }
         int start = (int) json.currentTokenLocation().getCharOffset();
-        return line.substring(start, (int) json.skipChildren().currentLocation().getCharOffset());
+        String written = line.substring(
+                start, (int) json.skipChildren().currentLocation().getCharOffset());
+        return written.indexOf('\n') < 0 && written.indexOf('\r') < 0 ? written : compact(written);
+    }
+
+    /** The indentation and line ends of a value that spans lines belong to the file, and are not stored. */
+    private static String compact(String json) {
+        StringBuilder kept = new StringBuilder();
+        boolean isInString = false;
+        boolean isEscaped = false;
+        for (int i = 0; i < json.length(); i++) {
+            char c = json.charAt(i);
+            isInString ^= c == '"' && !isEscaped;
+            isEscaped = c == '\\' && !isEscaped;
+            if (isInString || c > ' ') {
+                kept.append(c);
+            }
+        }
+        return kept.toString();
     }
 }

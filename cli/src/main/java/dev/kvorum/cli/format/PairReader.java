@@ -6,13 +6,12 @@ import java.io.InputStream;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a file of pairs. Its first lines show whether it is JSON lines or CSV; its name does not matter. */
+/** Reads a file of pairs. Its first lines show whether it is JSON lines, a JSON array or CSV; its name does not matter. */
 public final class PairReader {
 
     private static final int MAX_TITLE_LINES = 20;
@@ -23,11 +22,11 @@ public final class PairReader {
     private final SavedText text;
     private final BufferedReader lines;
     private final PairSink sink;
-    private final FileHints hints;
+    private final Columns columns;
     private long line;
 
     private PairReader(SavedText text, FileHints hints, PairSink sink) {
-        this.hints = hints;
+        this.columns = new Columns(hints, sink);
         this.text = text;
         this.lines = new BufferedReader(text);
         this.sink = sink;
@@ -48,54 +47,76 @@ public final class PairReader {
 
     private void all() throws IOException {
         Map<Long, String> titles = new TreeMap<>();
-        for (String next = next(); next != null && titles.size() <= MAX_TITLE_LINES; next = next()) {
-            if (bare(next).startsWith("{")) {
+        while (titles.size() <= MAX_TITLE_LINES) {
+            if (JsonArray.comesNext(lines)) {
+                titles.forEach(this::json);
+                array();
+                return;
+            }
+            String next = next();
+            if (next == null) {
+                break;
+            } else if (bare(next).startsWith("{")) {
                 titles.forEach(this::json);
                 jsonFrom(next);
                 return;
             }
-            Optional<Csv> csv = Csv.under(next, line, hints);
+            Optional<Csv> csv = Csv.under(next, line, columns);
             if (csv.isPresent()) {
                 titles.values().removeIf(title -> title.matches("\\W*(sep=.\\W*)?"));
                 titles.forEach((at, title) -> sink.note("line " + at + ": skipped as a title: " + Texts.quoted(title)));
                 csv.get().read(lines, text, sink);
                 return;
             }
-            if (titles.isEmpty() && bare(next).matches("(?s)\\[\\s*(\\{.*)?")) {
-                throw new FormatException(
-                        "line " + line + ": this is a JSON array; convert it to lines with jq -c '.[]'");
-            }
             titles.put(line, next.substring(0, Math.min(next.length(), 100)));
         }
-        refuse(titles.keySet());
+        refuse(titles);
     }
 
-    private void refuse(Set<Long> unknown) {
+    private void refuse(Map<Long, String> unknown) {
         if (unknown.isEmpty()) {
             sink.note("the file is empty");
-        } else {
-            throw new FormatException(
-                    "line " + Collections.min(unknown) + ": the file begins with neither a JSON object nor a CSV header"
-                            + " that names the columns key and value");
+            return;
         }
+        unknown.forEach((at, title) -> {
+            try {
+                Csv.refuseIfMisnamed(title, at, columns);
+            } catch (FormatException e) {
+                throw new FormatException(e.at(at));
+            }
+        });
+        throw new FormatException("line " + Collections.min(unknown.keySet())
+                + ": the file begins with neither JSON objects nor a CSV header that names the columns key and value");
     }
 
     private void jsonFrom(String first) throws IOException {
-        if (bare(first).strip().equals("{")) {
-            throw new FormatException(
-                    "line " + line + ": each object must be on one line; convert the file with jq -c .");
-        }
         for (String next = first; next != null; next = next()) {
             json(line, next);
         }
     }
 
+    private void array() throws IOException {
+        JsonArray array = new JsonArray(lines, text, line + 1);
+        for (Optional<JsonArray.Element> next = array.next(); next.isPresent(); next = array.next()) {
+            JsonArray.Element element = next.get();
+            try {
+                object(element.line(), element.json());
+            } catch (FormatException e) {
+                sink.problem(element.place() + ": " + e.getMessage());
+            }
+        }
+    }
+
     private void json(long at, String object) {
         try {
-            sink.pair(at, Row.read(JsonLines.row(bare(object), hints)));
+            object(at, bare(object));
         } catch (FormatException e) {
             sink.problem(e.at(at));
         }
+    }
+
+    private void object(long at, String json) {
+        sink.pair(at, Row.read(JsonLines.row(json, at, columns)));
     }
 
     /** The next line that is not blank. */

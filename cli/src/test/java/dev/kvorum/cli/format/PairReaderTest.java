@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
@@ -32,8 +34,18 @@ class PairReaderTest {
             {`key`:`007`,`value`:`a \\`b\\``}
             """);
 
+    private static final String ARRAY = "[" + LINES.strip().replace("\n", ",") + "]";
+    private static final String INDENTED = ARRAY.replaceAll("[\\[{,]", "$0\n  ").replaceAll("[\\]}]", "\n$0");
+
     private static final List<String> SAVED = List.of(
             LINES,
+            ARRAY,
+            INDENTED,
+            "\n " + ARRAY.replace("},", "}]\n[").replace("}]", "},]") + "[]",
+            LINES.replace("{", "{\n"),
+            ARRAY.replace("}", json(",`Owner`:[{`ttl`:`}]\\\\`}]}")),
+            TABLE.replace("\n", ",Owner\n"),
+            "[Export]\n" + TABLE,
             LINES.strip(),
             LINES.replace("}", json(",`Remarks`:[{}]}")),
             TABLE.replace("\n", ",Remarks\n"),
@@ -120,10 +132,18 @@ class PairReaderTest {
         refused(TABLE + "a,b", "line 4: it has 2 of");
         refused(TABLE + "a,\"b", "line 4: a quoted cell");
         refused("key,value\na,1,5\n", "line 2: cell 3");
-        refused("key,value,ttl\n", "line 1: \"ttl\" is unknown");
+        refused("key,value,Owner\na,1,5,\n", "line 2: cell 4");
+        refused("key,field,value\n", "line 1: \"field\" is unknown, and without it");
         refused("'key,'value\n 'a,'b\n", "line 2: a cell has spaces");
         refused("a,b\nc,d\n", "line 1: the file begins");
-        refused("[\n" + LINES, "line 1: this is a JSON array");
+        refused("[\n" + LINES, "line 4, element 3: the array has no closing bracket");
+        refused(ARRAY.substring(0, ARRAY.length() - 5), "line 1, element 2: it does not end");
+        refused(ARRAY.replace("},", "},null,"), "line 1, element 2: it is not a JSON object");
+        refused(ARRAY + "\r\n\r\n}", "line 3, element 3: neither an object");
+        refused(INDENTED.replace("007\"", "007"), "line 7, element 2: a string does not end");
+        refused(
+                INDENTED.replace("\"007\"", "0 7"),
+                "line 7, element 2: it is not JSON near character 11 of its line 2");
         refused(LINES + json("{`key`:`a`,`value`:`b"), "line 3: it ends within");
         refused(json("{`key`:`a`,`value`:`b`}") + LINES, "line 1: something follows");
         refused(json("{`key`:`a`,`value`:null}"), "line 1: value is missing");
@@ -133,9 +153,60 @@ class PairReaderTest {
     }
 
     @Test
+    void anExtraColumnIsSkippedWithOneWarning() throws IOException {
+        for (String name : List.of("Notes", "Comment", "id", "Date", "created_at", "Customer type", "Settled", "#")) {
+            for (String file :
+                    List.of(TABLE.replace("\n", "," + name + "\n"), LINES.replace("}", json(",`" + name + "`:1}")))) {
+                Read read = read(file);
+                assertThat(read.lines()).isEqualTo(LINES);
+                assertThat(read.notes())
+                        .containsExactly("line 1: \"" + name + "\" is unknown, and is skipped in the whole file");
+            }
+        }
+        assertThat(read(TABLE.replace("\n", ",Remarks\n")).notes()).isEmpty();
+    }
+
+    @Test
+    void aColumnThatResemblesAKnownOneIsRefusedWithItsName() throws IOException {
+        Map<String, List<String>> meant = Map.of(
+                "expiresAt",
+                        List.of("ttl", "TTL (s)", "ttlMs", "expires", "Expiry", "exipry", "expirsAt", "valid_until"),
+                "value", List.of("vaule", "Values", "val"),
+                "key", List.of("keys", "kye"),
+                "kind", List.of("type", "Data Type", "knid"),
+                "contentType", List.of("MIME", "contnetType"),
+                "valueBase64", List.of("value_b64", "encoding"));
+        for (Map.Entry<String, List<String>> field : meant.entrySet()) {
+            for (String name : field.getValue()) {
+                String message = "line 1: \"" + name + "\" is unknown, but resembles " + field.getKey() + ";";
+                refused("key,value," + name + "\n", message);
+                refused(json("{`key`:`a`,`value`:`b`,`" + name + "`:1}"), message);
+            }
+        }
+        refused("key;vaule\na;b\n", "line 1: \"vaule\" is unknown, but resembles value;");
+    }
+
+    @Test
+    void anArrayOnOneLineMayBeLongerThanAnyLine() throws IOException {
+        String element = json("{`key`:`k`,`value`:`") + "x".repeat(MAX_CHARACTERS / 20) + json("`}");
+        Read read = read("[" + String.join(",", Collections.nCopies(21, element)) + "]");
+        assertThat(read.problems()).isEmpty();
+        assertThat(read.pairs()).hasSize(21);
+    }
+
+    @Test
+    void aValueThatSpansLinesLosesItsIndentation() throws IOException {
+        Read read = read(json("[{`key`:`k`,`value`: {\r\n  `a \\` b\\\\`: [1.10, ` `]\r\n}}]"));
+        assertThat(read.pairs().getFirst().parts().getFirst())
+                .asString(UTF_8)
+                .isEqualTo(json("{`a \\` b\\\\`:[1.10,` `]}"));
+    }
+
+    @Test
     void aLineOrQuoteWithoutEndIsRefused() throws IOException {
         String endless = "x".repeat(MAX_CHARACTERS + 100_000);
         refused(LINES + endless, "line 3: it is longer");
+        refused("[{" + endless, "line 1, element 1: it is longer");
         refused(TABLE + "a,\"\n" + endless, "line 4: it is longer");
     }
 
