@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 public final class KvorumClient implements AutoCloseable {
 
-    private static final Pattern BUCKET_NAME = Pattern.compile("[a-z0-9-]{1,63}");
+    private static final Pattern BUCKET_NAME = Pattern.compile("[a-z0-9-]{1,63}(:([0-9]|1[0-5]))?");
     private static final int BINDING_PAUSE_MS = 1_000;
 
     private final ClientLoop loop;
@@ -86,11 +86,12 @@ public final class KvorumClient implements AutoCloseable {
 
     /**
      * Gives access to the bucket of this name, with versions, siblings and a consistency level for each request.
-     * If the cluster has no such bucket, the requests fail.
+     * {@code name:3} is database 3 of a Redis bucket. If the cluster has no such bucket, the requests fail.
      */
     public Bucket bucket(String name) {
         if (!BUCKET_NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("the bucket is \"" + name + "\"; use 1 to 63 of a-z, 0-9 and -");
+            throw new IllegalArgumentException(
+                    "the bucket is \"" + name + "\"; use 1 to 63 of a-z, 0-9 and -, and for a database :0 to :15");
         }
         return new Bucket(loop, name, timeoutMs);
     }

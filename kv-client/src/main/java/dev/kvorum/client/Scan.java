@@ -81,7 +81,7 @@ final class Scan {
 
     Future<Void> run() {
         return state().compose(state -> {
-            hasOneSlot = state.contains("kvorum_slot_" + (bucket == null ? "" : bucket) + ":");
+            hasOneSlot = state.contains("kvorum_slot_" + (bucket == null ? "" : Slots.withoutDatabase(bucket)) + ":");
             if (state.contains(HAS_NO_OLD_NODES)) {
                 scanCluster(START_OF_CLUSTER);
             } else {

@@ -21,7 +21,7 @@ abstract class BucketCommand extends Subcommand {
     @Option(
             names = {"-b", "--bucket"},
             paramLabel = "NAME",
-            description = "The bucket. Default: the user's default bucket.")
+            description = "The bucket, or NAME:N for a database of a Redis bucket. Default: the user's default bucket.")
     @Nullable
     String bucket;
 

@@ -70,7 +70,7 @@ sealed interface Question {
     }
 
     private static String bucket(String query) {
-        return "/v1/buckets/" + parameter(query, "bucket", "\\w[\\w.-]*");
+        return "/v1/buckets/" + parameter(query, "bucket", "\\w[\\w.:-]*");
     }
 
     private static String passed(String query, String name) {

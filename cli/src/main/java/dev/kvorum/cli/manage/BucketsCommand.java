@@ -31,7 +31,7 @@ public final class BucketsCommand extends Subcommand {
         String name = Json.text(bucket, "name");
         return List.of(
                 name,
-                Json.text(bucket, "mode"),
+                bucket.path("redis").asBoolean() ? "leader (redis)" : Json.text(bucket, "mode"),
                 Json.text(bucket, "database"),
                 idOf(node, name).orElse(""));
     }

@@ -131,7 +131,7 @@ final class Router {
     }
 
     int slotOf(Target.HomeOf target) {
-        Integer only = target.bucket() == null ? null : slotOfBucket.get(target.bucket());
+        Integer only = target.bucket() == null ? null : slotOfBucket.get(Slots.withoutDatabase(target.bucket()));
         return only == null ? target.slot() : only;
     }
 

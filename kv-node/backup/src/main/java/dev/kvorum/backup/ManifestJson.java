@@ -43,9 +43,10 @@ final class ManifestJson {
     }
 
     static Manifest read(SealedJson in) throws IOException {
+        Heading heading = readHeading(in);
         return new Manifest(
-                readHeading(in),
-                in.list("buckets", ManifestJson::readBucket),
+                heading,
+                in.list("buckets", bucket -> readBucket(bucket, heading.featureLevel())),
                 in.list("ranges", ManifestJson::readRange),
                 in.lastText("clusterName"));
     }
@@ -87,6 +88,7 @@ final class ManifestJson {
         out.writeBooleanField("splitTransactions", bucket.splitTransactions());
         out.writeNumberField("maxPairBytes", bucket.maxPairBytes());
         out.writeBooleanField("scripts", bucket.scripts());
+        out.writeBooleanField("redis", bucket.isRedis());
         CacheLimit limit = bucket.cacheLimit();
         if (limit != null) {
             out.writeStringField("evictionPolicy", limit.policy().toString());
@@ -94,7 +96,7 @@ final class ManifestJson {
         }
     }
 
-    private static BucketSettings readBucket(SealedJson in) throws IOException {
+    private static BucketSettings readBucket(SealedJson in, int featureLevel) throws IOException {
         return new BucketSettings(
                 in.text("name"),
                 BucketSettings.Mode.parse(in.text("mode")),
@@ -108,6 +110,8 @@ final class ManifestJson {
                         in.at("splitTransactions").getBooleanValue(),
                         in.at("maxPairBytes").getIntValue(),
                         in.at("scripts").getBooleanValue(),
+                        featureLevel >= Feature.DATABASES.level()
+                                && in.at("redis").getBooleanValue(),
                         readCacheLimit(in)));
     }
 

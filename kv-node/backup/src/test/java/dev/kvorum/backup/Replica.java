@@ -48,7 +48,7 @@ final class Replica implements AutoCloseable {
             BucketSettings.led("led")
                     .withDatabase(3)
                     .with(new BucketTraits(
-                            true, false, 20_000, true, new CacheLimit(1L << 40, EvictionPolicy.VOLATILE_LRU))));
+                            true, false, 20_000, true, false, new CacheLimit(1L << 40, EvictionPolicy.VOLATILE_LRU))));
 
     final NodeStorage storage;
     final SortedMap<Key, KvObject> held = new TreeMap<>(Key.STORE_ORDER);

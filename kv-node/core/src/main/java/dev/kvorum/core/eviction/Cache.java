@@ -35,11 +35,11 @@ final class Cache {
     /** A write that waited any longer might begin just before its deadline, and end as unknown. */
     private static final int LEAST_LEFT_MS = 500;
 
-    /** The bucket's {@link Key#bucket}. */
-    final int keyNumber;
-
     final Recency recency = new Recency();
     final Peers peers;
+
+    /** It {@linkplain Key#covers covers} the keys of all the bucket's databases, which share the limit. */
+    private final int keyNumber;
 
     private final LaneState here;
     private final LocalObjects objects;
@@ -86,6 +86,10 @@ final class Cache {
 
     private long bytes() {
         return Math.max(0, total.bytes());
+    }
+
+    boolean holds(Key key) {
+        return Key.covers(keyNumber, key.bucket());
     }
 
     private boolean hasOneSlot() {
@@ -177,7 +181,7 @@ final class Cache {
     }
 
     private Tally tally(Key key, KvObject object) {
-        return key.bucket() == keyNumber ? Tally.of(key, object, limit.policy()) : Tally.NONE;
+        return holds(key) ? Tally.of(key, object, limit.policy()) : Tally.NONE;
     }
 
     private void become(int shard, Tally next) {
@@ -245,7 +249,7 @@ final class Cache {
         running.askedMs = here.nowMs();
         running.isThrottled = isThrottled;
         objects.forEachStoring((key, object) -> {
-            if (key.bucket() == keyNumber && here.shardOf(key) == running.shard) {
+            if (holds(key) && here.shardOf(key) == running.shard) {
                 running.onStoring(key, tally(key, object));
             }
         });

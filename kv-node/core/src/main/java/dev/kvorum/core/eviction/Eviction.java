@@ -62,7 +62,7 @@ public final class Eviction implements Evicting {
         List<BucketSettings> buckets = here.table().buckets();
         for (int number = 0; number < buckets.size(); number++) {
             CacheLimit limit = buckets.get(number).cacheLimit();
-            int keyNumber = buckets.get(number).keyNumber(number);
+            int keyNumber = buckets.get(number).keyNumberOfAll(number);
             if (limit == null) {
                 caches.remove(number);
             } else {
@@ -140,7 +140,7 @@ public final class Eviction implements Evicting {
      */
     public void onStoring(Key key, @Nullable KvObject former, KvObject object) {
         Cache cache = caches.isEmpty() ? null : caches.get(key.baseBucket());
-        if (cache != null && key.bucket() == cache.keyNumber) {
+        if (cache != null && cache.holds(key)) {
             cache.onStoring(key, former, object);
         }
     }

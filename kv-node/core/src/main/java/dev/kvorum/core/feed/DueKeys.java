@@ -110,7 +110,7 @@ final class DueKeys implements Leading.Listener {
 
     private void schedule(int bucket, int nodeBytes) {
         BucketSettings settings = here.table().buckets().get(bucket);
-        Selection all = Selection.ofPrefix(settings.keyNumber(bucket), new byte[0]);
+        Selection all = Selection.ofPrefix(settings.keyNumberOfAll(bucket), new byte[0]);
         List<Integer> shards = new ArrayList<>();
         for (int shard = here.lane.number(); shard < here.ring().shards(); shard += here.lane.lanes()) {
             boolean hasKeys =

@@ -75,7 +75,7 @@ final class ExpirySchedule {
             decidedAtMs = here.nowMs();
         }
         for (StoredObject stored : objects) {
-            if (stored.key().bucket() == selection.bucket()) {
+            if (Key.covers(selection.bucket(), stored.key().bucket())) {
                 note(KeyState.of(stored, Long.MAX_VALUE));
             }
         }

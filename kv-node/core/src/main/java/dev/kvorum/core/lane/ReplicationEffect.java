@@ -57,7 +57,7 @@ public sealed interface ReplicationEffect {
      * key {@code after}, or at the first slot if that is null.
      *
      * @param deletedBuckets if not null, the objects of all other buckets may be skipped
-     * @param onlyBucket if not null, the objects with another {@link Key#bucket} may be skipped
+     * @param onlyBucket if not null, the objects that it does not {@linkplain Key#covers cover} may be skipped
      * @param skipsTombstones whether those may be skipped too
      */
     record Scan(

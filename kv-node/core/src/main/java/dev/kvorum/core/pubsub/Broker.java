@@ -181,7 +181,10 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
             case Notice.Event event -> flags(bucket).messages(event, database).forEach(this::publish);
             case Notice.Filled filled -> {
                 for (Topic.Kind kind : Topic.Kind.OF_KEYS) {
-                    Topic key = Topic.of(bucket, kind, filled.key().bytes());
+                    Topic key = Topic.of(
+                            Topic.bucketOf(filled.key().bucket()),
+                            kind,
+                            filled.key().bytes());
                     spread(key, new BrokerMessage.Filled(key), this::wake);
                 }
             }

@@ -43,7 +43,9 @@ public record EventFlags(int bits) {
         return text.toString().replace(ALL, "A");
     }
 
-    List<BrokerMessage.Published> messages(Notice.Event event, int database) {
+    /** A key in a Redis bucket has its own database, and any other that of its bucket. */
+    List<BrokerMessage.Published> messages(Notice.Event event, int bucketDatabase) {
+        int database = Math.max(bucketDatabase, event.key().database());
         List<BrokerMessage.Published> messages = new ArrayList<>(2);
         byte[] name = event.name().getBytes(StandardCharsets.US_ASCII);
         if (has(event.group()) && has('K')) {

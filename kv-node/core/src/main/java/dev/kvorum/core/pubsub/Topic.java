@@ -10,6 +10,7 @@ import java.util.List;
 /**
  * What a client can listen to: a channel, a pattern of channels, or a key on which it is blocked.
  *
+ * @param bucket the bucket's number; for a key, see {@link #bucketOf}
  * @param name has one character for each byte
  */
 public record Topic(int bucket, Kind kind, String name) implements Comparable<Topic> {
@@ -42,6 +43,19 @@ public record Topic(int bucket, Kind kind, String name) implements Comparable<To
 
     public static Topic of(int bucket, Kind kind, byte[] name) {
         return new Topic(bucket, kind, new String(name, StandardCharsets.ISO_8859_1));
+    }
+
+    /**
+     * The bucket of a key's topics, given its {@link Key#bucket}. Databases share their channels, but each has its own
+     * lines of blocked clients.
+     */
+    public static int bucketOf(int keyNumber) {
+        return Key.databaseOf(keyNumber) == 0 ? Key.baseOf(keyNumber) : keyNumber;
+    }
+
+    /** The number of the bucket whose settings and permissions apply. */
+    public int baseBucket() {
+        return Key.baseOf(bucket);
     }
 
     static Topic read(WireReader in) {

@@ -236,6 +236,9 @@ public record Bootstrap(
         List<String> names = buckets.stream().map(BucketSettings::name).toList();
         Checks.require(names.contains(DEFAULT_BUCKET), "buckets", names, "add the bucket \"default\"");
         Checks.require(names.stream().distinct().count() == names.size(), "buckets", names, "use each name once");
+        Checks.requireRange("number of buckets", buckets.size(), 1, Key.BUCKETS);
+        long redis = buckets.stream().filter(BucketSettings::isRedis).count();
+        Checks.requireRange("number of Redis buckets", redis, 0, BucketSettings.MAX_REDIS_BUCKETS);
         buckets.forEach(bucket -> bucket.requireWithin(factor));
         buckets.forEach(bucket -> bucket.requireOwnDatabase(buckets));
     }

@@ -31,6 +31,8 @@ public record BucketSettings(
     /** How many database numbers there are, as in Redis. */
     public static final int DATABASES = 16;
 
+    public static final int MAX_REDIS_BUCKETS = 256;
+
     /** Begins the name of a deleted bucket, so that its former name is free. */
     private static final String DELETED = "~";
 
@@ -108,6 +110,11 @@ public record BucketSettings(
         if (database != NO_DATABASE) {
             Checks.requireRange("database of bucket " + name, database, 0, DATABASES - 1);
         }
+        Checks.require(
+                !traits.redis() || database <= 0,
+                "database of bucket " + name,
+                database,
+                "use 0 or none, a Redis bucket has the numbers 0 to 15 for its own databases");
         Checks.require(mode == Mode.LEADER || !traits.oneSlot(), "oneSlot of bucket " + name, true, "use mode leader");
         Checks.require(
                 mode == Mode.LEADER || traits.maxPairBytes() <= BucketTraits.MAX_PAIR_BYTES,
@@ -140,6 +147,11 @@ public record BucketSettings(
         return new BucketSettings(name, Mode.LEADER, Conflict.SIBLINGS, Level.QUORUM, Level.QUORUM, false);
     }
 
+    /** A Redis bucket of this name. */
+    public static BucketSettings redis(String name) {
+        return led(name).with(BucketTraits.REDIS);
+    }
+
     public BucketSettings withDatabase(int number) {
         Checks.requireRange("database of bucket " + name, number, 0, DATABASES - 1);
         return new BucketSettings(name, mode, conflict, read, write, sloppy, number, traits);
@@ -170,6 +182,11 @@ public record BucketSettings(
         return traits.oneSlot();
     }
 
+    /** Whether this is a Redis bucket. Its {@link #DATABASES} share its slot, so one leader serves them all. */
+    public boolean isRedis() {
+        return traits.redis();
+    }
+
     public boolean splitTransactions() {
         return traits.splitTransactions();
     }
@@ -197,9 +214,14 @@ public record BucketSettings(
         return oneSlot() ? SlotRange.ofSlot(Slots.slotOf(name.getBytes(StandardCharsets.US_ASCII))) : SlotRange.ALL;
     }
 
-    /** What {@link Key#bucket} is for the keys of clients, given the bucket's place in the list of buckets. */
+    /** What {@link Key#bucket} is for the keys of clients in database 0, given the bucket's place in the list. */
     public int keyNumber(int number) {
         return oneSlot() ? Key.inSlot(number, slots().first()) : number;
+    }
+
+    /** Like {@link #keyNumber}, but it {@linkplain Key#covers covers} all databases. */
+    public int keyNumberOfAll(int number) {
+        return isRedis() ? Key.inAllDatabases(keyNumber(number)) : keyNumber(number);
     }
 
     public boolean isLed() {
@@ -216,6 +238,9 @@ public record BucketSettings(
 
     /** The feature that a build must know to read the binary form; null if every build can. */
     public @Nullable Feature neededFeature() {
+        if (isRedis()) {
+            return Feature.DATABASES;
+        }
         if (maxPairBytes() > BucketTraits.MAX_PIECE_BYTES) {
             return Feature.CHUNKED_STRINGS;
         }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param splitTransactions whether a {@code MULTI} that cannot be atomic runs in parts instead of being refused
  * @param maxPairBytes the most bytes of a key and its value together. It can only rise
  * @param scripts whether clients may run Lua
+ * @param redis whether the bucket has 16 databases, and presents itself as a single Redis server. Fixed
  * @param cacheLimit null if no key is ever evicted
  */
 public record BucketTraits(
@@ -19,6 +20,7 @@ public record BucketTraits(
         boolean splitTransactions,
         int maxPairBytes,
         boolean scripts,
+        boolean redis,
         @Nullable CacheLimit cacheLimit) {
 
     public static final int PAIR_STANDARD_BYTES = 10_240;
@@ -34,22 +36,34 @@ public record BucketTraits(
 
     public static final BucketTraits STANDARD = new BucketTraits(false, false, PAIR_STANDARD_BYTES, false);
 
+    public static final BucketTraits REDIS = new BucketTraits(true, false, MAX_LEADER_PAIR_BYTES, true, true, null);
+
+    /** Ends an error that a Redis bucket would not have given. */
+    public static final String REDIS_REMEDY =
+            "; for Redis applications, set redis: true in the KVCluster's spec (docs/redis.md)";
+
     /** Flags in the binary form. With the second, the cache limit follows. */
     private static final int SCRIPTS = 1;
 
     private static final int WITH_LIMIT = 2;
+    private static final int IS_REDIS = 4;
 
     public BucketTraits {
         Checks.requireRange("maxPairBytes", maxPairBytes, PAIR_STANDARD_BYTES, MAX_LEADER_PAIR_BYTES);
+        Checks.require(
+                !redis || (oneSlot && scripts && maxPairBytes == MAX_LEADER_PAIR_BYTES),
+                "redis",
+                true,
+                "use oneSlot, scripts and a maxPairBytes of " + MAX_LEADER_PAIR_BYTES + ", or leave those out");
     }
 
-    /** The traits of a bucket that is no cache. */
+    /** The traits of a bucket that is neither a cache nor a Redis bucket. */
     public BucketTraits(boolean oneSlot, boolean splitTransactions, int maxPairBytes, boolean scripts) {
-        this(oneSlot, splitTransactions, maxPairBytes, scripts, null);
+        this(oneSlot, splitTransactions, maxPairBytes, scripts, false, null);
     }
 
     public BucketTraits limitedTo(CacheLimit limit) {
-        return new BucketTraits(oneSlot, splitTransactions, maxPairBytes, scripts, limit);
+        return new BucketTraits(oneSlot, splitTransactions, maxPairBytes, scripts, redis, limit);
     }
 
     static BucketTraits read(WireReader in) {
@@ -59,12 +73,14 @@ public record BucketTraits(
         int flags = in.getByte();
         CacheLimit limit =
                 (flags & WITH_LIMIT) == 0 ? null : new CacheLimit(in.getVar(), in.getEnum(EvictionPolicy.values()));
-        return new BucketTraits(oneSlot, splitTransactions, maxPairBytes, (flags & SCRIPTS) != 0, limit);
+        return new BucketTraits(
+                oneSlot, splitTransactions, maxPairBytes, (flags & SCRIPTS) != 0, (flags & IS_REDIS) != 0, limit);
     }
 
     void write(WireWriter out) {
         out.putByte(oneSlot ? 1 : 0).putByte(splitTransactions ? 1 : 0);
-        out.putInt(maxPairBytes).putByte((scripts ? SCRIPTS : 0) | (cacheLimit == null ? 0 : WITH_LIMIT));
+        out.putInt(maxPairBytes)
+                .putByte((scripts ? SCRIPTS : 0) | (redis ? IS_REDIS : 0) | (cacheLimit == null ? 0 : WITH_LIMIT));
         if (cacheLimit != null) {
             out.putVar(cacheLimit.maxBytes()).putEnum(cacheLimit.policy());
         }

@@ -64,7 +64,9 @@ public enum Feature {
     /** A leader bucket may allow strings that are stored in chunks. */
     CHUNKED_STRINGS(14),
     /** Consumer groups, expiries of hash fields, HyperLogLogs, geo commands, and scans in scripts. */
-    EXTENDED_COMMANDS(15);
+    EXTENDED_COMMANDS(15),
+    /** Redis buckets, which have 16 databases. */
+    DATABASES(15);
 
     /** The highest feature level that this build supports. */
     public static final int KNOWN_LEVEL = 15;

@@ -28,6 +28,21 @@ public final class Key implements Comparable<Key> {
     private static final int SLOT_SHIFT = 16;
     private static final int HIDDEN = 1 << 15;
 
+    /** Bits 0 to 11 hold the bucket's place in the list of buckets. */
+    private static final int BASE_BITS = 12;
+
+    /** How many buckets can be told apart. */
+    public static final int BUCKETS = 1 << BASE_BITS;
+
+    /**
+     * Without {@link #HAS_SLOT}, these bits hold the number of a database from 1 to 15, and bits 16 to 29 hold the slot
+     * too. Database 0 is numbered like any bucket with one slot.
+     */
+    private static final int DATABASE = 0xF << BASE_BITS;
+
+    /** With {@link #HAS_SLOT}: the number stands for all databases of its bucket. No stored key has it. */
+    private static final int ALL_DATABASES = 1 << 14;
+
     private final int bucket;
     private final byte[] bytes;
     private final int slot;
@@ -43,7 +58,7 @@ public final class Key implements Comparable<Key> {
         }
         this.bucket = bucket;
         this.bytes = bytes;
-        this.slot = (bucket & HAS_SLOT) == 0 ? Slots.slotOf(bytes) : (bucket >>> SLOT_SHIFT) % Slots.COUNT;
+        this.slot = hasSlot(bucket) ? slotIn(bucket) : Slots.slotOf(bytes);
         this.hash = 31 * Arrays.hashCode(bytes) + bucket;
     }
 
@@ -65,27 +80,60 @@ public final class Key implements Comparable<Key> {
         return HAS_SLOT | (slot << SLOT_SHIFT) | number;
     }
 
+    private static boolean hasSlot(int bucket) {
+        return (bucket & (HAS_SLOT | DATABASE)) != 0;
+    }
+
+    private static int slotIn(int bucket) {
+        return (bucket >>> SLOT_SHIFT) % Slots.COUNT;
+    }
+
+    /** The {@link #bucket} number of a database of a Redis bucket, given that of any of its databases. */
+    public static int inDatabase(int bucket, int database) {
+        int first = inSlot(baseOf(bucket), slotIn(bucket));
+        return database == 0 ? first : (first & ~HAS_SLOT) | (database << BASE_BITS);
+    }
+
+    /** A number that {@link #covers} all databases of a Redis bucket, given that of any of them. */
+    static int inAllDatabases(int bucket) {
+        return inDatabase(bucket, 0) | ALL_DATABASES;
+    }
+
+    /** Whether keys with this {@link #bucket} number are among the wanted ones, which may be those of all databases. */
+    public static boolean covers(int wanted, int bucket) {
+        return wanted == bucket || (hasSlot(bucket) && !isHidden(bucket) && wanted == inAllDatabases(bucket));
+    }
+
+    /** The {@link #database} of keys with this {@link #bucket} number. */
+    public static int databaseOf(int bucket) {
+        return (bucket & HAS_SLOT) == 0 ? (bucket & DATABASE) >>> BASE_BITS : 0;
+    }
+
     /** The slots in which keys with this {@link #bucket} number can lie. */
     public static SlotRange slotsOf(int bucket) {
-        return (bucket & HAS_SLOT) == 0 ? SlotRange.ALL : SlotRange.ofSlot((bucket >>> SLOT_SHIFT) % Slots.COUNT);
+        return hasSlot(bucket) ? SlotRange.ofSlot(slotIn(bucket)) : SlotRange.ALL;
     }
 
     /** The {@link #baseBucket} of keys with this {@link #bucket} number. */
     public static int baseOf(int bucket) {
-        return (bucket & HAS_SLOT) == 0 ? bucket : bucket & (HIDDEN - 1);
+        return hasSlot(bucket) ? bucket & (BUCKETS - 1) : bucket;
     }
 
-    /** Another key that a client could name in the bucket of this one, which is not hidden. */
+    /** Another key that a client could name in the bucket and database of this one, which is not hidden. */
     public Key beside(byte[] name) {
         return new Key(bucket, name);
     }
 
-    /** A key in the same bucket and slot that no client can name or list, such as that of a receipt. */
+    /** A key in the same bucket and slot that no client can name or list, such as a receipt. Databases share them. */
     public Key hidden(byte[] name) {
         return new Key(inSlot(HIDDEN | baseBucket(), slot), name);
     }
 
     public boolean isHidden() {
+        return isHidden(bucket);
+    }
+
+    private static boolean isHidden(int bucket) {
         return (bucket & (HAS_SLOT | HIDDEN)) == (HAS_SLOT | HIDDEN);
     }
 
@@ -94,7 +142,15 @@ public final class Key implements Comparable<Key> {
         return baseOf(bucket);
     }
 
-    /** The bucket number as it is stored and sent. With a hidden key or {@code oneSlot}, it holds the slot. */
+    /** The number of its database in a Redis bucket; otherwise 0. */
+    public int database() {
+        return databaseOf(bucket);
+    }
+
+    /**
+     * The bucket number as it is stored and sent. With a hidden key or {@code oneSlot}, it holds the slot, and in a Redis
+     * bucket the database.
+     */
     public int bucket() {
         return bucket;
     }

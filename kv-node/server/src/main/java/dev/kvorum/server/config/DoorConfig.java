@@ -2,6 +2,7 @@ package dev.kvorum.server.config;
 
 import dev.kvorum.core.overload.GateConfig;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -114,7 +115,8 @@ public record DoorConfig(
 
         @Setting(byDefault = "refuse") String whileUsersUnknown,
 
-        @Setting(byDefault = "error") String respUnknownOutcome) {
+        @Setting(otherwise = "close in a Redis bucket, and error in any other") @Nullable
+        String respUnknownOutcome) {
 
     private static final int HTTP_IDLE_MS = 600_000;
     private static final Pattern ORIGIN =
@@ -131,7 +133,7 @@ public record DoorConfig(
             throw new InvalidConfiguration(
                     "whileUsersUnknown is \"" + whileUsersUnknown + "\"; use refuse or anonymous");
         }
-        if (!respUnknownOutcome.equals("error") && !respUnknownOutcome.equals("close")) {
+        if (respUnknownOutcome != null && !respUnknownOutcome.equals("error") && !respUnknownOutcome.equals("close")) {
             throw new InvalidConfiguration("respUnknownOutcome is \"" + respUnknownOutcome + "\"; use error or close");
         }
         if (allowedOrigins != null) {
@@ -159,8 +161,8 @@ public record DoorConfig(
         return whileUsersUnknown.equals("anonymous");
     }
 
-    public boolean closesAtUnknownOutcome() {
-        return respUnknownOutcome.equals("close");
+    public boolean closesAtUnknownOutcome(BooleanSupplier byDefault) {
+        return respUnknownOutcome == null ? byDefault.getAsBoolean() : respUnknownOutcome.equals("close");
     }
 
     public boolean scansOnlyNode() {

@@ -2,7 +2,6 @@ package dev.kvorum.server.config;
 
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.BucketTraits;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -15,21 +14,31 @@ import org.jspecify.annotations.Nullable;
  *     {@code standalone}, and its {@code advertiseHost} to 127.0.0.1. It refuses the volume of any other cluster.
  * @param buckets the names of further quorum buckets of a standalone node, separated by commas. Each start adds those
  *     that are missing, and removes none.
+ * @param singleServer whether the bucket {@code default} of a standalone node presents itself as a single Redis server,
+ *     as a Redis bucket in a cluster does. Otherwise it has 16 databases too, but serves cluster clients, and a bucket
+ *     with a {@code database} number takes that database's place. A volume from 0.2.0 is refused.
  */
 public record StandaloneConfig(
         @Setting(byDefault = "false") boolean standalone,
-        @Setting(otherwise = "none") @Nullable String buckets) {
+        @Setting(otherwise = "none") @Nullable String buckets,
+        @Setting(byDefault = "false") boolean singleServer) {
 
-    /** Behaves like a database of Redis: transactions and scripts may use any keys. */
-    private static final BucketSettings DEFAULT = BucketSettings.led(Bootstrap.DEFAULT_BUCKET)
-            .with(new BucketTraits(true, false, BucketTraits.MAX_LEADER_PAIR_BYTES, true));
+    private static final BucketSettings DEFAULT = BucketSettings.redis(Bootstrap.DEFAULT_BUCKET);
 
     public StandaloneConfig {
         if (buckets != null && !standalone) {
             throw new InvalidConfiguration("buckets (KVORUM_BUCKETS) needs KVORUM_STANDALONE=true; a larger cluster"
                     + " gets its buckets from its KVCluster or the admin API");
         }
+        if (singleServer && !standalone) {
+            throw new InvalidConfiguration("singleServer (KVORUM_SINGLE_SERVER) needs KVORUM_STANDALONE=true; in a"
+                    + " larger cluster, set redis: true in the KVCluster's spec");
+        }
         var _ = parse(buckets);
+    }
+
+    public boolean showsDefaultAsCluster() {
+        return standalone && !singleServer;
     }
 
     /** The bucket {@code default}, and the named ones. */

@@ -236,7 +236,8 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     private CurrentRing adopted(Ring ring, AuthorityState state) {
         greetings.adopt(ring, state);
         links.judgeAgain();
-        return new CurrentRing(state, ring);
+        var current = new CurrentRing(state, ring);
+        return start.config().alone().showsDefaultAsCluster() ? current.withDefaultAsCluster() : current;
     }
 
     private void proposeRecovery(long generation) {

@@ -305,7 +305,8 @@ final class StoreAccess {
                 scan.slots().end(),
                 cursor(scan.after()),
                 scan.skipsTombstones() ? PAGE_OF_VALUES : PAGE,
-                bucket -> (deleted == null || deleted.get(Key.baseOf(bucket))) && (only == null || only == bucket));
+                bucket -> (deleted == null || deleted.get(Key.baseOf(bucket)))
+                        && (only == null || Key.covers(only, bucket)));
         if (deleted != null && page instanceof Scan.Page found) {
             found.entries().forEach(entry -> storage.upkeep().onPurged(entry.key().length + entry.value().length));
         }

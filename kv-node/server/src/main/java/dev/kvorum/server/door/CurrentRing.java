@@ -17,6 +17,9 @@ import dev.kvorum.core.ring.change.Row;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +34,10 @@ public final class CurrentRing {
     private final @Nullable Bucket[] byDatabase = new Bucket[BucketSettings.DATABASES];
     private final Bucket defaultBucket;
     private final Durability durability;
+    private final boolean showsDefaultAsCluster;
 
     /**
-     * A bucket, with the defaults that the HTTP and RESP doors apply to its requests.
+     * A bucket, or one database of a Redis bucket, with the defaults that the HTTP and RESP doors apply to its requests.
      *
      * @param number its position among all buckets
      * @param keyNumber what {@link Key#bucket} is for its keys
@@ -45,6 +49,37 @@ public final class CurrentRing {
         /** The key that a client means by these bytes. */
         public Key key(byte[] name) {
             return new Key(keyNumber, name);
+        }
+
+        public boolean isRedis() {
+            return settings.isRedis();
+        }
+
+        /** The number of this database in its Redis bucket; otherwise 0. */
+        public int database() {
+            return Key.databaseOf(keyNumber);
+        }
+
+        /** A database of this Redis bucket, from 0 to 15. */
+        public Bucket database(int database) {
+            return new Bucket(number, Key.inDatabase(keyNumber, database), settings, levels, bounds);
+        }
+
+        /** All databases of a Redis bucket in order, or else only this bucket. */
+        public List<Bucket> databases() {
+            return isRedis()
+                    ? IntStream.range(0, BucketSettings.DATABASES)
+                            .mapToObj(this::database)
+                            .toList()
+                    : List.of(this);
+        }
+
+        /** Null if a database is named, and this is no Redis bucket. */
+        public @Nullable Bucket withDatabase(int named) {
+            if (named == BucketSettings.NO_DATABASE) {
+                return this;
+            }
+            return isRedis() ? database(named) : null;
         }
 
         public boolean oneSlot() {
@@ -73,10 +108,11 @@ public final class CurrentRing {
     }
 
     public CurrentRing(AuthorityState state, Ring ring) {
-        this(state, ring, state.charter().durability());
+        this(state, ring, state.charter().durability(), false);
     }
 
-    private CurrentRing(AuthorityState state, Ring ring, Durability durability) {
+    private CurrentRing(AuthorityState state, Ring ring, Durability durability, boolean showsDefaultAsCluster) {
+        this.showsDefaultAsCluster = showsDefaultAsCluster;
         this.state = state;
         this.ring = ring;
         this.durability = durability;
@@ -144,10 +180,54 @@ public final class CurrentRing {
         return byName.get(name);
     }
 
+    /** The bucket or database that a client means by this name; null if there is none. */
+    public @Nullable Bucket bucket(BucketName name) {
+        Bucket bucket = byName.get(name.bucket());
+        return bucket == null ? null : bucket.withDatabase(name.database());
+    }
+
     /** The bucket with this database number, or null. Number 0 is {@code default} unless another bucket has it. */
     public @Nullable Bucket database(long number) {
         Bucket named = number >= 0 && number < byDatabase.length ? byDatabase[(int) number] : null;
         return named == null && number == 0 ? defaultBucket : named;
+    }
+
+    /**
+     * What {@code SELECT} chooses on a connection, by number. Permissions are not checked.
+     *
+     * @param present the connection's bucket
+     * @param first the bucket in which it has begun, which is its user's default bucket or else {@code database(0)}
+     */
+    public SortedMap<Integer, Bucket> selectable(@Nullable Bucket present, @Nullable Bucket first) {
+        SortedMap<Integer, Bucket> all = new TreeMap<>();
+        if (present != null && isSingleServer(present)) {
+            present.databases().forEach(each -> all.put(each.database(), each));
+            return all;
+        }
+        if (first != null) {
+            (isSingleServer(first) ? List.of(first) : first.databases())
+                    .forEach(each -> all.put(each.database(), each));
+        }
+        for (int number = 1; number < byDatabase.length; number++) {
+            Bucket numbered = byDatabase[number];
+            if (numbered != null) {
+                all.put(number, numbered);
+            }
+        }
+        return all;
+    }
+
+    /**
+     * Whether connections to this bucket are shown a single Redis server, and keep to its databases. The bucket {@code
+     * default} of a standalone node has databases, but may have to serve cluster clients and numbered buckets too.
+     */
+    public boolean isSingleServer(Bucket bucket) {
+        return bucket.isRedis() && !(showsDefaultAsCluster && bucket.number() == defaultBucket.number());
+    }
+
+    /** Returns a copy in which the bucket {@code default} is no {@linkplain #isSingleServer single server}. */
+    public CurrentRing withDefaultAsCluster() {
+        return new CurrentRing(state, ring, durability, true);
     }
 
     /** Whether the cluster's feature level allows the feature. */
@@ -177,7 +257,7 @@ public final class CurrentRing {
             case "os", "fsync" -> Durability.parse(wanted);
             case null, default -> state.charter().durability();
         };
-        return next == durability ? this : new CurrentRing(state, ring, next);
+        return next == durability ? this : new CurrentRing(state, ring, next, showsDefaultAsCluster);
     }
 
     private Levels levels(BucketSettings settings) {

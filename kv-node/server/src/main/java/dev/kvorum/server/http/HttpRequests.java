@@ -7,6 +7,7 @@ import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.config.DoorSettings;
+import dev.kvorum.server.door.BucketName;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Requests;
@@ -110,13 +111,14 @@ final class HttpRequests {
     private Permit inNamedBucket(Principal principal, HttpRoute route, String path) {
         int start = HttpRoute.BEFORE_BUCKET.length();
         byte[] name = Percent.segment(path.substring(start, path.indexOf('/', start)), "the bucket");
-        return new Permit(principal, route, founded(), shortened(new String(name, StandardCharsets.UTF_8)));
+        return new Permit(
+                principal, route, founded(), BucketName.parse(shortened(new String(name, StandardCharsets.UTF_8))));
     }
 
     private Permit inDefaultBucket(Principal principal, HttpRoute route) {
         User user = principal.knownUser();
         String name = user == null ? Bootstrap.DEFAULT_BUCKET : user.rights().defaultBucket();
-        return new Permit(principal, route, founded(), name);
+        return new Permit(principal, route, founded(), BucketName.parse(name));
     }
 
     private void document(HttpServerRequest request, Query query, Function<CurrentRing, byte[]> document) {

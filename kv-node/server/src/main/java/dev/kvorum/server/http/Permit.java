@@ -4,6 +4,7 @@ import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.server.door.BucketName;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.value.Target;
@@ -17,7 +18,12 @@ import java.util.Objects;
  * What one request may do in one bucket. Handlers get their bucket only from here, so none can skip the check of
  * rights. That check comes first, so a user does not learn which other buckets exist.
  */
-record Permit(Principal principal, HttpRoute route, CurrentRing founded, String bucketName) {
+record Permit(Principal principal, HttpRoute route, CurrentRing founded, BucketName named) {
+
+    /** The name to which permissions refer. */
+    String bucketName() {
+        return named.bucket();
+    }
 
     /** The key in its bucket, if the principal has the route's right on it. */
     Target target(byte[] key) {
@@ -28,14 +34,14 @@ record Permit(Principal principal, HttpRoute route, CurrentRing founded, String 
 
     /** The permit for an operation within a batch, which needs what its own route needs. */
     Permit as(HttpRoute single) {
-        return new Permit(principal, single, founded, bucketName);
+        return new Permit(principal, single, founded, named);
     }
 
     /** The bucket, if the principal has any right on it. */
     CurrentRing.Bucket anyPart() {
         User user = principal.user();
-        if (user != null && !user.rights().hasAnyOn(bucketName)) {
-            throw principal.forbidden(bucketName, "may not use bucket " + bucketName);
+        if (user != null && !user.rights().hasAnyOn(bucketName())) {
+            throw principal.forbidden(bucketName(), "may not use bucket " + bucketName());
         }
         return bucket();
     }
@@ -59,7 +65,7 @@ record Permit(Principal principal, HttpRoute route, CurrentRing founded, String 
         if (user == null || allows(access(), prefix)) {
             return new Part(bucket(), List.of(prefix));
         }
-        List<byte[]> longer = user.rights().prefixes(access(), bucketName).stream()
+        List<byte[]> longer = user.rights().prefixes(access(), bucketName()).stream()
                 .filter(each -> Arrays.mismatch(each, prefix) == prefix.length)
                 .toList();
         if (longer.isEmpty()) {
@@ -78,7 +84,7 @@ record Permit(Principal principal, HttpRoute route, CurrentRing founded, String 
 
     boolean allows(Access access, byte[] key) {
         User user = principal.user();
-        return user == null || user.rights().allows(access, bucketName, key);
+        return user == null || user.rights().allows(access, bucketName(), key);
     }
 
     /** Refuses a key whose length the cluster does not allow. */
@@ -101,16 +107,17 @@ record Permit(Principal principal, HttpRoute route, CurrentRing founded, String 
     }
 
     private Refused forbidden(Access access, String what) {
-        return principal.forbidden(bucketName, "may not " + access.word() + " " + what + " in bucket " + bucketName);
+        return principal.forbidden(
+                bucketName(), "may not " + access.word() + " " + what + " in bucket " + bucketName());
     }
 
     private CurrentRing.Bucket bucket() {
-        CurrentRing.Bucket bucket = founded.bucket(bucketName);
+        CurrentRing.Bucket bucket = founded.bucket(named);
         if (bucket == null) {
             throw new Refused(Problem.of(
                     404,
                     ErrorCode.BUCKET_UNKNOWN.word(),
-                    "there is no bucket \"" + bucketName + "\"; GET /v1/buckets lists them"));
+                    "there is no bucket \"" + named + "\"; " + named.remedy("GET /v1/buckets lists them")));
         }
         return bucket;
     }

@@ -3,6 +3,8 @@ package dev.kvorum.server.json;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketSettings.Conflict;
+import dev.kvorum.core.ring.BucketSettings.Mode;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.core.ring.Durability;
@@ -13,6 +15,7 @@ import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,25 +114,29 @@ public final class BootstrapJson {
         return bucket;
     }
 
-    /** Reads the fields of a bucket. */
+    /** Reads the fields of a bucket. A Redis bucket needs only its name. */
     static BucketSettings bucketFields(JsonFields fields) {
+        String name = BucketSettings.requireName(fields.text("name"));
+        boolean isRedis = fields.has("redis") && fields.bool("redis");
+        Predicate<String> isImplied = field -> isRedis && !fields.has(field);
         var bucket = new BucketSettings(
-                        BucketSettings.requireName(fields.text("name")),
-                        fields.parsed("mode", BucketSettings.Mode::parse),
-                        fields.parsed("conflict", BucketSettings.Conflict::parse),
-                        fields.parsed("read", Level::parse),
-                        fields.parsed("write", Level::parse),
-                        fields.bool("sloppy"))
-                .with(traits(fields));
+                        name,
+                        isImplied.test("mode") ? Mode.LEADER : fields.parsed("mode", Mode::parse),
+                        isImplied.test("conflict") ? Conflict.SIBLINGS : fields.parsed("conflict", Conflict::parse),
+                        isImplied.test("read") ? Level.QUORUM : fields.parsed("read", Level::parse),
+                        isImplied.test("write") ? Level.QUORUM : fields.parsed("write", Level::parse),
+                        !isImplied.test("sloppy") && fields.bool("sloppy"))
+                .with(traits(fields, isRedis ? BucketTraits.REDIS : BucketTraits.STANDARD));
         return fields.has("database") ? bucket.withDatabase(fields.integer("database")) : bucket;
     }
 
-    private static BucketTraits traits(JsonFields fields) {
+    private static BucketTraits traits(JsonFields fields, BucketTraits defaults) {
         return new BucketTraits(
-                fields.has("oneSlot") && fields.bool("oneSlot"),
+                fields.has("oneSlot") ? fields.bool("oneSlot") : defaults.oneSlot(),
                 fields.has("splitTransactions") && fields.bool("splitTransactions"),
-                fields.has("maxPairBytes") ? fields.integer("maxPairBytes") : BucketTraits.PAIR_STANDARD_BYTES,
-                fields.has("scripts") && fields.bool("scripts"),
+                fields.has("maxPairBytes") ? fields.integer("maxPairBytes") : defaults.maxPairBytes(),
+                fields.has("scripts") ? fields.bool("scripts") : defaults.scripts(),
+                defaults.redis(),
                 cacheLimit(fields));
     }
 

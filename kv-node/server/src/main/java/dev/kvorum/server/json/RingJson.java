@@ -89,6 +89,9 @@ public final class RingJson {
         if (traits.scripts()) {
             json.name("scripts").value(true);
         }
+        if (traits.redis()) {
+            json.name("redis").value(true);
+        }
         CacheLimit limit = traits.cacheLimit();
         if (limit != null) {
             json.field("maxBytes", limit.maxBytes());

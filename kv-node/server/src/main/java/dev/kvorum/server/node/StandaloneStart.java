@@ -89,6 +89,11 @@ record StandaloneStart(Vertx vertx, ServerConfig config, NodeProcess process) {
             return Future.succeededFuture(false);
         }
         CurrentRing ring = Objects.requireNonNull(process.founded());
+        if (config.alone().singleServer() && !ring.defaultBucket().isRedis()) {
+            throw new SetUpException("singleServer (KVORUM_SINGLE_SERVER) needs a Redis bucket, which the volume in "
+                    + config.node().dataDir()
+                    + " is too old to have; start with an empty volume, or without the setting");
+        }
         return config.alone().allBuckets().stream()
                 .filter(bucket -> ring.bucket(bucket.name()) == null)
                 .findFirst()

@@ -85,9 +85,10 @@ public final class WriteBack {
             return;
         }
         Bucket into = bucket(rewrite.into());
-        Key key = into.key(stored.key().bytes());
+        Key key = (into.isRedis() ? into.database(stored.key().database()) : into)
+                .key(stored.key().bytes());
         Function<PageId, byte[]> pages = id -> spooled.valueOf(stored.key().hidden(id.name()));
-        switch (rewrite.plan(key, value, into.settings(), pages)) {
+        switch (rewrite.plan(stored.key(), value, into.settings(), pages)) {
             case Rewrite.Skipped(Tally tally) -> window.count(tally);
             case Rewrite.Single(Operation.Put put) -> window.add(request(key, put, into));
             case Rewrite.Paged(Operation.Put put) ->

@@ -163,8 +163,8 @@ public final class World extends SimulatedWorld {
     }
 
     private static BucketSettings cache(BucketSettings bucket, boolean oneSlot, int maxBytes, EvictionPolicy policy) {
-        return bucket.with(new BucketTraits(
-                oneSlot, false, BucketTraits.PAIR_STANDARD_BYTES, false, new CacheLimit(maxBytes, policy)));
+        return bucket.with(new BucketTraits(oneSlot, false, BucketTraits.PAIR_STANDARD_BYTES, false)
+                .limitedTo(new CacheLimit(maxBytes, policy)));
     }
 
     public boolean isCached(Key key) {

@@ -39,10 +39,15 @@ final class Buckets {
                             "bucket " + settings.name() + " is " + shown(draft.buckets.get(known))
                                     + "; alter it, or use another name");
         }
-        if (draft.buckets.stream().filter(bucket -> !bucket.isDeleted()).count() >= AuthorityState.MAX_BUCKETS) {
+        int most = settings.isRedis() ? BucketSettings.MAX_REDIS_BUCKETS : AuthorityState.MAX_BUCKETS;
+        long alike = draft.buckets.stream()
+                .filter(bucket -> !bucket.isDeleted() && bucket.isRedis() == settings.isRedis())
+                .count();
+        if (alike >= most) {
             return refuse(
                     RefusalCode.BAD_REQUEST,
-                    "there are " + AuthorityState.MAX_BUCKETS + " buckets already; reuse or delete one");
+                    "there are " + most + (settings.isRedis() ? " Redis" : "")
+                            + " buckets already; reuse or delete one");
         }
         if (draft.buckets.size() >= AuthorityState.MAX_BUCKET_NUMBERS) {
             return refuse(
@@ -121,6 +126,10 @@ final class Buckets {
     }
 
     private static @Nullable String fixedTrait(BucketSettings before, BucketSettings after) {
+        if (before.isRedis() != after.isRedis()) {
+            return "redis of bucket " + before.name() + " stays " + before.isRedis()
+                    + " as declared; declare another bucket and copy";
+        }
         if (before.oneSlot() != after.oneSlot()) {
             return "oneSlot of bucket " + before.name() + " stays " + before.oneSlot()
                     + " as declared; declare another bucket and copy";
@@ -190,6 +199,7 @@ final class Buckets {
                 : "conflict " + bucket.conflict() + ", read " + bucket.read() + ", write " + bucket.write();
         return rules
                 + (bucket.hasDatabase() ? ", database " + bucket.database() : "")
+                + (bucket.isRedis() ? ", redis" : "")
                 + (bucket.oneSlot() ? ", oneSlot" : "")
                 + (bucket.splitTransactions() ? ", splitTransactions" : "")
                 + (bucket.maxPairBytes() > BucketTraits.PAIR_STANDARD_BYTES

@@ -8,6 +8,7 @@ import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
@@ -72,10 +73,12 @@ public record AuthorityState(
             Jobs.NONE);
 
     public static final int MAX_NODES = 1_024;
+
+    /** Not counting the {@linkplain BucketSettings#MAX_REDIS_BUCKETS Redis buckets}. */
     public static final int MAX_BUCKETS = 1_024;
 
     /** How many buckets a cluster can declare in its life, including the deleted ones. */
-    public static final int MAX_BUCKET_NUMBERS = 4_096;
+    public static final int MAX_BUCKET_NUMBERS = Key.BUCKETS;
 
     public AuthorityState {
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));

@@ -105,11 +105,15 @@ public final class Rewrite {
     }
 
     /**
-     * Plans the write of a key's newest value.
+     * Plans the write of the newest value of a key of the backup.
      *
      * @param pages of the key's slot in the backup; gives no bytes for one that does not exist
      */
     public Plan plan(Key key, Sibling value, BucketSettings target, Function<PageId, byte[]> pages) {
+        int database = key.database();
+        if (database != 0 && !target.isRedis()) {
+            return new Skipped(Tally.ofUnfit(key, "it is in database " + database + ", which only a Redis bucket has"));
+        }
         if (value.kind() == Kind.CHUNKED) {
             return chunked(key, value, target, pages);
         }

@@ -144,10 +144,14 @@ public final class Share {
                 && asked.mode() == stored.mode()
                 && asked.conflict() == stored.conflict()
                 && asked.oneSlot() == stored.oneSlot()
+                && (asked.isRedis() || !stored.isRedis())
                 && asked.maxPairBytes() >= stored.maxPairBytes();
     }
 
     private static String need(BucketSettings stored) {
+        if (stored.isRedis()) {
+            return stored.name() + " with redis: true";
+        }
         return stored.name() + " with mode " + stored.mode() + ", conflict " + stored.conflict() + ", oneSlot "
                 + stored.oneSlot() + " and maxPairBytes of at least " + stored.maxPairBytes();
     }

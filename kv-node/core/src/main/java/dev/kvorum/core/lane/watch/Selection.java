@@ -35,7 +35,7 @@ public record Selection(int bucket, Match match, byte[] bytes, SlotRange slots) 
 
     public boolean contains(Key key) {
         int compared = match == Match.KEY ? key.bytes().length : Math.min(key.bytes().length, bytes.length);
-        return key.bucket() == bucket
+        return Key.covers(bucket, key.bucket())
                 && slots.contains(key.slot())
                 && Arrays.equals(key.bytes(), 0, compared, bytes, 0, bytes.length);
     }

@@ -112,7 +112,7 @@ class LeaderBucketsTest {
     @Test
     void aCacheLimitWaitsForLevelThirteenAndCanBeRemoved() {
         var limit = new CacheLimit(1L << 40, EvictionPolicy.VOLATILE_LRU);
-        BucketSettings cache = DEFAULT.with(new BucketTraits(false, false, 10_240, true, limit));
+        BucketSettings cache = DEFAULT.with(new BucketTraits(false, false, 10_240, true).limitedTo(limit));
         cluster.enable(Feature.BUCKET_DELETION);
         assertThat(cluster.refusal(new AlterBucket(cache))).isEqualTo(RefusalCode.BUILD_TOO_OLD);
         cluster.enable(Feature.EVICTION);

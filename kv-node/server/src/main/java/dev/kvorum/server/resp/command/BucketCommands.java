@@ -1,9 +1,12 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.server.door.BucketName;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.connection.Session;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.value.RequestLevels;
@@ -11,7 +14,7 @@ import dev.kvorum.server.value.RequestLevels;
 /** Commands that choose the bucket and the levels of a connection. */
 final class BucketCommands {
 
-    private static final int MAX_NAME_CHARACTERS = 64;
+    private static final int MAX_NAME_CHARACTERS = 66;
 
     private final KeyCommands keys;
 
@@ -20,37 +23,61 @@ final class BucketCommands {
     }
 
     /** The name in argument 1. One that no bucket can have is made short and printable, for errors and the log. */
-    static String name(Arguments arguments) {
+    static BucketName name(Arguments arguments) {
         String name = arguments.text(1);
-        return name.length() <= MAX_NAME_CHARACTERS && name.chars().allMatch(c -> c > ' ' && c < 127)
-                ? name
-                : arguments.shown(1);
+        return BucketName.parse(
+                name.length() <= MAX_NAME_CHARACTERS && name.chars().allMatch(c -> c > ' ' && c < 127)
+                        ? name
+                        : arguments.shown(1));
     }
 
     /** The name holds even if it is refused, so that pipelined commands fail too, and reach no other bucket. */
     void bucket(RespConnection connection, Arguments arguments) {
-        String name = name(arguments);
-        connection.session().select(name, BucketSettings.NO_DATABASE);
-        connection.session().use(name);
-        Permissions.requireAny(name, "bucket " + name, connection, arguments);
-        connection.session().select(name, keys.bucket(connection).settings().database());
+        BucketName name = name(arguments);
+        Session session = connection.session();
+        session.select(name.bucket(), BucketSettings.NO_DATABASE);
+        session.selectDatabase(name.database());
+        session.use(name);
+        Permissions.requireAny(name.bucket(), "bucket " + name.bucket(), connection, arguments);
+        CurrentRing.Bucket bucket = keys.bucket(connection);
+        if (bucket.isRedis()) {
+            session.selectDatabase(bucket.database());
+        } else {
+            session.select(bucket.name(), bucket.settings().database());
+        }
         connection.reply(Reply.OK);
     }
 
     /** Clients send {@code SELECT 0} unasked, so it must leave a user in its default bucket. */
     void select(RespConnection connection, Arguments arguments) {
         long number = arguments.number(1);
-        String name = null;
-        if (number != 0) {
-            CurrentRing.Bucket bucket = keys.founded().database(number);
-            if (bucket == null) {
-                throw new Refusal("ERR DB index is out of range; no bucket has database: " + number);
+        Session session = connection.session();
+        boolean keepsBucket = session.isSingleServer();
+        if (number == 0) {
+            session.select(keepsBucket ? session.standingBucket() : null, 0);
+        } else {
+            CurrentRing.Bucket bucket = selectable(connection, number);
+            Permissions.requireAny(bucket.name(), "database " + number, connection, arguments);
+            if (bucket.isRedis()) {
+                session.select(keepsBucket ? session.standingBucket() : null, 0);
+                session.selectDatabase(bucket.database());
+            } else {
+                session.select(bucket.name(), (int) number);
             }
-            name = bucket.name();
-            Permissions.requireAny(name, "database " + number, connection, arguments);
         }
-        connection.session().select(name, (int) number);
         connection.reply(Reply.OK);
+    }
+
+    private CurrentRing.Bucket selectable(RespConnection connection, long number) {
+        boolean isInRange = number >= 0 && number < BucketSettings.DATABASES;
+        CurrentRing.Bucket bucket =
+                connection.session().selectable(keys.founded()).get(isInRange ? (int) number : -1);
+        if (bucket == null) {
+            String reason = "; no bucket has database: " + number + (isInRange ? BucketTraits.REDIS_REMEDY : "");
+            throw new Refusal(
+                    "ERR DB index is out of range" + (connection.session().isSingleServer() ? "" : reason));
+        }
+        return bucket;
     }
 
     void level(RespConnection connection, Arguments arguments) {

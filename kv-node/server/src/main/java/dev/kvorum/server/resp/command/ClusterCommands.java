@@ -53,6 +53,9 @@ final class ClusterCommands {
 
     void cluster(RespConnection connection, Arguments arguments) {
         String subcommand = arguments.word(1);
+        if (connection.session().isSingleServer()) {
+            requireOwnClient(subcommand, connection.client());
+        }
         switch (subcommand + ' ' + (arguments.count() - 2)) {
             case "slots 0" -> map(connection, ClusterCommands::slots);
             case "shards 0" -> map(connection, ClusterCommands::shards);
@@ -61,6 +64,7 @@ final class ClusterCommands {
                 withView(connection, Reply.bulk(""), ClusterCommands::nodes);
             }
             case "info 0" -> {
+                connection.client().routing().onAskedForState();
                 String text = info(connection);
                 connection.reply(Reply.verbatim(text));
             }
@@ -68,6 +72,18 @@ final class ClusterCommands {
             case "keyslot 1" -> connection.reply(Reply.number(Slots.slotOf(arguments.bytes(2))));
             case "countkeysinslot 1" -> keyspace.countKeysInSlot(connection, arguments);
             default -> throw CLUSTER.refusal(arguments);
+        }
+    }
+
+    /**
+     * Clients that detect the mode take any answer but this error for a cluster. Kvorum's own Java client and CLI never
+     * introduce themselves, and send {@code CLUSTER INFO} before {@code CLUSTER NODES}.
+     */
+    private static void requireOwnClient(String subcommand, RespClient client) {
+        boolean isOwn = subcommand.equals("info")
+                || (subcommand.equals("nodes") && client.routing().hasAskedForState());
+        if (!isOwn || client.isIntroduced()) {
+            throw new Refusal("ERR This instance has cluster support disabled");
         }
     }
 
@@ -181,7 +197,7 @@ final class ClusterCommands {
         Ring ring = founded == null ? null : founded.ring();
         int nodes = ring == null ? 0 : client.isAtEndpoint() ? 1 : ring.nodes().size();
         long epoch = ring == null ? 0 : client.isAtEndpoint() ? 1 : ring.epoch();
-        return "cluster_enabled:1\r\n"
+        return "cluster_enabled:" + (connection.session().isSingleServer() ? 0 : 1) + "\r\n"
                 + "cluster_state:" + (served == Slots.COUNT ? "ok" : "fail") + "\r\n"
                 + "cluster_slots_assigned:" + assigned + "\r\n"
                 + "cluster_slots_ok:" + served + "\r\n"

@@ -99,7 +99,7 @@ public final class Commands implements Interpreter {
 
     private static List<Command> ofBuckets(BucketCommands buckets, VersionCommands versions) {
         return List.of(
-                of("select", 2, "Chooses a bucket by its database number.", buckets::select),
+                of("select", 2, "Chooses a database of a Redis bucket, or a bucket by its number.", buckets::select),
                 of("kv.bucket", -2, "Chooses the bucket of the connection, or of one command.", buckets::bucket),
                 of("kv.level", -1, "Chooses the levels and the timeout of the connection.", buckets::level),
                 of("kv.once", -3, "Runs a write once, however often it is sent with this id.", Prefixes.REPEATED),
@@ -134,8 +134,11 @@ public final class Commands implements Interpreter {
                 walk("scan", -2, "Iterates over the keys of the whole cluster.", keyspace::scan),
                 walk("keys", 2, "Lists the keys of the bucket that match a pattern.", keyspace::keys),
                 walk("randomkey", 1, "Names some key of the bucket.", keyspace::randomKey),
-                clear("flushdb", "Deletes the keys of the bucket.", keyspace::flush),
-                clear("flushall", "Deletes the keys of the bucket, and of no other.", keyspace::flush));
+                clear("flushdb", "Deletes the keys of the database or bucket.", keyspace::flush),
+                clear(
+                        "flushall",
+                        "Deletes the keys of all databases of the bucket, and of no other.",
+                        keyspace::flush));
     }
 
     private static Command derived(Spec spec, Map<String, Handler> handlers, Calls calls) {

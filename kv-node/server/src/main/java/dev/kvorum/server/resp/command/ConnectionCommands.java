@@ -81,11 +81,12 @@ final class ConnectionCommands {
             client.setName(arguments.text(options.nameAt()));
         }
         client.askVersion(version);
+        String mode = mode(connection);
         connection.reply(out -> {
             // Switch the RESP version only when this reply is written. Replies to earlier commands may still be
             // pending, and must use the old version.
             client.chooseVersion(version);
-            greeting(client, out);
+            greeting(client, mode, out);
         });
     }
 
@@ -97,7 +98,7 @@ final class ConnectionCommands {
         return Integer.parseInt(wanted);
     }
 
-    private static void greeting(RespClient client, RespWriter out) {
+    private static void greeting(RespClient client, String mode, RespWriter out) {
         out.map(7);
         out.bulk("server");
         out.bulk("kvorum");
@@ -108,11 +109,15 @@ final class ConnectionCommands {
         out.bulk("id");
         out.number(client.id());
         out.bulk("mode");
-        out.bulk("cluster");
+        out.bulk(mode);
         out.bulk("role");
         out.bulk("master");
         out.bulk("modules");
         out.array(0);
+    }
+
+    static String mode(RespConnection connection) {
+        return connection.session().isSingleServer() ? "standalone" : "cluster";
     }
 
     void auth(RespConnection connection, Arguments arguments) {

@@ -5,6 +5,7 @@ import dev.kvorum.core.redis.strings.PlainCommand;
 import dev.kvorum.core.redis.strings.Total;
 import dev.kvorum.core.redis.strings.Translation;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.server.door.BucketName;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Command;
@@ -41,16 +42,15 @@ final class KeyCommands {
     CurrentRing.Bucket bucket(RespConnection connection) {
         CurrentRing.Bucket bucket = bucketOf(connection, founded());
         if (bucket == null) {
-            throw new Refusal("ERR bucket_unknown there is no bucket "
-                    + connection.session().bucketName() + "; create it");
+            BucketName name = connection.session().named(founded());
+            throw new Refusal("ERR bucket_unknown there is no bucket " + name + "; " + name.remedy("create it"));
         }
         return bucket;
     }
 
     /** Like {@link #bucket}, but null if the bucket does not exist. */
     static CurrentRing.@Nullable Bucket bucketOf(RespConnection connection, CurrentRing founded) {
-        String name = connection.session().bucketName();
-        return name == null ? founded.database(0) : founded.bucket(name);
+        return connection.session().bucket(founded);
     }
 
     Command.Handler handler(Spec spec, PlainCommand command) {

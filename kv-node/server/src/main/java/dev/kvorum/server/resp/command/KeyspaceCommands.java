@@ -1,12 +1,14 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.access.Access;
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.redis.strings.Translation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Slots;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.HomeKeys.Answer;
 import dev.kvorum.server.door.NodeView;
@@ -30,6 +32,7 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Commands that list or count keys. By default {@code SCAN} covers the whole cluster, because a node cannot know which
@@ -91,14 +94,22 @@ final class KeyspaceCommands {
         if (connection.session().options().id() != null) {
             throw new Refusal("ERR bad_request KV.ONCE takes a write that names its keys, or EXEC");
         }
-        var writable = VisibleKeys.of(
-                keys.bucket(connection),
-                Access.WRITE,
-                connection.admission().visitor().user());
-        if (connection.session().admit(writable.bucket(), Translation.DELETE)) {
-            var walk = new ClusterWalk(connection, node.clusterKeys(), writable);
-            answerAlone(connection, () -> walk.clear().map(Reply.OK));
+        CurrentRing.Bucket bucket = keys.bucket(connection);
+        List<CurrentRing.Bucket> databases =
+                arguments.word(0).equals("flushall") ? bucket.databases() : List.of(bucket);
+        User user = connection.admission().visitor().user();
+        if (connection.session().admit(bucket, Translation.DELETE)) {
+            answerAlone(connection, () -> clear(connection, databases, user).map(Reply.OK));
         }
+    }
+
+    private Future<Void> clear(RespConnection connection, List<CurrentRing.Bucket> databases, @Nullable User user) {
+        var writable = VisibleKeys.of(databases.getFirst(), Access.WRITE, user);
+        Future<Void> first = new ClusterWalk(connection, node.clusterKeys(), writable).clear();
+        return databases.size() == 1
+                ? first
+                : first.compose(_ -> clear(connection, databases.subList(1, databases.size()), user)
+                        .recover(ClusterWalk::afterDeletions));
     }
 
     void countKeysInSlot(RespConnection connection, Arguments arguments) {

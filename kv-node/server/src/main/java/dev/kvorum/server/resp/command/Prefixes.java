@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.server.door.BucketName;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.Need;
@@ -16,7 +17,7 @@ final class Prefixes {
         throw new Refusal("ERR bad_request " + arguments.shown(0) + " is given twice");
     };
 
-    private @Nullable String bucket;
+    private @Nullable BucketName bucket;
     private byte @Nullable [] id;
     private boolean explain;
 

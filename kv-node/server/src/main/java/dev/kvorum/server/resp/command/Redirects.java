@@ -56,7 +56,7 @@ public final class Redirects {
             watch(routing, founded.ring(), founded.ring().shardOf(slot), identity.id());
             return false;
         }
-        return sendHome(connection, slot, founded.ring(), identity.id());
+        return !connection.session().isSingleServer() && sendHome(connection, slot, founded.ring(), identity.id());
     }
 
     private boolean sendHome(RespConnection connection, int slot, Ring ring, NodeId self) {

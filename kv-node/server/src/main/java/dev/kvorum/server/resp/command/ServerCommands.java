@@ -173,7 +173,7 @@ final class ServerCommands {
                 .append(section.substring(1))
                 .append("\r\n");
         switch (section) {
-            case "server" -> server(connection.client(), text);
+            case "server" -> server(connection, text);
             case "clients" -> {
                 line(text, "connected_clients", connection.loop().meter().onAllLoops(RequestMeter::connections));
                 line(text, "blocked_clients", node.broker().blockedClients());
@@ -186,16 +186,17 @@ final class ServerCommands {
                 line(text, "connected_slaves", 0);
             }
             case "cpu" -> cpu(text);
-            case "cluster" -> line(text, "cluster_enabled", 1);
+            case "cluster" -> line(text, "cluster_enabled", connection.session().isSingleServer() ? 0 : 1);
             default -> text.append("");
         }
     }
 
-    private void server(RespClient client, StringBuilder text) {
+    private void server(RespConnection connection, StringBuilder text) {
+        RespClient client = connection.client();
         Identity identity = node.identity();
         CurrentRing founded = node.founded();
         line(text, "redis_version", ConnectionCommands.REDIS_VERSION);
-        line(text, "redis_mode", "cluster");
+        line(text, "redis_mode", ConnectionCommands.mode(connection));
         line(text, "os", System.getProperty("os.name") + ' ' + System.getProperty("os.arch"));
         line(text, "arch_bits", 64);
         line(text, "process_id", ProcessHandle.current().pid());

@@ -1,7 +1,6 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.redis.Glob;
-import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.server.access.SlowLog;
@@ -92,14 +91,11 @@ final class Settings {
     }
 
     /** Tools select each database below this number. */
-    private int databases() {
+    private int databases(RespConnection connection) {
         CurrentRing founded = node.founded();
         return founded == null
                 ? 1
-                : 1
-                        + founded.buckets().stream()
-                                .mapToInt(BucketSettings::database)
-                                .reduce(0, Math::max);
+                : 1 + connection.session().selectable(founded).keySet().stream().reduce(0, Math::max);
     }
 
     private Map<String, String> settings(RespConnection connection) {
@@ -107,8 +103,8 @@ final class Settings {
         CurrentRing.Bucket bucket = founded == null ? null : KeyCommands.bucketOf(connection, founded);
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("appendonly", "yes");
-        settings.put("cluster-enabled", "yes");
-        settings.put("databases", Integer.toString(databases()));
+        settings.put("cluster-enabled", connection.session().isSingleServer() ? "no" : "yes");
+        settings.put("databases", Integer.toString(databases(connection)));
         settings.put("maxclients", Integer.toString(connection.loop().config().connections()));
         settings.put("maxmemory", Long.toString(maxMemory(bucket)));
         settings.put("maxmemory-policy", maxMemoryPolicy(bucket));

@@ -50,7 +50,7 @@ enum ReplyDetail {
         boolean closes = this == REDIS
                 && failed.outcome() == Outcome.UNKNOWN
                 && (failed.code() == ErrorCode.QUORUM_UNAVAILABLE || failed.code() == ErrorCode.TIMEOUT)
-                && connection.loop().config().closesAtUnknownOutcome();
+                && connection.loop().config().closesAtUnknownOutcome(connection.session()::isSingleServer);
         if (closes) {
             connection.pipeline().stop();
         }

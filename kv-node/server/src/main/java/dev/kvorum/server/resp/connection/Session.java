@@ -12,8 +12,10 @@ import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.access.SlowLog;
+import dev.kvorum.server.door.BucketName;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
@@ -29,6 +31,7 @@ import dev.kvorum.server.value.TransactionKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +44,18 @@ public final class Session {
     private final RespConnection connection;
     private @Nullable String standingBucket;
     private Options standingOptions = Options.NONE;
-    private int database;
+
+    /** The chosen database of a Redis bucket, if any. */
+    private int standingDatabase = BucketSettings.NO_DATABASE;
+
+    /** What {@code CLIENT LIST} shows, which may also be the number of another kind of bucket. */
+    private int selected;
+
     private @Nullable Transaction transaction;
 
-    // These three hold for the present command only.
+    // These four hold for the present command only.
     private @Nullable String bucketName;
+    private int database = BucketSettings.NO_DATABASE;
     private Options options = Options.NONE;
     private ReplyDetail manner = ReplyDetail.REDIS;
 
@@ -56,14 +66,53 @@ public final class Session {
     /** Forgets what the previous command has chosen for itself. */
     public void onCommand() {
         bucketName = standingBucket;
+        database = standingDatabase;
         options = standingOptions;
         manner = ReplyDetail.REDIS;
     }
 
-    /** The bucket of the present command; null for an anonymous client in database 0. */
+    /** The bucket of the present command; null for an anonymous client that has chosen none. */
     public @Nullable String bucketName() {
+        return orDefault(bucketName);
+    }
+
+    /** The bucket that the connection has chosen; null for the one with which it began. */
+    public @Nullable String standingBucket() {
+        return standingBucket;
+    }
+
+    private @Nullable String orDefault(@Nullable String name) {
         User user = connection.admission().visitor().user();
-        return bucketName == null && user != null ? user.rights().defaultBucket() : bucketName;
+        return name == null && user != null ? user.rights().defaultBucket() : name;
+    }
+
+    /** The bucket or database of the present command; null if it does not exist. */
+    public CurrentRing.@Nullable Bucket bucket(CurrentRing founded) {
+        CurrentRing.Bucket bucket = find(founded, bucketName);
+        return bucket == null ? null : bucket.withDatabase(database);
+    }
+
+    /** How a client would name {@link #bucket}. */
+    public BucketName named(CurrentRing founded) {
+        CurrentRing.Bucket bucket = find(founded, bucketName);
+        return new BucketName(bucket == null ? String.valueOf(bucketName()) : bucket.name(), database);
+    }
+
+    private CurrentRing.@Nullable Bucket find(CurrentRing founded, @Nullable String chosen) {
+        String name = orDefault(chosen);
+        return name == null ? founded.database(0) : founded.bucket(name);
+    }
+
+    /** What {@code SELECT} would choose, by number. The user may lack the permissions. */
+    public SortedMap<Integer, CurrentRing.Bucket> selectable(CurrentRing founded) {
+        return founded.selectable(find(founded, standingBucket), find(founded, null));
+    }
+
+    /** Whether the connection is shown a single Redis server instead of a cluster. */
+    public boolean isSingleServer() {
+        CurrentRing founded = connection.loop().commands().node().founded();
+        CurrentRing.Bucket bucket = founded == null ? null : find(founded, standingBucket);
+        return founded != null && bucket != null && founded.isSingleServer(bucket);
     }
 
     /** The options of the present command. After {@code WATCH}, a read must not be older than what that has seen. */
@@ -89,7 +138,14 @@ public final class Session {
     /** Chooses the bucket of all further commands; null for the one with which the connection began. */
     public void select(@Nullable String name, int number) {
         standingBucket = name;
-        database = number;
+        standingDatabase = BucketSettings.NO_DATABASE;
+        selected = number;
+    }
+
+    /** Chooses a database of the connection's Redis bucket for all further commands. */
+    public void selectDatabase(int number) {
+        standingDatabase = number;
+        selected = number;
     }
 
     public void setLevels(RequestLevels chosen) {
@@ -97,8 +153,9 @@ public final class Session {
     }
 
     /** Chooses the bucket of the present command. */
-    public void use(String name) {
-        bucketName = name;
+    public void use(BucketName name) {
+        bucketName = name.bucket();
+        database = name.database();
         manner = ReplyDetail.WITH_OUTCOME;
     }
 
@@ -298,7 +355,7 @@ public final class Session {
 
     /** This session's part of the line in {@code CLIENT LIST}. */
     String describe() {
-        return "flags=" + (isQueueing() ? 'x' : connection.listening().flag()) + " db=" + database
+        return "flags=" + (isQueueing() ? 'x' : connection.listening().flag()) + " db=" + selected
                 + connection.listening().describe() + " multi="
                 + (isQueueing() ? transaction().commands() : -1);
     }

@@ -82,7 +82,7 @@ public final class BlockedCall {
         // In a quorum bucket, receipts with elements in them would use up the room that a key has for ids.
         RequestId series = bucket.isLed() ? new RequestId(IDS.nextLong(), IDS.nextLong(), 0, 0) : null;
         connection.listening().runAlone(() -> {
-            var command = new BlockedCommand(Clock.nowMs(), bucket.number(), spec, words, series);
+            var command = new BlockedCommand(Clock.nowMs(), Topic.bucketOf(bucket.keyNumber()), spec, words, series);
             new BlockedCall(Subscriber.of(connection, node), command, one -> request(connection, bucket, one))
                     .begin(words);
         });

@@ -162,7 +162,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
             deletion(blocked.bucket()).map(Answer::error).ifPresent(this::unblock);
         }
         Optional<String> deleted = all().stream()
-                .flatMap(topic -> deletion(topic.bucket()).stream())
+                .flatMap(topic -> deletion(topic.baseBucket()).stream())
                 .findFirst();
         if (deleted.isPresent()) {
             endOnce(deleted.get());
@@ -262,7 +262,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
     private ChannelRights rights(Topic topic) {
         String bucket = Objects.requireNonNull(node.founded())
                 .buckets()
-                .get(topic.bucket())
+                .get(topic.baseBucket())
                 .name();
         return new ChannelRights(connection.admission().visitor().user(), bucket);
     }

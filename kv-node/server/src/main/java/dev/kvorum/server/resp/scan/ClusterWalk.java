@@ -154,11 +154,15 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
                         List.of(visible, connection.session().options().chosen()),
                         walk -> each(walk, START, visible.commonPrefix(), deleting)
                                 .mapEmpty())
-                // BUSY would promise that nothing was applied.
-                .recover(failure -> Future.failedFuture(
-                        begun.get() > 0 && failure instanceof Refusal refusal
-                                ? new Refusal(refusal.line().replaceFirst("^BUSY ", "ERR "))
-                                : failure));
+                .recover(failure -> begun.get() > 0 ? afterDeletions(failure) : Future.failedFuture(failure));
+    }
+
+    /** The failure of a command that may have deleted keys. {@code BUSY} would promise that nothing was applied. */
+    public static Future<Void> afterDeletions(Throwable failure) {
+        return Future.failedFuture(
+                failure instanceof Refusal refusal
+                        ? new Refusal(refusal.line().replaceFirst("^BUSY ", "ERR "))
+                        : failure);
     }
 
     private Future<Void> delete(List<Key> keys) {

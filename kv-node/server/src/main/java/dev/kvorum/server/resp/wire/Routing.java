@@ -15,11 +15,21 @@ public final class Routing {
     private final BitSet ranges = new BitSet(0);
     private double chance = 1;
     private boolean hasAskedForSlots;
+    private boolean hasAskedForState;
     private boolean hasStrayed;
     private boolean isRedirected;
 
     public void onAskedForSlots() {
         hasAskedForSlots = true;
+    }
+
+    public void onAskedForState() {
+        hasAskedForState = true;
+    }
+
+    /** Whether the client has sent {@code CLUSTER INFO}. */
+    public boolean hasAskedForState() {
+        return hasAskedForState;
     }
 
     public boolean hasAskedForSlots() {
