@@ -59,7 +59,8 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
         boolean existed = size() > 0;
         byte[] former = changing(() -> tree.put(name, value));
         if (cell.kind() == Kind.MAP || !Arrays.equals(former, value)) {
-            cell.onChange(existed, former == null ? 1 : 0);
+            // A new record of a stream may be a pending entry, for which nobody waits.
+            cell.onChange(existed, former == null && cell.kind() != Kind.STREAM ? 1 : 0);
         }
         return former;
     }

@@ -331,6 +331,11 @@ final class DraftKeyspace implements Keyspace {
         note(new Notice.Event(group, event, cells.of(key).key));
     }
 
+    @Override
+    public void wake(byte[] key) {
+        notices.add(new Notice.Filled(cells.of(key).key));
+    }
+
     private void note(Notice event) {
         show(NOTICE_BYTES);
         notices.add(event);

@@ -70,6 +70,7 @@ public final class BlockedCommand {
     private int present;
     private boolean isTrying;
     private boolean hasJoined;
+    private boolean hasDoubted;
     private long pausedUntilMs = Long.MIN_VALUE;
     private @Nullable Failed doubt;
     private long doubtEndsMs;
@@ -89,9 +90,11 @@ public final class BlockedCommand {
         long timeoutMs = blocking.timeoutMs(words);
         this.deadlineMs = timeoutMs == 0 ? NEVER : nowMs + Math.min(timeoutMs, Expiry.MAX_MS);
         Topic.Kind ofPop = spec.group() == Spec.Group.LIST ? Topic.Kind.LIST : Topic.Kind.ZSET;
-        Topic.Kind kind = spec.onlyReads() ? Topic.Kind.STREAM : ofPop;
+        Topic.Kind kind = isOfStreams() ? Topic.Kind.STREAM : ofPop;
+        byte[] group = blocking.group(words);
         this.topics = blocking.keys(words).stream()
                 .map(key -> Topic.of(bucket, kind, key))
+                .map(key -> group == null ? key : key.ofGroup(group))
                 .toList();
         this.numbers = LongStream.range(0, topics.size()).toArray();
         due.set(0, topics.size());
@@ -147,11 +150,11 @@ public final class BlockedCommand {
 
     public Next next(long nowMs) {
         if (end != null) {
-            return end;
+            return unlessDelivered(end);
         } else if (isTrying || nowMs < pausedUntilMs) {
             return new Rest(isTrying ? NEVER : pausedUntilMs);
         } else if (doubt != null) {
-            return nowMs < doubtEndsMs ? attempt(present) : new Fail(doubt);
+            return nowMs < doubtEndsMs ? attempt(present) : unlessDelivered(new Fail(doubt));
         }
         for (; pinnedKeys < topics.size(); pinnedKeys++) {
             Words pinning = blocking.pinning(words, pinnedKeys);
@@ -167,6 +170,15 @@ public final class BlockedCommand {
         return index >= 0 && (!hasJoined || nowMs < deadlineMs) ? attempt(index) : afterTries(nowMs);
     }
 
+    /** Entries that one stream has given to a consumer are shown even if another stream fails. */
+    private Next unlessDelivered(Next ending) {
+        return read == null || spec.onlyReads() ? ending : new End(read);
+    }
+
+    private boolean isOfStreams() {
+        return spec.group() == Spec.Group.STREAM;
+    }
+
     private Next afterTries(long nowMs) {
         if (read != null || nowMs >= deadlineMs) {
             return new End(read != null ? read : atDeadline);
@@ -174,6 +186,8 @@ public final class BlockedCommand {
             return new Rest(deadlineMs);
         }
         hasJoined = true;
+        // A try in doubt may still arrive. Its receipt would refuse other words with the same id.
+        words = hasDoubted ? words : blocking.retried(words);
         return new Join();
     }
 
@@ -188,8 +202,9 @@ public final class BlockedCommand {
 
     private void onAnswer(Answer answer) {
         if (answer instanceof Answer.Failure(String line)) {
-            // As in Redis, a value of another kind does not end the wait. But it may be that of a move's destination.
+            // As in Redis, a value of another kind ends only a consumer's wait. But it may be a move's destination.
             boolean waitsOn = hasJoined
+                    && blocking.group(words) == null
                     && line.startsWith("WRONGTYPE")
                     && spec.keys(words).size() == topics.size();
             end = waitsOn ? null : new End(answer);
@@ -199,7 +214,7 @@ public final class BlockedCommand {
             words = blocking.pinned(words, pinnedKeys++, answer);
         } else if (!answer.equals(Answer.NIL) && !answer.equals(Answer.NIL_ARRAY)) {
             read = read == null ? answer : joined(read, answer);
-            end = spec.onlyReads() ? null : new End(answer);
+            end = isOfStreams() ? null : new End(answer);
         }
     }
 
@@ -210,6 +225,7 @@ public final class BlockedCommand {
             pausedUntilMs = nowMs + PAUSE_MS;
         } else if (isUnknown && series != null) {
             doubt = failed;
+            hasDoubted = true;
             doubtEndsMs = nowMs + MAX_DOUBT_MS;
         } else if (failed.code() == ErrorCode.VALUE_TOO_LARGE && series != null) {
             // The reply may be too large only for a receipt.

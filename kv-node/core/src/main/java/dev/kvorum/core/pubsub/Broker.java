@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * to the nodes that want it.
  *
  * <p>The clients that are blocked on a key stand in a line. New elements wake only the first, and its leaving wakes the
- * next. Readers of a stream take nothing away, so all of them are woken.
+ * next. Readers of a stream take nothing away, so all of them are woken. Each consumer group has a line of its own.
  */
 public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     /** A wake-up is lost if the home dies right after a write, so each line is also woken this often. */

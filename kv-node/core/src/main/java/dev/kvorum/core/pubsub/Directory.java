@@ -87,22 +87,27 @@ public final class Directory {
     }
 
     private boolean hasPrefix(int bucket, Topic.Kind kind, String prefix) {
-        return !topics.subMap(new Topic(bucket, kind, prefix), new Topic(bucket, kind, prefix + Character.MAX_VALUE))
-                .isEmpty();
+        return !beginningWith(new Topic(bucket, kind, prefix)).isEmpty();
+    }
+
+    private SortedMap<Topic, Listeners> beginningWith(Topic prefix) {
+        return topics.subMap(prefix, new Topic(prefix.bucket(), prefix.kind(), prefix.name() + Character.MAX_VALUE));
     }
 
     Collection<Listeners> all() {
         return topics.values();
     }
 
-    /** The listeners of the topic, and for a channel then those of each pattern that matches it. */
+    /** The listeners of the topic, then those of each pattern that matches a channel, or of each group of a stream. */
     List<Listeners> matching(Topic topic) {
         List<Listeners> found = new ArrayList<>(2);
         Listeners exact = topics.get(topic);
         if (exact != null) {
             found.add(exact);
         }
-        if (topic.kind() == Topic.Kind.CHANNEL && topic.name().length() <= Topic.MAX_BYTES) {
+        if (topic.kind() == Topic.Kind.STREAM) {
+            found.addAll(beginningWith(topic.ofGroup(new byte[0])).values());
+        } else if (topic.kind() == Topic.Kind.CHANNEL && topic.name().length() <= Topic.MAX_BYTES) {
             byte[] name = topic.bytes();
             for (Listeners each : range(topic.bucket(), Topic.Kind.PATTERN).values()) {
                 if (Objects.requireNonNull(each.pattern).matches(name)) {
@@ -137,6 +142,6 @@ public final class Directory {
     }
 
     private SortedMap<Topic, Listeners> range(int bucket, Topic.Kind kind) {
-        return topics.subMap(new Topic(bucket, kind, ""), new Topic(bucket, kind, String.valueOf(Character.MAX_VALUE)));
+        return beginningWith(new Topic(bucket, kind, ""));
     }
 }

@@ -25,19 +25,21 @@ public record Topic(int bucket, Kind kind, String name) implements Comparable<To
     private static final Comparator<Topic> ORDER =
             Comparator.comparingInt(Topic::bucket).thenComparing(Topic::kind).thenComparing(Topic::name);
 
-    /** The last three are keys, and are named as {@code TYPE} names the value that the client waits for. */
+    /** From {@code LIST} on, these are keys, and most are named as {@code TYPE} names the value that is waited for. */
     public enum Kind {
         CHANNEL,
         PATTERN,
         SHARD_CHANNEL,
         LIST,
         ZSET,
-        STREAM;
+        STREAM,
+        /** One consumer group of a stream. */
+        GROUP;
 
         static final List<Kind> OF_KEYS = List.of(LIST, ZSET, STREAM);
 
         boolean isKey() {
-            return OF_KEYS.contains(this);
+            return this == GROUP || OF_KEYS.contains(this);
         }
     }
 
@@ -56,6 +58,12 @@ public record Topic(int bucket, Kind kind, String name) implements Comparable<To
     /** The number of the bucket whose settings and permissions apply. */
     public int baseBucket() {
         return Key.baseOf(bucket);
+    }
+
+    /** The topic of a consumer group of this stream. With the empty name, it is the prefix of all the stream's groups. */
+    Topic ofGroup(byte[] group) {
+        return new Topic(
+                bucket, Kind.GROUP, name.length() + ":" + name + new String(group, StandardCharsets.ISO_8859_1));
     }
 
     static Topic read(WireReader in) {

@@ -3,7 +3,7 @@ package dev.kvorum.server.value;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.ordered.Scores;
-import dev.kvorum.core.redis.ordered.StreamLog;
+import dev.kvorum.core.redis.streams.StreamLog;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Sibling;

@@ -66,12 +66,8 @@ class CommandPathsPropertyIT {
     private static final int MAX_PAIR_BYTES = BucketTraits.PAIR_STANDARD_BYTES;
     private static final Pattern LARGE_INTEGER = Pattern.compile("(?<=:)-?\\d{16,}");
 
-    /**
-     * A blocking command waits only when it comes alone. PUBLISH and TIME then do not go to the store. The commands of
-     * consumer groups are refused, which aborts a transaction.
-     */
-    private static final Pattern DIFFERS_ALONE =
-            Pattern.compile("B[LRZ].*|PUBLISH|TIME|X(ACK|AUTOCLAIM|CLAIM|GROUP|PENDING|READGROUP)");
+    /** A blocking command waits only when it comes alone. PUBLISH and TIME then do not go to the store. */
+    private static final Pattern DIFFERS_ALONE = Pattern.compile("B[LRZ].*|PUBLISH|TIME");
 
     /** Any other error must fail only its own command, at {@code EXEC}. */
     private static final Pattern ABORTS_MULTI =
@@ -173,6 +169,9 @@ class CommandPathsPropertyIT {
             // XREAD needs this word to find its keys. For other commands it is a key, or a wrong argument.
             List<String> command = new ArrayList<>(Collections.nCopies(Math.abs(spec.arity()), "STREAMS"));
             command.set(0, spec.name());
+            if (spec.name().equals("XREADGROUP")) {
+                command.set(1, "GROUP");
+            }
             store.reset(Map.of(), store.hlc);
             talk.ask(List.of(List.of("MULTI"), command, List.of("EXEC")));
             if (!store.hasSeenCall) {

@@ -7,6 +7,7 @@ import dev.kvorum.testkit.RedisTalk.Said;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Gatherers;
@@ -72,6 +73,8 @@ final class ComparedRound {
                         "LRANGE k 0 -1",
                         "ZRANGE k 0 -1 WITHSCORES",
                         "XRANGE k - +",
+                        "XINFO GROUPS k",
+                        "XPENDING k g0 - + 999",
                         "PEXPIRETIME k")
                 .map(form -> List.of(form.replace("k", key).split(" ", -1)));
     }
@@ -143,9 +146,33 @@ final class ComparedRound {
         }
     }
 
+    /** Drops the idle time of each pending entry, and each group's number of consumers, which grew in Redis 7.2. */
+    private static Said withoutVarying(Said said) {
+        List<Said> rows = new ArrayList<>();
+        for (Said row : said.elements()) {
+            List<Said> kept = new ArrayList<>(row.elements());
+            if (kept.size() == 4 && kept.get(2).head().startsWith(":")) {
+                kept.remove(2);
+            } else if (kept.size() == 12) {
+                // Lua does not keep the order of a map.
+                kept = kept.stream()
+                        .gather(Gatherers.windowFixed(2))
+                        .filter(fact -> !fact.getFirst().head().endsWith("consumers"))
+                        .sorted(Comparator.comparing(List::toString))
+                        .flatMap(List::stream)
+                        .toList();
+            }
+            rows.add(new Said(row.head(), kept));
+        }
+        return new Said(said.head(), rows);
+    }
+
     /** Sorts the elements or pairs of an answer whose order Redis does not define. */
     private static String inOrder(List<String> command, Said said) {
         String name = command.get(command.getFirst().matches("EVAL|FCALL") ? 3 + Integer.parseInt(command.get(2)) : 0);
+        if (name.matches("XPENDING|XINFO")) {
+            return withoutVarying(said).toString();
+        }
         if (!name.matches(UNORDERED) || said.elements().isEmpty()) {
             return said.toString();
         }

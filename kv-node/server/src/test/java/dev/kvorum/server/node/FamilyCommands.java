@@ -59,6 +59,14 @@ final class FamilyCommands {
             XLEN stream, XRANGE stream -|id|open id|open|plus COUNT+int?, XREVRANGE stream plus|id -|id COUNT+small?
             XDEL stream id id?, XSETID stream next, XTRIM stream MAXLEN+int|MINID+id|MAXLEN+=+200
             XREAD COUNT+small? STREAMS stream+id|stream+$|stream+stream+id+id
+            XGROUP CREATE stream group id|$|0 MKSTREAM|ENTRIESREAD+index?, XGROUP DESTROY stream group|X|X
+            XGROUP SETID stream group id|$|- ENTRIESREAD+index?, XGROUP DELCONSUMER stream group reader|idler
+            XGROUP CREATECONSUMER stream group idler, XACK stream group id id? id?, XINFO GROUPS stream
+            XREADGROUP GROUP group reader COUNT+small? NOACK? STREAMS stream+>|stream+id|stream+stream+>+id|stream+$
+            XREADGROUP GROUP group reader COUNT index STREAMS stream >|0, XPENDING stream group
+            XPENDING stream group IDLE+0|IDLE+9999999? -|id|open plus|id int reader?
+            XCLAIM stream group reader 0|0|9999999|X id id? FORCE? JUSTID? IDLE+small? RETRYCOUNT+index? LASTID+id?
+            XAUTOCLAIM stream group reader 0|0|9999999 -|id|open COUNT+int? JUSTID?
             """.lines().flatMap(line -> Stream.of(line.split(", ", -1))).toList();
 
     private final SplittableRandom luck;
@@ -107,6 +115,11 @@ final class FamilyCommands {
         for (int i = 0; i < size; i++) {
             commands.add(drawn("XADD " + keys("stream").getFirst() + " next member value"));
         }
+        for (String group : List.of("g0", "g1")) {
+            String key = keys("stream").getFirst();
+            commands.add(List.of("XGROUP", "CREATE", key, group, "0", "MKSTREAM"));
+            commands.add(drawn("XREADGROUP GROUP " + group + " reader COUNT " + size / 2 + " STREAMS " + key + " >"));
+        }
         commands.add(List.of("EXEC"));
         return commands;
     }
@@ -148,6 +161,10 @@ final class FamilyCommands {
             case "next" -> ++lastId + one("-1", "-*", "");
             case "id" -> luck.nextInt(lastId + 2) + one("", "-0", "-1", "", "-0", "-1", "-x");
             case "open" -> "(" + argument("id");
+            case "group" -> one("g0", "g0", "g0", "g1", "g1", "g2");
+            case "reader" -> one("r", "r0", "r\u00E9");
+            // Never reads. Since Redis 7.2, a read that finds nothing creates its consumer too.
+            case "idler" -> one("i0", "i1");
             case "plus" -> "+";
             default -> word;
         };

@@ -129,7 +129,7 @@ class SameAsRedisIT {
                         .filter(spec -> spec.group() != Spec.Group.SCRIPTING)
                         .map(Spec::name))
                 .filteredOn(name -> !FamilyCommands.draws(name))
-                .containsOnly("TIME", "XINFO", "XACK", "XAUTOCLAIM", "XCLAIM", "XGROUP", "XPENDING", "XREADGROUP");
+                .containsOnly("TIME");
     }
 
     /**

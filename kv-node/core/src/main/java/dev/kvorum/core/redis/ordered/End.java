@@ -4,7 +4,7 @@ import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Words;
 
 /** One end of a collection: for a list left or right, for a sorted set the lowest or highest score. */
-enum End {
+public enum End {
     FIRST,
     LAST;
 

@@ -3,7 +3,6 @@ package dev.kvorum.core.redis.ordered;
 import dev.kvorum.core.redis.Blocking;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
@@ -17,9 +16,6 @@ enum PopWait implements Blocking {
     MOVE,
     /** The timeout, then counted keys, as in {@code BLMPOP}. */
     COUNTED;
-
-    /** Leaves room to add the time of day. */
-    static final long MAX_TIMEOUT_MS = Long.MAX_VALUE / 2;
 
     /** Declares a pop. It checks its timeout also inside a program, where it does not wait. */
     Spec declare(Spec.Group group, String name, int arity, String summary, Spec.Body pop) {
@@ -42,14 +38,8 @@ enum PopWait implements Blocking {
             var _ = End.of(words, at, "LEFT", "RIGHT");
         }
         byte[] seconds = words.get(this == COUNTED ? 1 : words.size() - 1);
-        return checkedMs((long) Math.ceil(1000 * Numbers.real(seconds, "ERR timeout is not a float or out of range")));
-    }
-
-    static long checkedMs(long timeoutMs) {
-        if (timeoutMs < 0 || timeoutMs > MAX_TIMEOUT_MS) {
-            throw new CommandError(timeoutMs < 0 ? "ERR timeout is negative" : "ERR timeout is out of range");
-        }
-        return timeoutMs;
+        return Blocking.checkedMs(
+                (long) Math.ceil(1000 * Numbers.real(seconds, "ERR timeout is not a float or out of range")));
     }
 
     @Override

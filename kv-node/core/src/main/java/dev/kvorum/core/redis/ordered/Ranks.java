@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The ranks from one to just before the other. There are none if the bounds are the wrong way round. */
-record Ranks(long from, long to) {
+public record Ranks(long from, long to) {
 
-    Ranks {
+    public Ranks {
         to = Math.max(from, to);
     }
 
@@ -17,16 +17,16 @@ record Ranks(long from, long to) {
         return new Ranks(from, Math.min(stop < 0 ? size + stop : stop, size - 1) + 1);
     }
 
-    long size() {
+    public long size() {
         return to - from;
     }
 
-    Ranks take(End end, long most) {
+    public Ranks take(End end, long most) {
         long count = Math.min(most, size());
         return end == End.FIRST ? new Ranks(from, from + count) : new Ranks(to - count, to);
     }
 
-    Ranks skip(End end, long most) {
+    public Ranks skip(End end, long most) {
         long count = Math.min(most, size());
         return end == End.FIRST ? new Ranks(from + count, to) : new Ranks(from, to - count);
     }
@@ -40,7 +40,7 @@ record Ranks(long from, long to) {
     }
 
     /** Shows any number of entries, from one end on. */
-    void each(Tree tree, End end, Consumer<Tree.Entry> sink) {
+    public void each(Tree tree, End end, Consumer<Tree.Entry> sink) {
         for (Ranks left = this; left.size() > 0; ) {
             List<Tree.Entry> portion = left.portion(tree, end);
             portion.forEach(sink);
@@ -52,11 +52,11 @@ record Ranks(long from, long to) {
         return end == End.FIRST ? tree.firstOf(from, to) : tree.lastOf(from, to).reversed();
     }
 
-    List<Tree.Entry> in(Tree tree) {
+    public List<Tree.Entry> in(Tree tree) {
         return tree.range(from, to);
     }
 
-    void removeFrom(Tree tree) {
+    public void removeFrom(Tree tree) {
         if (from < to) {
             tree.removeRange(from, to);
         }

@@ -1,5 +1,5 @@
 /**
- * Redis's commands for collections that have an order: lists, sorted sets and streams. A command first turns its bounds
+ * Redis's commands for collections that have an order: lists and sorted sets. A command first turns its bounds
  * into ranks, and then reads only those, so its cost follows its answer and not the size of the collection.
  */
 @NullMarked

@@ -6,7 +6,7 @@ import dev.kvorum.core.redis.hashes.SetCommands;
 import dev.kvorum.core.redis.ordered.ListCommands;
 import dev.kvorum.core.redis.ordered.SortedSetCommands;
 import dev.kvorum.core.redis.ordered.Sorting;
-import dev.kvorum.core.redis.ordered.StreamCommands;
+import dev.kvorum.core.redis.streams.StreamCommands;
 import dev.kvorum.core.redis.strings.BitCommands;
 import dev.kvorum.core.redis.strings.GenericCommands;
 import dev.kvorum.core.redis.strings.StringCommands;

@@ -91,7 +91,6 @@ class OrderedCommandsTest {
                         "first-entry [2-0 [f v]] last-entry [3-0 [f v]]");
         assertThat(ask("XINFO STREAM x FULL COUNT 1")).endsWith("entries [[2-0 [f v]]] groups []]");
         assertThat(ask("XADD x * f v")).isEqualTo(redis.nowMs() + "-0");
-        assertThat(ask("XGROUP CREATE x g $")).startsWith("-ERR consumer groups are not supported");
     }
 
     @Test

@@ -26,7 +26,8 @@ final class Settings {
 
     /** Redis's choices between encodings change no answer. Kvorum has one encoding, so any wish for them is met. */
     private static final Pattern ENCODING =
-            Pattern.compile("(hash|list|z?set)-max-(listpack|ziplist|intset)-(entries|value|size)|list-compress-depth");
+            Pattern.compile("(hash|list|z?set)-max-(listpack|ziplist|intset)-(entries|value|size)|list-compress-depth"
+                    + "|stream-node-max-(entries|bytes)");
 
     private final NodeView node;
     private final ChannelCommands channels;

@@ -69,13 +69,14 @@ class CommandRightsIT {
             zunionstore eu:1 1 eu:2, zinterstore eu:1 1 eu:2, zdiffstore eu:1 1 eu:2, lmpop 2 eu:1 eu:2 left,
             blmpop 1 2 eu:1 eu:2 left, zmpop 2 eu:1 eu:2 min, bzmpop 1 2 eu:1 eu:2 min, sort eu:1 store eu:2,
             xread streams eu:1 eu:2 0 0, blmove eu:1 eu:2 left left 1, eval x 2 eu:1 eu:2, eval_ro x 2 eu:1 eu:2,
-            evalsha x 2 eu:1 eu:2, evalsha_ro x 2 eu:1 eu:2, fcall x 2 eu:1 eu:2, fcall_ro x 2 eu:1 eu:2""";
+            evalsha x 2 eu:1 eu:2, evalsha_ro x 2 eu:1 eu:2, fcall x 2 eu:1 eu:2, fcall_ro x 2 eu:1 eu:2,
+            xreadgroup group g c streams eu:1 eu:2 > >""";
 
     /** Commands that name no key, and yet reach into the bucket. */
     private static final String WITHOUT_KEYS = """
             publish c m, spublish c m, subscribe c, psubscribe *, ssubscribe c, pubsub channels, pubsub numsub c,
             pubsub numpat, pubsub shardchannels, pubsub shardnumsub c, script load x, script flush, eval x 0,
-            xack, xautoclaim, xclaim, xgroup, xpending, xreadgroup, fcall x 0, function load x, function delete x,
+            xgroup help, xinfo help, fcall x 0, function load x, function delete x,
             function flush, function list, function kill""";
 
     private static final String LOGIN = "AUTH PASSWORD\r\n";

@@ -1,6 +1,8 @@
-package dev.kvorum.core.redis.ordered;
+package dev.kvorum.core.redis.streams;
 
 import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.ordered.End;
+import dev.kvorum.core.redis.ordered.Ranks;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Words;
@@ -105,6 +107,7 @@ final class StreamWrite {
         log.append(id, words.from(at + 1));
         keyspace.notify('t', "xadd", words.get(1));
         trim(keyspace, log);
+        keyspace.wake(words.get(1));
         return id.answer();
     }
 
@@ -130,7 +133,7 @@ final class StreamWrite {
             dropped = dropped.take(End.FIRST, limit < 0 ? DEFAULT_LIMIT : limit);
         }
         if (dropped.size() > 0) {
-            dropped.removeFrom(log.tree());
+            log.remove(dropped);
             keyspace.notify('t', "xtrim", words.get(1));
         }
         return dropped.size();

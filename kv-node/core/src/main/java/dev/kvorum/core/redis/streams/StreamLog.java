@@ -1,8 +1,10 @@
-package dev.kvorum.core.redis.ordered;
+package dev.kvorum.core.redis.streams;
 
 import dev.kvorum.core.redis.AnswerList;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.redis.ordered.End;
+import dev.kvorum.core.redis.ordered.Ranks;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.version.Kind;
@@ -11,18 +13,25 @@ import dev.kvorum.core.wire.WireWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stream in its tree. Entries are named by their ids. The header has the empty name and so rank 0; it keeps a stream
- * without entries from being deleted. The layout is stored on disks.
+ * without entries from being deleted. The records of {@link ConsumerGroup}s lie between the header and the entries, so
+ * that an entry is still appended at the tree's end. The layout is stored on disks.
  */
 public record StreamLog(Tree tree) {
 
     private static final byte[] HEADER = {};
     private static final int STEPS_OF_WORD = 64;
 
-    /** What a stream remembers of entries that may be gone. */
-    record Header(StreamId last, StreamId highestDeleted, long added) {}
+    /**
+     * What a stream remembers of entries that may be gone. The last two numbers are stored only once it has had a group.
+     *
+     * @param length the number of entries, which are the last of the tree
+     * @param groupsMade the number of the newest group
+     */
+    record Header(StreamId last, StreamId highestDeleted, long added, long length, long groupsMade) {}
 
     static StreamLog of(Keyspace keyspace, byte[] key) {
         return new StreamLog(keyspace.tree(key, Kind.STREAM));
@@ -40,26 +49,46 @@ public record StreamLog(Tree tree) {
     }
 
     public long size() {
-        return ranks().size();
+        return header().length;
     }
 
     Ranks ranks() {
-        return new Ranks(exists() ? 1 : 0, tree.size());
+        return new Ranks(tree.size() - size(), tree.size());
     }
 
     Header header() {
         byte[] stored = tree.get(HEADER);
         if (stored == null) {
-            return new Header(StreamId.LOWEST, StreamId.LOWEST, 0);
+            return new Header(StreamId.LOWEST, StreamId.LOWEST, 0, 0, 0);
         }
         ByteBuffer bytes = ByteBuffer.wrap(stored);
-        return new Header(StreamId.read(bytes), StreamId.read(bytes), bytes.getLong());
+        StreamId last = StreamId.read(bytes);
+        StreamId highestDeleted = StreamId.read(bytes);
+        long added = bytes.getLong();
+        return bytes.hasRemaining()
+                ? new Header(last, highestDeleted, added, bytes.getLong(), bytes.getLong())
+                : new Header(last, highestDeleted, added, tree.size() - 1, 0);
     }
 
-    void put(Header header) {
-        ByteBuffer bytes = ByteBuffer.allocate(2 * StreamId.BYTES + Long.BYTES);
+    private void put(Header header) {
+        ByteBuffer bytes = ByteBuffer.allocate(2 * StreamId.BYTES + (header.groupsMade > 0 ? 3 : 1) * Long.BYTES);
         bytes.put(header.last.bytes()).put(header.highestDeleted.bytes()).putLong(header.added);
+        if (header.groupsMade > 0) {
+            bytes.putLong(header.length).putLong(header.groupsMade);
+        }
         tree.put(HEADER, bytes.array());
+    }
+
+    void set(StreamId last, StreamId highestDeleted, long added) {
+        Header header = header();
+        put(new Header(last, highestDeleted, added, header.length, header.groupsMade));
+    }
+
+    /** From now on, the tree may hold other records than the header and the entries. */
+    long nextGroupNumber() {
+        Header header = header();
+        put(new Header(header.last, header.highestDeleted, header.added, header.length, header.groupsMade + 1));
+        return header.groupsMade + 1;
     }
 
     void append(StreamId id, List<byte[]> fieldsAndValues) {
@@ -68,27 +97,46 @@ public record StreamLog(Tree tree) {
         fieldsAndValues.forEach(out::putBytes);
         Header header = header();
         tree.put(id.bytes(), out.toBytes());
-        put(new Header(id, header.highestDeleted, header.added + 1));
+        put(new Header(id, header.highestDeleted, header.added + 1, header.length + 1, header.groupsMade));
     }
 
     boolean remove(StreamId id) {
+        Header header = header();
         if (tree.remove(id.bytes()) == null) {
             return false;
         }
-        Header header = header();
-        if (id.isAfter(header.highestDeleted)) {
-            put(new Header(header.last, id, header.added));
-        }
+        StreamId deleted = id.isAfter(header.highestDeleted) ? id : header.highestDeleted;
+        put(new Header(header.last, deleted, header.added, header.length - 1, header.groupsMade));
         return true;
+    }
+
+    void remove(Ranks oldest) {
+        Header header = header();
+        oldest.removeFrom(tree);
+        put(new Header(
+                header.last, header.highestDeleted, header.added, header.length - oldest.size(), header.groupsMade));
+    }
+
+    boolean has(StreamId id) {
+        return rank(id) < rankAfter(id);
+    }
+
+    /** Loads the pages of these entries together. */
+    void load(List<StreamId> ids) {
+        tree.loadFor(ids, this::has);
     }
 
     /** The rank of the first entry that has at least this id. */
     long rank(StreamId id) {
-        return tree.rank(id.bytes());
+        return id.equals(StreamId.LOWEST) ? ranks().from() : tree.rank(id.bytes());
     }
 
     long rankAfter(StreamId id) {
         return id.equals(StreamId.HIGHEST) ? tree.size() : rank(id.next());
+    }
+
+    Ranks after(StreamId id) {
+        return new Ranks(rankAfter(id), tree.size());
     }
 
     /** The id of the first or last entry; the lowest id if there is none. */
@@ -104,13 +152,20 @@ public record StreamLog(Tree tree) {
         return shown.array();
     }
 
+    /** Null if there is no such entry. */
+    @Nullable
+    Answer shown(Keyspace keyspace, StreamId id) {
+        byte[] value = tree.get(id.bytes());
+        return value == null ? null : shown(keyspace, new Tree.Entry(id.bytes(), value));
+    }
+
     /** The first or last entry; nil if there is none. */
     Answer shownAt(Keyspace keyspace, End end) {
         List<Tree.Entry> found = ranks().take(end, 1).in(tree);
         return found.isEmpty() ? Answer.NIL : shown(keyspace, found.getFirst());
     }
 
-    private static Answer shown(Keyspace keyspace, Tree.Entry entry) {
+    static Answer shown(Keyspace keyspace, Tree.Entry entry) {
         keyspace.spendInPassing((long) STEPS_OF_WORD * new WireReader(entry.value()).getCount(1));
         return answer(entry);
     }
@@ -129,7 +184,7 @@ public record StreamLog(Tree tree) {
         return Answer.array(idOf(entry).answer(), Answer.array(fieldsAndValues));
     }
 
-    private static StreamId idOf(Tree.Entry entry) {
+    static StreamId idOf(Tree.Entry entry) {
         return StreamId.read(ByteBuffer.wrap(entry.name()));
     }
 }

@@ -1,8 +1,12 @@
-package dev.kvorum.core.redis.ordered;
+package dev.kvorum.core.redis.streams;
 
+import dev.kvorum.core.redis.ordered.End;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.resp.Words;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** The id of a stream's entry. Both numbers are unsigned. */
 record StreamId(long ms, long sequence) {
@@ -28,6 +32,13 @@ record StreamId(long ms, long sequence) {
         } catch (NumberFormatException _) {
             throw invalid();
         }
+    }
+
+    /** The ids from this word to the last. */
+    static List<StreamId> parseAll(Words words, int from) {
+        return IntStream.range(from, words.size())
+                .mapToObj(at -> parse(words.text(at)))
+                .toList();
     }
 
     /** Reads one end of a range, as the first or last id that lies within it. */
