@@ -8,7 +8,7 @@
 
 own=$home/.tools
 PATH=$own/bin:$PATH
-all_programs='jdk maven kubectl helm promtool shellcheck rclone'
+all_programs='jdk maven kubectl helm promtool shellcheck rclone valkey-server'
 machine_cas=/etc/ssl/certs/java/cacerts
 jdk_found=
 maven_found=
@@ -29,6 +29,7 @@ describe() {
     promtool) conda='' formula=prometheus ;; # conda-forge's Prometheus lacks it.
     shellcheck) conda=shellcheck=0.11 ;;
     rclone) conda=rclone=1.73 debian='' ;; # Debian's is too old to serve S3.
+    valkey-server) title='Valkey (9 or newer)' conda=valkey-server=9.1 debian='' formula=valkey ;;
     *) misuse "unknown program '$1'; use one of: $all_programs" ;;
   esac
 }
@@ -77,6 +78,7 @@ has() {
     jdk) has_jdk ;;
     maven) has_maven ;;
     rclone) rclone serve --help 2>/dev/null | grep -qw s3 ;;
+    valkey-server) valkey-server --version 2>/dev/null | grep -qE ' v=(9|[1-9][0-9])\.' ;;
     *) command -v "$1" >/dev/null ;;
   esac
 }

@@ -60,6 +60,7 @@ programs_of_tests() {
   case ,$1, in ,-P* | *,charts,* | *,tools/local,*) echo kubectl ;; esac
   case ,$1, in ,-Pquick, | *,tools/tidy,*) echo shellcheck ;; esac
   case ,$1, in ,-Pslow, | *,kv-node/backup,*) echo rclone ;; esac
+  case ,$1, in ,-Pslow, | *,kv-node/server,*) echo valkey-server ;; esac
 }
 
 # Ends before the phase "package", because a local cluster may be running from the jars.

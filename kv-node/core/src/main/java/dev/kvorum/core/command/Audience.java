@@ -42,7 +42,7 @@ public interface Audience {
     /** Whether any bucket has keyspace notifications. Asked for every write, so it must be cheap. */
     boolean wantsEvents();
 
-    /** Whether the bucket publishes the event {@code expired}, and has a subscriber that may get it. */
+    /** Whether the bucket publishes {@code expired} or {@code hexpired}, and has a subscriber that may get it. */
     boolean wantsExpiries(int bucket);
 
     /** Whether the bucket's events come faster than they can be delivered. */

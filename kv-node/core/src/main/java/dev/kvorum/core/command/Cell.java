@@ -1,5 +1,6 @@
 package dev.kvorum.core.command;
 
+import dev.kvorum.core.redis.Hash;
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.tree.ChunkedString;
@@ -9,6 +10,7 @@ import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.ExpiringHash;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
@@ -35,6 +37,12 @@ final class Cell {
     private byte[] value = NOTHING;
 
     private @Nullable PagedTree tree;
+    /** The second tree of an open {@link Hash}, if it has one. */
+    private @Nullable PagedTree expiring;
+    /** The times of the {@link ExpiringHash}, as of the last command that has changed it. */
+    private long firstFieldMs;
+
+    private long lastFieldMs;
 
     /** Null while the key is unchanged. */
     private Edit.@Nullable Basis basis;
@@ -54,7 +62,11 @@ final class Cell {
     }
 
     Kind kind() {
-        return tree != null && tree.size() == 0 ? Kind.TOMBSTONE : kind;
+        return tree != null && tree.size() == 0 && !hasExpiringFields() ? Kind.TOMBSTONE : kind;
+    }
+
+    private boolean hasExpiringFields() {
+        return expiring != null && expiring.size() > 0;
     }
 
     boolean exists() {
@@ -73,7 +85,13 @@ final class Cell {
     }
 
     long sizeBytes() {
-        return isCollection() ? opened().sizeBytes() : length();
+        if (!isCollection()) {
+            return length();
+        }
+        long bytes = opened().sizeBytes();
+        return expiring == null || !hasExpiringFields()
+                ? bytes
+                : bytes + ExpiringHash.HEAD_BYTES + expiring.sizeBytes();
     }
 
     int length() {
@@ -177,6 +195,7 @@ final class Cell {
 
     void moveTo(Cell target) {
         giveTo(target, isCollection() ? opened() : null);
+        target.expiring = expiring;
         delete();
     }
 
@@ -188,6 +207,7 @@ final class Cell {
         ChunkedString chunked = chunked();
         byte[] links = chunked == null ? null : chunked.copy(cells.pages).toValue();
         giveTo(target, isCollection() ? opened().copy() : null);
+        target.expiring = expiring == null ? null : expiring.copy();
         if (links != null) {
             target.value = links;
         }
@@ -211,11 +231,31 @@ final class Cell {
         return new CellTree(cells, this, opened());
     }
 
+    Hash hash() {
+        Tree lasting = tree(Kind.MAP);
+        return new Hash(lasting, hasExpiringFields() ? expiringTree() : null, this::expiringTree, cells.draft.nowMs);
+    }
+
+    private Tree expiringTree() {
+        if (expiring == null) {
+            expiring = PagedTree.open(NOTHING, cells.pages);
+        }
+        return new CellTree(cells, this, expiring);
+    }
+
     private PagedTree opened() {
         if (tree == null) {
             cells.spend(value.length / 8);
             cells.draft.effort.keep(value.length);
-            tree = PagedTree.open(value, cells.pages);
+            byte[] elements = value;
+            if (kind == Kind.MAP && ExpiringHash.isFormOf(value)) {
+                ExpiringHash hash = ExpiringHash.of(value);
+                expiring = PagedTree.open(hash.expiring(), cells.pages);
+                firstFieldMs = hash.firstMs();
+                lastFieldMs = hash.lastMs();
+                elements = hash.lasting();
+            }
+            tree = PagedTree.open(elements, cells.pages);
         }
         return tree;
     }
@@ -228,7 +268,11 @@ final class Cell {
 
     /** Deletes an empty collection and refuses one that is too large. Returns the new elements that can be awaited. */
     long endCommand() {
-        if (!exists()) {
+        if (expiring != null && hasExpiringFields()) {
+            firstFieldMs = Hash.firstMs(expiring);
+            lastFieldMs = opened().size() > 0 ? 0 : Hash.lastMs(expiring);
+        }
+        if (!exists() || (hasExpiringFields() && lastFieldMs != 0 && lastFieldMs <= cells.draft.nowMs)) {
             clear();
         } else if (!cells.bucket.isLed() && key.bytes().length + sizeBytes() > cells.bucket.maxPairBytes()) {
             throw cells.tooLarge(
@@ -247,10 +291,17 @@ final class Cell {
         if (basis != null) {
             cells.draft.change(
                     key,
-                    exists()
-                            ? new Edit(kind, contentType, tree == null ? value : tree.save(), expiresAtMs, basis, 0)
-                            : Edit.deletion(basis, 0));
+                    exists() ? new Edit(kind, contentType, saved(), expiresAtMs, basis, 0) : Edit.deletion(basis, 0));
         }
+    }
+
+    private byte[] saved() {
+        if (tree == null) {
+            return value;
+        }
+        byte[] elements = tree.save();
+        byte[] fields = expiring == null ? NOTHING : expiring.save();
+        return hasExpiringFields() ? new ExpiringHash(firstFieldMs, lastFieldMs, elements, fields).toValue() : elements;
     }
 
     private void clear() {
@@ -264,5 +315,6 @@ final class Cell {
         contentType = newType;
         value = newValue;
         tree = null;
+        expiring = null;
     }
 }

@@ -56,7 +56,7 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
     @Override
     public byte @Nullable [] put(byte[] name, byte[] value) {
         admit(name.length + value.length);
-        boolean existed = size() > 0;
+        boolean existed = cell.exists();
         byte[] former = changing(() -> tree.put(name, value));
         if (cell.kind() == Kind.MAP || !Arrays.equals(former, value)) {
             // A new record of a stream may be a pending entry, for which nobody waits.

@@ -86,7 +86,7 @@ public final class Draft {
 
     /** Runs the request. Throws {@link NotLoaded} after {@link Keys#load} has said no. */
     public ClientReply run(ClientRequest request, long horizonMs) {
-        if (!Programs.isProgram(request.operation())) {
+        if (!Programs.isProgram(request.operation()) && !removesFields(request.key(), request.operation())) {
             ClientReply reply = runPlain(request.key(), request.operation());
             saveAll();
             return reply;
@@ -185,10 +185,20 @@ public final class Draft {
         if (operation instanceof Operation.Call call) {
             return keyspace(key).run(call);
         }
+        if (removesFields(key, operation)) {
+            keyspace(key).removeExpiredFields(key);
+        }
         if (keyspace != null) {
             keyspace.cells.close(key);
         }
         return runPlain(key, operation);
+    }
+
+    private boolean removesFields(Key key, Operation operation) {
+        Sibling value = operation instanceof Operation.Read read && read.removesFields()
+                ? object(key).newest(nowMs)
+                : null;
+        return value != null && value.hasExpiredFields(nowMs);
     }
 
     private DraftKeyspace keyspace(Key inSlot) {

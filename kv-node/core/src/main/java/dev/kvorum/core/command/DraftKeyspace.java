@@ -1,6 +1,7 @@
 package dev.kvorum.core.command;
 
 import dev.kvorum.core.redis.AnswerList;
+import dev.kvorum.core.redis.Hash;
 import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.NotLoaded;
@@ -9,6 +10,7 @@ import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Sorter;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.redis.hashes.ExpiredFields;
 import dev.kvorum.core.redis.strings.Options;
 import dev.kvorum.core.redis.strings.PlainCommand;
 import dev.kvorum.core.redis.table.Specs;
@@ -24,6 +26,7 @@ import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
@@ -96,6 +99,11 @@ final class DraftKeyspace implements Keyspace {
         cells.beginCommand();
         show(Answer.sizeBytes(answer), Answer.heapBytes(answer));
         return new ClientReply.Answered(answer, notices, cells.revision(), Achieved.NOTHING);
+    }
+
+    void removeExpiredFields(Key key) {
+        ExpiredFields.removeSome(this, key.bytes());
+        cells.endCommand(notices);
     }
 
     @Override
@@ -324,6 +332,11 @@ final class DraftKeyspace implements Keyspace {
     @Override
     public Tree tree(byte[] key, Kind kind) {
         return cell(key).tree(kind);
+    }
+
+    @Override
+    public Hash hash(byte[] key) {
+        return cell(key).hash();
     }
 
     @Override

@@ -19,13 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The keys of one request in a leader bucket. Each object has one sibling, whose dot is its revision, so that a merge
  * keeps the newer of two. An expired value is deleted when it is found, or a leader with a slower clock would show it.
+ * A hash with expired fields is written again instead, which takes the shard's time into the journal and needs no page.
  */
 final class LeaderKeys implements Draft.Keys {
 
     final long nowMs;
     final List<Key> missing = new ArrayList<>();
 
-    /** The tombstones of the expired values that the request has found. They are stored even if it is aborted. */
+    /** What replaces the expired values that the request has found. It is stored even if it is aborted. */
     final Map<Key, KvObject> expired = new LinkedHashMap<>();
 
     final Bounds bounds;
@@ -84,8 +85,14 @@ final class LeaderKeys implements Draft.Keys {
         KvObject object = Objects.requireNonNull(loaded.apply(key));
         Sibling value = object.latest();
         hasSeenCollection |= value != null && Orphans.isCollection(value.kind());
-        boolean hasExpired = value != null && value.kind() != Kind.TOMBSTONE && !value.isLive(nowMs);
-        return hasExpired ? expired.computeIfAbsent(key, _ -> holding(stamped(Edit.DELETION))) : object;
+        if (value == null || value.kind() == Kind.TOMBSTONE) {
+            return object;
+        } else if (!value.isLive(nowMs)) {
+            return expired.computeIfAbsent(key, _ -> holding(stamped(Edit.DELETION)));
+        }
+        return value.hasExpiredFields(nowMs)
+                ? expired.computeIfAbsent(key, _ -> holding(stamped(Edit.copy(value))))
+                : object;
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class Shrinking {
     /** These may move the remaining elements into other pages, which would look like growth. */
     private static final List<String> REMOVING = List.of(("HDEL SREM SPOP LPOP RPOP LMPOP BLPOP BRPOP BLMPOP LREM LTRIM"
                     + " ZREM ZREMRANGEBYRANK ZREMRANGEBYSCORE ZREMRANGEBYLEX ZPOPMIN ZPOPMAX ZMPOP BZPOPMIN BZPOPMAX"
-                    + " BZMPOP XTRIM XDEL XACK")
+                    + " BZMPOP XTRIM XDEL XACK HGETDEL")
             .split(" "));
 
     private Shrinking() {}

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A read that the leader makes for a watch or an event. Like a client's, it deletes a value that has expired. */
+/** A read that the leader makes for a watch or an event. Like a client's, it deletes a value that has expired. It also removes expired fields of a hash. */
 final class OwnRead implements Leading.Call {
     private static final int TIMEOUT_MS = 2_000;
     private static final int SMALL_BYTES = 64 << 10;
@@ -34,7 +34,7 @@ final class OwnRead implements Leading.Call {
         int majority = here.ring().factor() / 2 + 1;
         var levels = new Levels(majority, majority, Durability.FSYNC, 1);
         this.here = here;
-        this.request = new ClientRequest(key, new Operation.Read(), levels, null, 0, TIMEOUT_MS);
+        this.request = new ClientRequest(key, Operation.Read.REMOVING_FIELDS, levels, null, 0, TIMEOUT_MS);
         this.endMs = here.nowMs() + TIMEOUT_MS;
         this.done = done;
     }

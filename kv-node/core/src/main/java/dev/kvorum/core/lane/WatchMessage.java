@@ -80,7 +80,7 @@ public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
     /**
      * What a replica has of one key.
      *
-     * @param expiresAtMs 0 for never, and for a tombstone
+     * @param expiresAtMs see {@link Sibling#dueMs}; 0 for a tombstone
      * @param object null if the watch has it already
      */
     record KeyState(
@@ -95,7 +95,7 @@ public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
             return new KeyState(
                     stored.key(),
                     revision,
-                    value == null ? 0 : value.expiresAtMs(),
+                    value == null ? 0 : value.dueMs(),
                     revision > after ? stored.object() : null);
         }
 

@@ -17,12 +17,10 @@ import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -225,7 +223,7 @@ final class Leader {
                 queued.add(job);
                 return;
             }
-            job.expired = here.audience.wantsEvents() ? expired(done, before, revision) : List.of();
+            job.expired = here.audience.wantsEvents() ? ExpiryEvents.of(done, before, revision) : List.of();
             journal(job, done, _ -> KvObject.ABSENT);
         }
         keys.release(job);
@@ -262,18 +260,6 @@ final class Leader {
         job.call.onJournaled();
         job.recorder.awaitMajority(term, job.round);
         undecided.add(job);
-    }
-
-    /** The events of the expired values that a run has replaced. */
-    static List<Notice> expired(Programs.Done done, Function<Key, @Nullable KvObject> loaded, long revision) {
-        List<Notice> events = new ArrayList<>();
-        for (Key key : done.changed().keySet()) {
-            KvObject before = key.isHidden() ? null : loaded.apply(key);
-            if (before != null && before.newest(0) != null && before.newest(Hlc.millis(revision)) == null) {
-                events.add(new Notice.Event('x', "expired", key));
-            }
-        }
-        return events;
     }
 
     /** No answer leaves before all that its request has written or seen is decided (rule 8). */

@@ -134,7 +134,7 @@ final class LongRun implements WorkerTask, Host {
                         ? Shrinking.holds(request, done.changed(), this::load)
                         : Shrinking.onlyRemoves(request.operation()));
         if (has(Need.FIND_EXPIRED)) {
-            expired = Leader.expired(done, this::load, times.revision());
+            expired = ExpiryEvents.of(done, this::load, times.revision());
         }
     }
 

@@ -55,7 +55,9 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     /** Whether the bucket publishes the event {@code expired}, and a client of any node may listen to it. */
     public boolean wantsExpiries(int bucket) {
         EventFlags flags = flags(bucket);
-        return flags.has('x') && (flags.has('K') || flags.has('E')) && directory.mayHearEvents(bucket);
+        return (flags.has('x') || flags.has('h'))
+                && (flags.has('K') || flags.has('E'))
+                && directory.mayHearEvents(bucket);
     }
 
     /** Whether a subscriber on any node is behind with the bucket's keyspace notifications. */

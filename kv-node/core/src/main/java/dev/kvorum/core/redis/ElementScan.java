@@ -6,8 +6,12 @@ import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.resp.Words;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One call of {@code HSCAN}, {@code SSCAN} or {@code ZSCAN}. The cursor is the lowest hash (see {@link Elements}) that
@@ -23,6 +27,25 @@ public final class ElementScan {
     private static final int MAX_BYTES = 256 << 10;
     private static final int STEPS_OF_PATTERN_BYTE = 256;
     private static final long END = 1L << Integer.SIZE;
+
+    /**
+     * The entries between two ranks, whose names all have this prefix before their hash.
+     *
+     * @param shownValue gives null for an entry that is to be left out
+     */
+    @SuppressWarnings("ArrayRecordComponent") // parts are never compared
+    public record Part(
+            Tree tree, byte[] prefix, long fromRank, long toRank, Function<byte[], @Nullable Answer> shownValue) {
+        /** The rank of the first entry with this hash or a higher one. */
+        private long rank(long hash) {
+            return hash == END
+                    ? toRank
+                    : tree.rank(ByteBuffer.allocate(prefix.length + Integer.BYTES)
+                            .put(prefix)
+                            .putInt((int) hash)
+                            .array());
+        }
+    }
 
     private final Words words;
     private final long cursor;
@@ -44,26 +67,33 @@ public final class ElementScan {
         }
     }
 
-    /** Scans the entries between two ranks, whose names all have this prefix before their hash. */
-    public Answer run(
-            Keyspace keyspace,
-            Tree tree,
-            byte[] prefix,
-            long fromRank,
-            long toRank,
-            Function<byte[], Answer> shownValue) {
-        if (fromRank == toRank || cursor < 0 || cursor >= END) {
+    /** Scans the parts as one collection. No element may be in two of them. */
+    public Answer run(Keyspace keyspace, List<Part> parts) {
+        long size =
+                parts.stream().mapToLong(part -> part.toRank - part.fromRank).sum();
+        if (size == 0 || cursor < 0 || cursor >= END) {
             return Answer.array(Answer.bulk("0"), Answer.EMPTY);
         }
         readOptions();
-        long size = toRank - fromRank;
         long fitting = MAX_BYTES / (1 + keyspace.sizeBytes(words.get(1)) / size);
         long wanted = Math.clamp(Math.min(size <= SMALL ? size : count, fitting), 1, MAX_COUNT);
-        long first = rank(tree, prefix, cursor);
-        long next = cursorAfter(tree.range(first, Math.min(toRank, first + wanted)), prefix.length);
-        long end = next == END ? toRank : rank(tree, prefix, next);
-        List<Tree.Entry> found = Elements.plain(tree.range(first, end), prefix.length);
-        return Answer.array(Answer.bulk(Numbers.bytes(end == toRank ? 0 : next)), shown(keyspace, found, shownValue));
+        long next = END;
+        for (Part part : parts) {
+            next = Math.min(next, cursorAfter(part, wanted));
+        }
+        Map<byte[], Answer> found = new TreeMap<>(Arrays::compareUnsigned);
+        boolean isLast = true;
+        for (Part part : parts) {
+            long end = part.rank(next);
+            isLast &= end == part.toRank;
+            for (Tree.Entry entry : part.tree.range(part.rank(cursor), end)) {
+                Answer value = part.shownValue.apply(entry.value());
+                if (value != null) {
+                    found.put(Elements.member(entry.name(), part.prefix.length), value);
+                }
+            }
+        }
+        return Answer.array(Answer.bulk(Numbers.bytes(isLast ? 0 : next)), shown(keyspace, found));
     }
 
     private void readOptions() {
@@ -88,38 +118,33 @@ public final class ElementScan {
         showsValues = false;
     }
 
-    private static long rank(Tree tree, byte[] prefix, long hash) {
-        return tree.rank(ByteBuffer.allocate(prefix.length + Integer.BYTES)
-                .put(prefix)
-                .putInt((int) hash)
-                .array());
-    }
-
-    /** The cursor after as many of the entries as fit into one answer. */
-    private static long cursorAfter(List<Tree.Entry> entries, int prefixBytes) {
+    /** The cursor after as many of the wanted entries as fit into one answer. */
+    private long cursorAfter(Part part, long wanted) {
+        long rank = part.rank(cursor);
+        List<Tree.Entry> entries = part.tree.range(rank, Math.min(part.toRank, rank + wanted));
         long next = END;
         long bytes = 0;
-        for (int i = 0; i < entries.size() && bytes < MAX_BYTES; i++) {
+        for (int i = 0; i < entries.size() && bytes < MAX_BYTES; i++, rank++) {
             Tree.Entry entry = entries.get(i);
-            next = Integer.toUnsignedLong(ByteBuffer.wrap(entry.name()).getInt(prefixBytes)) + 1;
+            next = Integer.toUnsignedLong(ByteBuffer.wrap(entry.name()).getInt(part.prefix.length)) + 1;
             bytes += (long) entry.name().length + entry.value().length;
         }
-        return next;
+        return rank == part.toRank ? END : next;
     }
 
-    private Answer shown(Keyspace keyspace, List<Tree.Entry> entries, Function<byte[], Answer> shownValue) {
+    private Answer shown(Keyspace keyspace, Map<byte[], Answer> found) {
         keyspace.spend((long) STEPS_OF_PATTERN_BYTE * pattern.length);
         Glob glob = new Glob(pattern);
         List<Answer> shown = new ArrayList<>();
-        for (Tree.Entry entry : entries) {
-            keyspace.spend((long) entry.name().length * Glob.stepsPerByte(pattern.length));
-            if (glob.matches(entry.name())) {
-                shown.add(Answer.bulk(entry.name()));
+        found.forEach((name, value) -> {
+            keyspace.spend((long) name.length * Glob.stepsPerByte(pattern.length));
+            if (glob.matches(name)) {
+                shown.add(Answer.bulk(name));
                 if (showsValues) {
-                    shown.add(shownValue.apply(entry.value()));
+                    shown.add(value);
                 }
             }
-        }
+        });
         return Answer.array(shown);
     }
 }

@@ -1,6 +1,7 @@
 package dev.kvorum.core.redis;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -39,21 +40,31 @@ public final class Elements {
         return Arrays.copyOfRange(name, prefixBytes + Integer.BYTES, name.length);
     }
 
-    /** The entries of a hash or set under their plain names, sorted by those. */
+    /** The entries of a set under their plain names, sorted by those. */
     public static List<Tree.Entry> all(Tree tree) {
-        return plain(tree.range(0, tree.size()), 0);
+        return plain(tree.range(0, tree.size()));
+    }
+
+    public static List<Tree.Entry> all(Hash hash) {
+        List<Tree.Entry> entries = new ArrayList<>();
+        hash.each(entries::add);
+        return plain(entries);
     }
 
     /** The same for a collection of any size. */
     public static void each(Keyspace keyspace, Tree tree, Consumer<Tree.Entry> sink) {
+        each(keyspace, Samples.Population.of(tree, 0, tree.size()), sink);
+    }
+
+    public static void each(Keyspace keyspace, Samples.Population elements, Consumer<Tree.Entry> sink) {
         Sorter sorter = keyspace.sorter(Sorter.BY_BYTES);
-        tree.each(0, tree.size(), entry -> sorter.add(member(entry.name()), entry.value()));
+        elements.each(entry -> sorter.add(member(entry.name()), entry.value()));
         sorter.drain(sink);
     }
 
-    static List<Tree.Entry> plain(List<Tree.Entry> entries, int prefixBytes) {
+    private static List<Tree.Entry> plain(List<Tree.Entry> entries) {
         return entries.stream()
-                .map(entry -> new Tree.Entry(member(entry.name(), prefixBytes), entry.value()))
+                .map(entry -> new Tree.Entry(member(entry.name()), entry.value()))
                 .sorted(Comparator.comparing(Tree.Entry::name, Arrays::compareUnsigned))
                 .toList();
     }

@@ -81,6 +81,9 @@ public interface Keyspace {
     /** The key's collection, which is empty if the key is absent. Fails with WRONGTYPE for another kind. */
     Tree tree(byte[] key, Kind kind);
 
+    /** The same for a hash, whose {@link #tree} lacks the fields with an expiry. */
+    Hash hash(byte[] key);
+
     /** Notes a keyspace event. The group is its letter in {@code notify-keyspace-events}. */
     void notify(char group, String event, byte[] key);
 

@@ -18,6 +18,41 @@ public final class Samples {
     /** More distinct entries are chosen in one pass over all, which needs no memory. */
     public static final int MAX_DRAWS = 65_536;
 
+    /** The elements to draw from, each with a rank from 0. */
+    public interface Population {
+        long size();
+
+        Tree.Entry at(long rank);
+
+        /** Loads the pages of these elements together. */
+        void loadRanks(List<Long> ranks);
+
+        /** Shows all, in any order. */
+        void each(Consumer<Tree.Entry> sink);
+
+        /** The entries of a tree between two ranks. */
+        static Population of(Tree tree, long fromRank, long toRank) {
+            return new Range(tree, fromRank, toRank - fromRank);
+        }
+    }
+
+    private record Range(Tree tree, long fromRank, long size) implements Population {
+        @Override
+        public Tree.Entry at(long rank) {
+            return tree.firstOf(fromRank + rank, fromRank + rank + 1).getFirst();
+        }
+
+        @Override
+        public void loadRanks(List<Long> ranks) {
+            tree.loadFor(ranks, this::at);
+        }
+
+        @Override
+        public void each(Consumer<Tree.Entry> sink) {
+            tree.each(fromRank, fromRank + size, sink);
+        }
+    }
+
     private Samples() {}
 
     /** Reads a count. If another word follows, which asks for values too, twice the count must not overflow. */
@@ -35,18 +70,26 @@ public final class Samples {
 
     /** One entry between two ranks, if there is any. */
     public static Optional<Tree.Entry> one(Keyspace keyspace, Tree tree, long fromRank, long toRank) {
+        return one(keyspace, Population.of(tree, fromRank, toRank));
+    }
+
+    public static Optional<Tree.Entry> one(Keyspace keyspace, Population all) {
         List<Tree.Entry> drawn = new ArrayList<>(1);
-        draw(keyspace, tree, fromRank, toRank, 1, drawn::add);
+        draw(keyspace, all, 1, drawn::add);
         return drawn.stream().findFirst();
     }
 
     /** Up to {@code count} distinct entries between two ranks; for a negative count exactly so many, with repeats. */
     public static void draw(
             Keyspace keyspace, Tree tree, long fromRank, long toRank, long count, Consumer<Tree.Entry> sink) {
-        long size = toRank - fromRank;
+        draw(keyspace, Population.of(tree, fromRank, toRank), count, sink);
+    }
+
+    public static void draw(Keyspace keyspace, Population all, long count, Consumer<Tree.Entry> sink) {
+        long size = all.size();
         if (size == 0 || count >= size || count > MAX_DRAWS) {
             Predicate<Tree.Entry> isChosen = choosing(keyspace, count, size);
-            tree.each(fromRank, toRank, entry -> {
+            all.each(entry -> {
                 if (isChosen.test(entry)) {
                     sink.accept(entry);
                 }
@@ -58,11 +101,11 @@ public final class Samples {
         Map<Long, Long> swapped = new HashMap<>();
         List<Long> ranks = new ArrayList<>();
         for (long i = 0; i < draws; i++) {
-            ranks.add(fromRank + (count < 0 ? keyspace.random(size) : unused(keyspace, swapped, size - i)));
+            ranks.add(count < 0 ? keyspace.random(size) : unused(keyspace, swapped, size - i));
         }
-        tree.loadFor(ranks, rank -> tree.range(rank, rank + 1));
+        all.loadRanks(ranks);
         for (long rank : ranks) {
-            Tree.Entry entry = tree.firstOf(rank, rank + 1).getFirst();
+            Tree.Entry entry = all.at(rank);
             long bytes = (long) entry.name().length + entry.value().length;
             // With repeats, the answer can be far larger than the collection.
             keyspace.spend(count < 0 ? bytes : 0);

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 
 /**
  * Lets the leader read the expired values that name pages: collections and the lists of {@link Orphans}. That read
- * deletes them. Each replica notes such values as it stores them, so a new leader carries on. What a node has forgotten
+ * deletes them. It reads hashes with expired fields too, each time removing some of those. Each replica notes such values as it stores them, so a new leader carries on. What a node has forgotten
  * is found by its next sweep.
  */
 final class PageDeletion {
@@ -30,6 +30,9 @@ final class PageDeletion {
 
     /** No further read begins while those in progress concern so many pages. */
     private static final int MAX_PAGES = 64;
+
+    /** A step in a paged hash may change more pages than that, so only two run at once. */
+    private static final int PAGES_OF_HASH = MAX_PAGES / 2;
 
     private static final int RETRY_MS = 2_000;
 
@@ -59,21 +62,27 @@ final class PageDeletion {
     /** Takes an object that may be outdated, and returns whether it expires and names pages. */
     boolean note(Key key, KvObject object) {
         Sibling value = object.latest();
-        if (value == null || value.expiresAtMs() == 0) {
+        if (value == null || value.dueMs() == 0) {
             return false;
         }
         int pages = Orphans.linksOf(object).size();
-        if (pages > 0 && !byKey.containsKey(key)) {
-            add(new Due(value.expiresAtMs(), key, pages));
+        if ((pages > 0 || losesFields(here, key, value)) && !byKey.containsKey(key)) {
+            add(new Due(
+                    value.dueMs(), key, value.hasExpiringFields() && pages > 0 ? PAGES_OF_HASH : Math.max(1, pages)));
         }
         return pages > 0;
+    }
+
+    /** Whether this is a hash in a leader bucket that outlives some of its fields. A sweep cannot remove those. */
+    static boolean losesFields(LaneState here, Key key, Sibling value) {
+        return value.dueMs() != value.endMs() && here.table().isLed(key);
     }
 
     /** The read of a key that only its leader may answer. */
     static ClientRequest read(Key key, Ring ring) {
         int majority = ring.factor() / 2 + 1;
         var levels = new Levels(majority, majority, Durability.FSYNC, 1);
-        return new ClientRequest(key, new Operation.Read(), levels, null, 0, RETRY_MS);
+        return new ClientRequest(key, Operation.Read.REMOVING_FIELDS, levels, null, 0, RETRY_MS);
     }
 
     void onTick() {

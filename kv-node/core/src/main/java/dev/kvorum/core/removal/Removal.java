@@ -68,11 +68,11 @@ public final class Removal {
 
     public void onStoring(Key key, KvObject object) {
         pages.onChanged(key, object);
-        long deadSinceMs = object.deadSinceMs();
-        if (deadSinceMs != Long.MAX_VALUE) {
+        long fieldsMs = Sweep.fieldsDueMs(here, key, object);
+        if (Math.min(fieldsMs, object.deadSinceMs()) != Long.MAX_VALUE) {
             int shard = here.shardOf(key);
             if (leads(shard)) {
-                long deathMs = Sweep.deathMs(object, here.wallMs(), leadMs(shard));
+                long deathMs = Math.min(fieldsMs, Sweep.deathMs(object, here.wallMs(), leadMs(shard)));
                 plan(shard).onWritten(deathMs, key.bytes().length + object.sizeBytes(), horizonMs());
             }
         }

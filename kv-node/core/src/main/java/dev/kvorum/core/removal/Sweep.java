@@ -14,6 +14,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -88,6 +89,15 @@ final class Sweep {
         return object.deadSinceMs(Hlc.millis(object.highestHlc()) > wallMs ? leadMs : 0);
     }
 
+    /**
+     * When a hash in a leader bucket has fields to remove; {@link Long#MAX_VALUE} for any other object. A sweep is
+     * planned for it as for a dead key, because {@link PageDeletion} may have forgotten it by then.
+     */
+    static long fieldsDueMs(LaneState here, Key key, KvObject object) {
+        Sibling value = object.latest();
+        return value != null && PageDeletion.losesFields(here, key, value) ? value.dueMs() : Long.MAX_VALUE;
+    }
+
     boolean isDone() {
         return isRead && questionId == 0;
     }
@@ -133,8 +143,9 @@ final class Sweep {
             return;
         }
         stayedBytes += bytes;
-        if (deadSinceMs != Long.MAX_VALUE) {
-            plan.onLeft(deadSinceMs, bytes, horizonMs);
+        long dueMs = Math.min(deadSinceMs, fieldsDueMs(here, stored.key(), stored.object()));
+        if (dueMs != Long.MAX_VALUE) {
+            plan.onLeft(dueMs, bytes, horizonMs);
         }
     }
 

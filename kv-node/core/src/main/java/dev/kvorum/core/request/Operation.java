@@ -71,8 +71,19 @@ public sealed interface Operation {
         return this instanceof Read || (this instanceof Call call && call.onlyReads);
     }
 
-    /** Reads all siblings of the key and their version. */
-    record Read() implements Operation {}
+    /**
+     * Reads all siblings of the key and their version.
+     *
+     * @param removesFields whether it first removes some expired fields of a hash. Only a leader asks itself for that,
+     *     so it is not sent to other nodes
+     */
+    record Read(boolean removesFields) implements Operation {
+        public static final Read REMOVING_FIELDS = new Read(true);
+
+        public Read() {
+            this(false);
+        }
+    }
 
     /** An operation that changes the key, if its condition holds. */
     sealed interface Write extends Operation {

@@ -96,7 +96,7 @@ public final class RequestCodec {
 
     private static void writeOperation(Operation operation, int mark, WireWriter out) {
         switch (operation) {
-            case Operation.Read() -> out.putByte(READ);
+            case Operation.Read _ -> out.putByte(READ);
             case Operation.Put put -> {
                 out.putByte(PUT | mark).putByte(put.kind().code()).putText(put.contentType());
                 writeExpiry(put.expiry(), out);

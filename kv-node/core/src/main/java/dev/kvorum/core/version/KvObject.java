@@ -95,7 +95,7 @@ public final class KvObject {
             if (sibling.isLive(Long.MAX_VALUE)) {
                 return Long.MAX_VALUE;
             }
-            sinceMs = Math.max(sinceMs, Math.max(sibling.expiresAtMs(), Hlc.millis(sibling.hlc()) - leadMs + 1));
+            sinceMs = Math.max(sinceMs, Math.max(sibling.endMs(), Hlc.millis(sibling.hlc()) - leadMs + 1));
         }
         return KvObjectCodec.hasReceipts(siblings)
                 ? sinceMs + Math.min(Limits.RECEIPT_MS, Long.MAX_VALUE - sinceMs)

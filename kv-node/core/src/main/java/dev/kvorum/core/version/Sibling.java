@@ -48,7 +48,33 @@ public record Sibling(
 
     /** Whether clients are shown this value: it is neither a tombstone nor expired. */
     public boolean isLive(long nowHlcMs) {
-        return kind != Kind.TOMBSTONE && (expiresAtMs == 0 || nowHlcMs < expiresAtMs);
+        long endMs = endMs();
+        return kind != Kind.TOMBSTONE && (endMs == 0 || nowHlcMs < endMs);
+    }
+
+    /** When the value expires, or the last field of a hash if that comes first; 0 for never. */
+    public long endMs() {
+        return hasExpiringFields() ? earlier(expiresAtMs, ExpiringHash.lastMs(value)) : expiresAtMs;
+    }
+
+    /** When the value or a part of it next has to be removed; 0 for never. For fields that is after this write. */
+    public long dueMs() {
+        return hasExpiringFields()
+                ? earlier(endMs(), Math.max(ExpiringHash.firstMs(value), Hlc.millis(hlc) + 1))
+                : expiresAtMs;
+    }
+
+    public boolean hasExpiringFields() {
+        return kind == Kind.MAP && ExpiringHash.isFormOf(value);
+    }
+
+    /** Whether this is a hash that still stores fields which have expired. */
+    public boolean hasExpiredFields(long nowHlcMs) {
+        return hasExpiringFields() && ExpiringHash.firstMs(value) <= nowHlcMs;
+    }
+
+    private static long earlier(long oneMs, long otherMs) {
+        return oneMs == 0 || (otherMs != 0 && otherMs < oneMs) ? otherMs : oneMs;
     }
 
     /** Whether this value is later than the other one by (timestamp, dot), which is how last-write-wins decides. */

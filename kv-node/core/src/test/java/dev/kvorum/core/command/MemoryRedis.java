@@ -130,6 +130,15 @@ public final class MemoryRedis {
         return RequestCodec.readReply(new WireReader(out.toBytes()));
     }
 
+    /** One step of a leader's removal of expired fields. Its request passes no codec. */
+    public void removeFields(String name) {
+        Programs.Done done = runUntilLoaded(request(key(name), Operation.Read.REMOVING_FIELDS));
+        if (done.reply().failure() != null) {
+            throw new AssertionError(done.reply());
+        }
+        store.putAll(done.changed());
+    }
+
     private Programs.Done runUntilLoaded(ClientRequest request) {
         Map<Key, KvObject> loaded = new LinkedHashMap<>();
         Effort effort = new Effort((_, _) -> true);

@@ -183,7 +183,8 @@ final class ThreeLanes {
                         Feature.FAILOVER,
                         Feature.PARTIAL_ROUNDS,
                         Feature.LONG_PROGRAMS,
-                        Feature.SPILLING));
+                        Feature.SPILLING,
+                        Feature.EXTENDED_COMMANDS));
     }
 
     void renewEpochs(int splits) {

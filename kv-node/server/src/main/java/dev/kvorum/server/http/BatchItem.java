@@ -104,18 +104,19 @@ record BatchItem(Target target, Operation operation, Options options) {
         if (live.isEmpty()) {
             Target.NOT_FOUND.addTo(json);
         } else if (live.size() == 1) {
-            value(live.getFirst(), form, json.field("status", 200));
+            value(live.getFirst(), read.nowHlcMs(), form, json.field("status", 200));
         } else {
             json.field("status", 300).name("siblings").beginArray();
-            live.forEach(sibling -> value(sibling, form, json.beginObject()).endObject());
+            live.forEach(sibling ->
+                    value(sibling, read.nowHlcMs(), form, json.beginObject()).endObject());
             json.endArray();
         }
         String etag = live.isEmpty() ? null : Etag.of(read.object().digest());
         version(target.context(read.object(), read.nowHlcMs()), etag, read, json);
     }
 
-    private static JsonText value(Sibling value, ValueText.Form form, JsonText json) {
-        form.field(value, json);
+    private static JsonText value(Sibling value, long nowMs, ValueText.Form form, JsonText json) {
+        form.field(value, nowMs, json);
         if (value.expiresAtMs() != 0) {
             json.field("expiresAtMs", value.expiresAtMs());
         }

@@ -2,7 +2,6 @@ package dev.kvorum.server.http;
 
 import dev.kvorum.core.redis.strings.StoredString;
 import dev.kvorum.core.redis.tree.PagedTree;
-import dev.kvorum.core.redis.tree.Pages;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -100,16 +99,20 @@ final class KeyExchange implements ReplySink {
         }
         long digest = object.digest();
         header(ETAG, Etag.of(digest));
-        if (ifNoneMatch != null && Etag.isNamedIn(ifNoneMatch, digest)) {
+        long nowMs = value.nowHlcMs();
+        // Unless a leader has answered, the expiry of a field has not changed the ETag.
+        if (ifNoneMatch != null
+                && Etag.isNamedIn(ifNoneMatch, digest)
+                && live.stream().noneMatch(each -> each.hasExpiredFields(nowMs))) {
             Answers.empty(request, 304);
         } else if (live.size() == 1) {
-            only(live.getFirst(), listed);
+            only(live.getFirst(), nowMs, listed);
         } else {
-            siblings(live, digest);
+            siblings(live, nowMs, digest);
         }
     }
 
-    private void only(Sibling value, @Nullable Answer listed) {
+    private void only(Sibling value, long nowMs, @Nullable Answer listed) {
         if (StoredString.at(asked.key(), StoredString.answer(value)) instanceof Answer.Streamed chunks) {
             new LargeAnswer(request, ContentTypes.ofString(value), chunks.count(), door.download(chunks)).send();
             return;
@@ -121,9 +124,8 @@ final class KeyExchange implements ReplySink {
         }
         header("Kvorum-Kind", kind.word());
         if (!PagedTree.isPaged(value.value())) {
-            Answers.json(request, CollectionText.shown(value));
-        } else if (PagedTree.open(value.value(), Pages.NONE).sizeBytes() > MAX_COLLECTION_BYTES
-                || listed instanceof Answer.Streamed) {
+            Answers.json(request, CollectionText.shown(value, nowMs));
+        } else if (PagedTree.sizeBytesOf(value.value()) > MAX_COLLECTION_BYTES || listed instanceof Answer.Streamed) {
             fail(ErrorCode.VALUE_TOO_LARGE, "the collection has over 1 MiB; read it in parts with Redis commands");
         } else if (listed == null) {
             readPages(kind);
@@ -161,9 +163,9 @@ final class KeyExchange implements ReplySink {
         Answers.problem(request, Problem.of(ClientReply.Failed.notApplied(code, detail)));
     }
 
-    private void siblings(List<Sibling> live, long digest) {
+    private void siblings(List<Sibling> live, long nowMs, long digest) {
         boolean json = Accepts.json(request.getHeader(HttpHeaders.ACCEPT));
-        SiblingsBody body = json ? SiblingsBody.json(live) : SiblingsBody.multipart(live, digest);
+        SiblingsBody body = json ? SiblingsBody.json(live, nowMs) : SiblingsBody.multipart(live, nowMs, digest);
         Answers.send(request, 300, body.contentType(), body.bytes());
     }
 

@@ -137,15 +137,15 @@ final class PlainApi {
     }
 
     private static void shown(HttpServerRequest request, byte[] key, ClientReply reply) {
-        Sibling newest =
-                reply instanceof ClientReply.Value value ? value.object().newest(value.nowHlcMs()) : null;
-        if (newest == null) {
+        ClientReply.Value value = reply instanceof ClientReply.Value read ? read : null;
+        Sibling newest = value == null ? null : value.object().newest(value.nowHlcMs());
+        if (value == null || newest == null) {
             Answers.problem(request, Target.NOT_FOUND);
             return;
         }
         JsonText json = new JsonText().beginObject();
         ValueText.key(key, json);
-        ValueText.field(newest, json);
+        ValueText.field(newest, value.nowHlcMs(), json);
         Answers.json(request, json.endObject().toBytes());
     }
 

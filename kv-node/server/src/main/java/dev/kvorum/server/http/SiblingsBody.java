@@ -16,19 +16,21 @@ import java.util.List;
 record SiblingsBody(String contentType, byte[] bytes) {
 
     /** A JSON array of {@code {"contentType":…,"value":…}}. */
-    static SiblingsBody json(List<Sibling> siblings) {
+    static SiblingsBody json(List<Sibling> siblings, long nowMs) {
         JsonText json = new JsonText().beginArray();
         for (Sibling sibling : siblings) {
             json.beginObject().field("contentType", ContentTypes.shown(sibling));
-            ValueText.field(sibling, json);
+            ValueText.field(sibling, nowMs, json);
             json.endObject();
         }
         return new SiblingsBody("application/json", json.endArray().toBytes());
     }
 
     /** A {@code multipart/mixed} body with one part for each sibling, each with its own content type. */
-    static SiblingsBody multipart(List<Sibling> siblings, long digest) {
-        List<byte[]> values = siblings.stream().map(CollectionText::shown).toList();
+    static SiblingsBody multipart(List<Sibling> siblings, long nowMs, long digest) {
+        List<byte[]> values = siblings.stream()
+                .map(value -> CollectionText.shown(value, nowMs))
+                .toList();
         String boundary = boundary(values, digest);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (int i = 0; i < values.size(); i++) {

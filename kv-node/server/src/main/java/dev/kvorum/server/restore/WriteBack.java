@@ -11,6 +11,7 @@ import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
@@ -24,6 +25,7 @@ import dev.kvorum.storage.NodeStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
+import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 
@@ -87,6 +89,11 @@ public final class WriteBack {
         Bucket into = bucket(rewrite.into());
         Key key = (into.isRedis() ? into.database(stored.key().database()) : into)
                 .key(stored.key().bytes());
+        if (value.hasExpiringFields() && !Objects.requireNonNull(node.founded()).has(Feature.EXTENDED_COMMANDS)) {
+            window.count(
+                    Tally.ofUnfit(stored.key(), "expiries of hash fields need feature level 15: update all nodes"));
+            return;
+        }
         Function<PageId, byte[]> pages = id -> spooled.valueOf(stored.key().hidden(id.name()));
         switch (rewrite.plan(stored.key(), value, into.settings(), pages)) {
             case Rewrite.Skipped(Tally tally) -> window.count(tally);

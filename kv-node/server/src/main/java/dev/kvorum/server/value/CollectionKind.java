@@ -1,9 +1,12 @@
 package dev.kvorum.server.value;
 
 import dev.kvorum.core.redis.Elements;
+import dev.kvorum.core.redis.Hash;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.ordered.Scores;
 import dev.kvorum.core.redis.streams.StreamLog;
+import dev.kvorum.core.redis.tree.PagedTree;
+import dev.kvorum.core.redis.tree.Pages;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Sibling;
@@ -51,12 +54,14 @@ public enum CollectionKind {
         return new Words(words, 2);
     }
 
-    /** What {@link #listing} answers, for a tree without pages. */
-    Answer listed(Tree tree) {
+    /** What {@link #listing} answers, for a value without pages. */
+    Answer listed(byte[] value, long nowMs) {
+        List<Tree> trees = trees(value);
+        Tree tree = trees.getFirst();
         List<Answer> all = new ArrayList<>();
         switch (this) {
             case HASH ->
-                Elements.all(tree)
+                Elements.all(hash(trees, nowMs))
                         .forEach(entry ->
                                 Collections.addAll(all, Answer.bulk(entry.name()), Answer.bulk(entry.value())));
             case LIST -> tree.range(0, tree.size()).forEach(entry -> all.add(Answer.bulk(entry.value())));
@@ -71,9 +76,23 @@ public enum CollectionKind {
         return Answer.array(all);
     }
 
-    long size(Tree tree) {
+    private static List<Tree> trees(byte[] value) {
+        return PagedTree.treesIn(value).stream()
+                .<Tree>map(tree -> PagedTree.open(tree, Pages.NONE))
+                .toList();
+    }
+
+    private static Hash hash(List<Tree> trees, long nowMs) {
+        return new Hash(trees.getFirst(), trees.size() > 1 ? trees.getLast() : null, trees::getLast, nowMs);
+    }
+
+    /** Without its pages, the size of a hash includes the expired fields that its leader has yet to remove. */
+    long size(byte[] value) {
+        List<Tree> trees = trees(value);
+        Tree tree = trees.getFirst();
         return switch (this) {
-            case HASH, LIST, SET -> tree.size();
+            case HASH -> hash(trees, 0).storedSize();
+            case LIST, SET -> tree.size();
             case ZSET -> new Scores(tree).size();
             case STREAM -> new StreamLog(tree).size();
         };

@@ -2,10 +2,8 @@ package dev.kvorum.server.value;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.strings.StoredString;
 import dev.kvorum.core.redis.tree.PagedTree;
-import dev.kvorum.core.redis.tree.Pages;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.version.Kind;
@@ -27,9 +25,9 @@ public final class CollectionText {
 
     /**
      * The bytes that a client gets: a string as it is, a collection as JSON, and of a paged one or a string in chunks
-     * only a summary.
+     * only a summary. The fields of a hash that have expired by {@code nowMs} are left out.
      */
-    public static byte[] shown(Sibling value) {
+    public static byte[] shown(Sibling value, long nowMs) {
         if (value.kind() == Kind.CHUNKED) {
             return summary(STRING, StoredString.length(value));
         }
@@ -37,11 +35,10 @@ public final class CollectionText {
         if (kind == null) {
             return value.value();
         }
-        Tree tree = PagedTree.open(value.value(), Pages.NONE);
         if (!PagedTree.isPaged(value.value())) {
-            return json(kind, kind.listed(tree));
+            return json(kind, kind.listed(value.value(), nowMs));
         }
-        return summary(kind.word(), kind.size(tree));
+        return summary(kind.word(), kind.size(value.value()));
     }
 
     private static byte[] summary(String kind, long size) {

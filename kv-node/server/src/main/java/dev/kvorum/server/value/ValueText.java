@@ -30,12 +30,12 @@ public final class ValueText {
             return text == null ? READABLE : BASE64;
         }
 
-        public void field(Sibling sibling, JsonText json) {
+        public void field(Sibling sibling, long nowMs, JsonText json) {
             if (this == BASE64) {
                 kind(sibling, json);
-                json.name("valueBase64").base64(CollectionText.shown(sibling));
+                json.name("valueBase64").base64(CollectionText.shown(sibling, nowMs));
             } else {
-                ValueText.field(sibling, json);
+                ValueText.field(sibling, nowMs, json);
             }
         }
     }
@@ -53,10 +53,10 @@ public final class ValueText {
     }
 
     /** Appends the field {@code value} or {@code valueBase64}, and for a collection {@code kind}. */
-    public static void field(Sibling sibling, JsonText json) {
+    public static void field(Sibling sibling, long nowMs, JsonText json) {
         kind(sibling, json);
         if (sibling.kind() == Kind.JSON || sibling.kind() == Kind.CHUNKED || CollectionKind.of(sibling) != null) {
-            byte[] utf8 = JsonDocument.utf8(CollectionText.shown(sibling));
+            byte[] utf8 = JsonDocument.utf8(CollectionText.shown(sibling, nowMs));
             if (utf8.length > Budget.LARGE_VALUE_BYTES) {
                 json.name("value").raw(utf8);
             } else {

@@ -1,6 +1,7 @@
 package dev.kvorum.server.watch;
 
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
@@ -28,7 +29,7 @@ final class Events {
         Sibling value = stored.object().newest(0);
         if (value != null) {
             json.field("etag", Etag.of(stored.object().digest())).field("contentType", ContentTypes.shown(value));
-            values.field(value, json);
+            values.field(value, Hlc.millis(value.hlc()), json);
             if (value.expiresAtMs() != 0) {
                 json.field("expiresAtMs", value.expiresAtMs());
             }

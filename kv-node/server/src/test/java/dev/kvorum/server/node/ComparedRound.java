@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -34,9 +35,11 @@ final class ComparedRound {
     private final boolean quorum;
     private final SplittableRandom luck;
     private final FamilyCommands commands;
+    private final Function<FamilyCommands, List<String>> draw;
     private final List<String> differences = new ArrayList<>();
 
-    ComparedRound(int seed, RedisTalk ours, RedisTalk theirs) {
+    ComparedRound(int seed, RedisTalk ours, RedisTalk theirs, Function<FamilyCommands, List<String>> draw) {
+        this.draw = draw;
         this.seed = seed;
         this.ours = ours;
         this.theirs = theirs;
@@ -81,7 +84,7 @@ final class ComparedRound {
 
     /** In a quorum bucket, a command or transaction has only one key. */
     private List<String> next() {
-        List<String> command = commands.next();
+        List<String> command = draw.apply(commands);
         List<String> keys = commands.lastKeys();
         if (quorum && keys.stream().distinct().count() > 1) {
             return next();

@@ -69,6 +69,20 @@ final class FamilyCommands {
             XAUTOCLAIM stream group reader 0|0|9999999 -|id|open COUNT+int? JUSTID?
             """.lines().flatMap(line -> Stream.of(line.split(", ", -1))).toList();
 
+    /** The commands that Redis 7.0 lacks, among older ones for the same keys. They are compared with Valkey 9. */
+    private static final List<String> NEWER_FORMS =
+            """
+            HEXPIREAT hash sec|sec|1 NX|XX|GT|LT? LT? fields, HPEXPIREAT hash ms|ms|0 NX|XX|GT|LT? fields
+            HEXPIRE|HPEXPIRE hash 0|-1|X|9223372036854775807 XX|GT? fields, HPERSIST|HGETDEL hash fields
+            HEXPIRETIME|HPEXPIRETIME hash fields, HPEXPIRETIME hash fields, HTTL|HPTTL ABSENT fields
+            HGETEX hash PERSIST|EXAT+sec|PXAT+ms|EX+0|PX+-1|KEEPTTL? PERSIST|BOGUS? fields, HGETEX hash PXAT+ms fields
+            HSETEX hash NX|XX? FNX|FXX? KEEPTTL|EXAT+sec|PXAT+ms|PX+0? pairs, HSETEX hash EXAT+sec|PXAT+ms|EX+X pairs
+            HSET|HSETNX hash member value|small, HDEL|HMGET hash member member?, HINCRBY|HINCRBYFLOAT hash member small
+            HGET|HEXISTS|HSTRLEN hash member, HLEN|HGETALL|HKEYS|HVALS|EXISTS|TYPE|PEXPIRETIME|PERSIST hash
+            HRANDFIELD hash 9999 WITHVALUES?, HSCAN hash 0 COUNT 99999 MATCH 3, PEXPIREAT hash ms
+            COPY hash hash REPLACE?, RENAMENX hash hash
+            """.lines().flatMap(line -> Stream.of(line.split(", ", -1))).toList();
+
     private final SplittableRandom luck;
     private final int size;
     private final String prefix;
@@ -83,7 +97,7 @@ final class FamilyCommands {
     }
 
     static boolean draws(String name) {
-        return FORMS.stream()
+        return Stream.concat(FORMS.stream(), NEWER_FORMS.stream())
                 .anyMatch(form ->
                         List.of(form.split(" ", -1)[0].split("[|+]", -1)).contains(name));
     }
@@ -100,6 +114,14 @@ final class FamilyCommands {
     List<String> next() {
         drawnKeys.clear();
         return drawn(FORMS.get(luck.nextInt(FORMS.size())));
+    }
+
+    List<String> nextNewer() {
+        drawnKeys.clear();
+        return drawn(NEWER_FORMS
+                .get(luck.nextInt(NEWER_FORMS.size()))
+                .replace("fields", "FIELDS 1+member|2+member+member|3+member+member+member|2+member|X+member")
+                .replace("pairs", "FIELDS 1+member+small|2+member+value+member+small|2+member+value"));
     }
 
     List<List<String>> filling() {

@@ -24,11 +24,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,14 +48,13 @@ class SameAsRedisIT {
 
     private @Nullable Process redis;
 
-    @BeforeEach
-    void start() throws IOException {
-        assumeTrue(Shell.has("redis-server"), "there is no redis-server on the PATH to compare with");
-        redis = Shell.of("env", "LC_ALL=C", "redis-server", "--port", "0", "--unixsocket", socket().toString())
+    private void start(String server) throws IOException {
+        assumeTrue(Shell.has(server), "there is no " + server + " on the PATH to compare with");
+        redis = Shell.of("env", "LC_ALL=C", server, "--port", "0", "--unixsocket", socket().toString())
                 .arguments("--save", "", "--hz", "100")
                 .in(directory)
                 .start(directory.resolve("redis.log"));
-        LoopbackNodes.awaitTrue("Redis listens", () -> Files.exists(socket()));
+        LoopbackNodes.awaitTrue(server + " listens", () -> Files.exists(socket()));
     }
 
     @AfterEach
@@ -70,6 +69,7 @@ class SameAsRedisIT {
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "4"})
     void randomCommandsGetTheSameAnswers(String loops) throws Exception {
+        start("redis-server");
         Map<String, String> variables = loops.isEmpty() ? Map.of() : Map.of("KVORUM_LOOPS", loops);
         try (LoopbackNodes nodes = new LoopbackNodes(directory, variables);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -91,22 +91,39 @@ class SameAsRedisIT {
     @Test
     @Timeout(600)
     void allFamiliesGetTheSameAnswersAloneInTransactionsAndInScripts() throws Exception {
+        start("redis-server");
         try (LoopbackNodes nodes = new LoopbackNodes(directory, Map.of(), 1)) {
-            int bytes = BucketTraits.MAX_PAIR_BYTES;
-            nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, bytes, true)));
-            nodes.buckets.add(BucketSettings.named("quorum").with(new BucketTraits(false, false, bytes, true)));
-            nodes.foundAll();
-            List<String> differences = new ArrayList<>();
-            for (int seed = 0; seed < Integer.getInteger("kvorum.redis.rounds", 20); seed++) {
-                try (RedisTalk ours = new RedisTalk(node(nodes, 0));
-                        RedisTalk theirs = new RedisTalk(UnixDomainSocketAddress.of(socket()))) {
-                    differences.addAll(new ComparedRound(seed, ours, theirs).differences());
-                }
-            }
+            List<String> differences = ofRounds(nodes, 20, FamilyCommands::next);
             differences.addAll(ofFunctions(nodes, "led", "2"));
             differences.addAll(ofFunctions(nodes, "quorum", "3"));
             assertThat(String.join("\n", differences)).isEmpty();
         }
+    }
+
+    @Test
+    @Timeout(600)
+    void newerCommandsGetTheSameAnswersAsFromValkey() throws Exception {
+        start("valkey-server");
+        try (LoopbackNodes nodes = new LoopbackNodes(directory, Map.of(), 1)) {
+            assertThat(String.join("\n", ofRounds(nodes, 5, FamilyCommands::nextNewer)))
+                    .isEmpty();
+        }
+    }
+
+    private List<String> ofRounds(LoopbackNodes nodes, int rounds, Function<FamilyCommands, List<String>> draw)
+            throws Exception {
+        int bytes = BucketTraits.MAX_PAIR_BYTES;
+        nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, bytes, true)));
+        nodes.buckets.add(BucketSettings.named("quorum").with(new BucketTraits(false, false, bytes, true)));
+        nodes.foundAll();
+        List<String> differences = new ArrayList<>();
+        for (int seed = 0; seed < Integer.getInteger("kvorum.redis.rounds", rounds); seed++) {
+            try (RedisTalk ours = new RedisTalk(node(nodes, 0));
+                    RedisTalk theirs = new RedisTalk(UnixDomainSocketAddress.of(socket()))) {
+                differences.addAll(new ComparedRound(seed, ours, theirs, draw).differences());
+            }
+        }
+        return differences;
     }
 
     /** In the file, a bar separates words, and a tilde stands for a line break. */

@@ -2,11 +2,9 @@ package dev.kvorum.core.backup.restore;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
-import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.redis.tree.PagedTree;
-import dev.kvorum.core.redis.tree.Pages;
 import dev.kvorum.core.redis.tree.StoredPages;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
@@ -18,7 +16,6 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Sibling;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -158,14 +155,11 @@ public final class Rewrite {
     }
 
     private Plan flattened(Key key, Sibling value, BucketSettings target, Function<PageId, byte[]> pages) {
-        long bytes =
-                key.bytes().length + PagedTree.open(value.value(), Pages.NONE).sizeBytes();
+        long bytes = key.bytes().length + PagedTree.sizeBytesOf(value.value());
         if (bytes > target.maxPairBytes()) {
             return tooLarge(key, bytes, target);
         }
-        List<Tree.Entry> elements = new ArrayList<>();
-        StoredPages.eachElement(value.value(), pages, elements::add);
-        return new Single(put(value, PagedTree.valueOf(elements)));
+        return new Single(put(value, StoredPages.flattened(value.value(), pages)));
     }
 
     private static Plan tooLarge(Key key, long bytes, BucketSettings target) {

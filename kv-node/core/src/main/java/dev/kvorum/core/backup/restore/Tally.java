@@ -24,7 +24,7 @@ public record Tally(long written, long kept, long unfit, List<String> examples) 
     private static final int MAX_EXAMPLES = 3;
     private static final int SHOWN_BYTES = 64;
 
-    static Tally ofUnfit(Key key, String why) {
+    public static Tally ofUnfit(Key key, String why) {
         var name = new StringBuilder();
         byte[] bytes = key.bytes();
         for (byte each : Arrays.copyOf(bytes, Math.min(bytes.length, SHOWN_BYTES))) {

@@ -40,7 +40,7 @@ public final class SetCommands {
 
     private static final List<Spec> SPECS = List.of(
             SET.write("SADD", -3, "Adds members.", SetCommands::sadd),
-            SET.write("SREM", -3, "Removes members.", removing(Kind.SET, 's', "srem")),
+            SET.write("SREM", -3, "Removes members.", SetCommands::srem),
             SET.both("SMOVE", 4, "Moves a member to another set.", SetCommands::smove)
                     .on(KeyPlaces.TWO),
             SET.both("SPOP", -2, "Removes random members and answers them.", SetCommands::spop),
@@ -49,7 +49,7 @@ public final class SetCommands {
             SET.read("SISMEMBER", 3, "Tells whether a member exists.", SetCommands::sismember),
             SET.read("SMISMEMBER", -3, "Tells which members exist.", SetCommands::sismember),
             SET.read("SMEMBERS", 2, "Lists the members.", showing((_, sets, sink) -> names(sets.getFirst(), sink))),
-            SET.read("SSCAN", -3, "Iterates over the members.", scanning(Kind.SET)),
+            SET.read("SSCAN", -3, "Iterates over the members.", SetCommands::sscan),
             SET.read("SUNION", -2, "Lists the union of sets.", showing(SetCommands::union))
                     .on(KeyPlaces.ALL),
             SET.read("SINTER", -2, "Lists the intersection of sets.", showing(SetCommands::intersection))
@@ -71,32 +71,29 @@ public final class SetCommands {
         return SPECS;
     }
 
-    static Spec.Body removing(Kind kind, char group, String event) {
-        return (keyspace, words) -> Answer.integer(
-                remove(keyspace, words.get(1), keyspace.tree(words.get(1), kind), words.from(2), group, event));
+    private static Answer srem(Keyspace keyspace, Words words) {
+        return Answer.integer(
+                remove(keyspace, words.get(1), keyspace.tree(words.get(1), Kind.SET), words.from(2), "srem"));
     }
 
-    static Spec.Body scanning(Kind kind) {
-        return (keyspace, words) -> {
-            ElementScan scan = ElementScan.of(words);
-            Tree tree = keyspace.tree(words.get(1), kind);
-            return scan.run(keyspace, tree, NOTHING, 0, tree.size(), Answer::bulk);
-        };
+    private static Answer sscan(Keyspace keyspace, Words words) {
+        ElementScan scan = ElementScan.of(words);
+        Tree set = keyspace.tree(words.get(1), Kind.SET);
+        return scan.run(keyspace, List.of(new ElementScan.Part(set, NOTHING, 0, set.size(), Answer::bulk)));
     }
 
-    private static long remove(
-            Keyspace keyspace, byte[] key, Tree tree, List<byte[]> members, char group, String event) {
+    private static long remove(Keyspace keyspace, byte[] key, Tree tree, List<byte[]> members, String event) {
         Elements.load(tree, members);
         long before = tree.size();
         members.forEach(member -> tree.remove(Elements.name(member)));
         if (tree.size() < before) {
-            onRemoved(keyspace, key, tree, group, event);
+            onRemoved(keyspace, key, tree, event);
         }
         return before - tree.size();
     }
 
-    private static void onRemoved(Keyspace keyspace, byte[] key, Tree tree, char group, String event) {
-        keyspace.notify(group, event, key);
+    private static void onRemoved(Keyspace keyspace, byte[] key, Tree tree, String event) {
+        keyspace.notify('s', event, key);
         if (tree.size() == 0) {
             keyspace.notify('g', "del", key);
         }
@@ -131,7 +128,7 @@ public final class SetCommands {
             return Answer.ZERO;
         }
         if (!Arrays.equals(words.get(1), words.get(2))) {
-            remove(keyspace, words.get(1), source, words.from(3), 's', "srem");
+            remove(keyspace, words.get(1), source, words.from(3), "srem");
             add(keyspace, words.get(2), words.from(3));
         }
         return Answer.ONE;
@@ -150,7 +147,7 @@ public final class SetCommands {
                 }
                 return goes;
             });
-            onRemoved(keyspace, words.get(1), set, 's', "spop");
+            onRemoved(keyspace, words.get(1), set, "spop");
             return popped.members();
         }
         List<byte[]> drawn = new ArrayList<>();
@@ -158,7 +155,7 @@ public final class SetCommands {
             keyspace.spend(entry.name().length / 2);
             drawn.add(Elements.member(entry.name()));
         });
-        remove(keyspace, words.get(1), set, drawn, 's', "spop");
+        remove(keyspace, words.get(1), set, drawn, "spop");
         if (words.size() == 2) {
             return Answer.bulk(drawn.isEmpty() ? null : drawn.getFirst());
         }

@@ -204,13 +204,9 @@ public record Scores(Tree tree) {
     }
 
     Answer scan(Keyspace keyspace, ElementScan scan) {
-        return scan.run(
-                keyspace,
-                tree,
-                new byte[] {BY_MEMBER},
-                0,
-                size(),
-                code -> Answer.bulk(Numbers.format(scoreAt(code, 0))));
+        var byMember = new ElementScan.Part(
+                tree, new byte[] {BY_MEMBER}, 0, size(), code -> Answer.bulk(Numbers.format(scoreAt(code, 0))));
+        return scan.run(keyspace, List.of(byMember));
     }
 
     private Ranks inUpperHalf(Ranks ranks) {

@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * Parses expiry times and the conditions for setting them. A form of time is {@code ex}, {@code px}, {@code exat} or
  * {@code pxat}.
  */
-final class Expiries {
+public final class Expiries {
 
     private static final List<String> FORMS = List.of("ex", "px", "exat", "pxat");
 
@@ -35,6 +35,14 @@ final class Expiries {
         return any(form, options, at);
     }
 
+    /** The same for the field of a hash, which may also get 0. */
+    public static Expiry notNegative(String form, Options options, int at) {
+        if (options.number(at) < 0) {
+            throw invalid(options);
+        }
+        return any(form, options, at);
+    }
+
     /**
      * Like Redis, refuses only a time that overflows. Programs write "never" as the year 9999 or as the largest number,
      * so a time beyond {@link Expiry#MAX_MS} counts as that bound.
@@ -51,10 +59,10 @@ final class Expiries {
         return absolute ? new Expiry.At(ms) : new Expiry.After(ms);
     }
 
-    /** Parses the options {@code NX}, {@code XX}, {@code GT} and {@code LT} of an {@code EXPIRE} command. */
-    static ExpiryRule rule(Options options) {
+    /** Parses the options {@code NX}, {@code XX}, {@code GT} and {@code LT} of an {@code EXPIRE} command, from word 3 to just before {@code end}. */
+    public static ExpiryRule rule(Options options, int end) {
         TreeSet<String> given = new TreeSet<>();
-        for (int at = 3; at < options.count(); at++) {
+        for (int at = 3; at < end; at++) {
             switch (options.word(at)) {
                 case "nx", "xx", "gt", "lt" -> given.add(options.word(at));
                 default -> throw new CommandError("ERR Unsupported option " + options.text(at));

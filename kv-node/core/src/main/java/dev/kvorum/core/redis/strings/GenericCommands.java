@@ -118,7 +118,7 @@ public final class GenericCommands {
 
     private static PlainCommand expiring(String form) {
         return arguments -> {
-            ExpiryRule rule = Expiries.rule(arguments);
+            ExpiryRule rule = Expiries.rule(arguments, arguments.count());
             Expiry expiry = Expiries.any(form, arguments, 2);
             return Translation.of(new Operation.Expire(expiry, new Condition.Present(), rule), KeyShape.ONE_IF_MET);
         };

@@ -1,6 +1,7 @@
 package dev.kvorum.core.redis.table;
 
 import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.hashes.FieldExpiryCommands;
 import dev.kvorum.core.redis.hashes.HashCommands;
 import dev.kvorum.core.redis.hashes.SetCommands;
 import dev.kvorum.core.redis.ordered.ListCommands;
@@ -33,6 +34,7 @@ public final class Specs {
         add(BitCommands.specs());
         add(GenericCommands.specs());
         add(HashCommands.specs());
+        add(FieldExpiryCommands.specs());
         add(SetCommands.specs());
         add(ListCommands.specs());
         add(SortedSetCommands.specs());

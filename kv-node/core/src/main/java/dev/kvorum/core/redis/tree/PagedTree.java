@@ -3,6 +3,7 @@ package dev.kvorum.core.redis.tree;
 import dev.kvorum.core.consensus.log.Entry;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.version.ExpiringHash;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ public final class PagedTree implements Tree {
 
     /** Opens a key's value; no bytes give an empty tree. Damaged bytes cause a command's error, here or later. */
     public static PagedTree open(byte[] value, Pages pages) {
-        if (!isPaged(value)) {
+        if (!isRoot(value)) {
             Page all = value.length == 0 ? Page.NO_ELEMENTS : Page.parse(value, Page.LEAF);
             return new PagedTree(pages, all, Page.NO_LINKS, Page.NO_ELEMENTS);
         }
@@ -55,7 +56,29 @@ public final class PagedTree implements Tree {
 
     /** Whether some elements of a key's collection lie outside its value. */
     public static boolean isPaged(byte[] value) {
-        return value.length > 0 && value[0] == Page.ROOT;
+        return !isLeaf(value) && treesIn(value).stream().anyMatch(PagedTree::isRoot);
+    }
+
+    static boolean isRoot(byte[] tree) {
+        return tree.length > 0 && tree[0] == Page.ROOT;
+    }
+
+    /** The value itself, or the two trees of a hash with expiring fields. */
+    public static List<byte[]> treesIn(byte[] value) {
+        if (!ExpiringHash.isFormOf(value)) {
+            return List.of(value);
+        }
+        ExpiringHash hash = ExpiringHash.of(value);
+        return List.of(hash.lasting(), hash.expiring());
+    }
+
+    /** The size that a key's collection has as one value. */
+    public static long sizeBytesOf(byte[] value) {
+        long bytes = value.length;
+        for (byte[] tree : treesIn(value)) {
+            bytes += open(tree, Pages.NONE).sizeBytes() - tree.length;
+        }
+        return bytes;
     }
 
     /** Whether a collection's value or a page is sure to name no pages. */
@@ -69,10 +92,12 @@ public final class PagedTree implements Tree {
             return List.of();
         }
         try {
-            Page page = Page.parse(value, Page.ROOT);
-            List<PageId> ids = new ArrayList<>(page.links());
-            for (int at = 0; at < page.links(); at++) {
-                ids.add(page.link(at).id());
+            List<PageId> ids = new ArrayList<>();
+            for (byte[] tree : treesIn(value)) {
+                Page page = isLeaf(tree) ? Page.NO_LINKS : Page.parse(tree, Page.ROOT);
+                for (int at = 0; at < page.links(); at++) {
+                    ids.add(page.link(at).id());
+                }
             }
             return ids;
         } catch (CommandError _) {
@@ -96,7 +121,11 @@ public final class PagedTree implements Tree {
     /** The bytes of a collection or chunked string that lie outside its key's value; 0 if the value is damaged. */
     public static long bytesInPages(byte[] value) {
         try {
-            return isLeaf(value) ? 0 : Page.parse(value, Page.ROOT).elementBytes();
+            long bytes = 0;
+            for (byte[] tree : treesIn(value)) {
+                bytes += isLeaf(tree) ? 0 : Page.parse(tree, Page.ROOT).elementBytes();
+            }
+            return bytes;
         } catch (CommandError _) {
             return 0;
         }

@@ -1,7 +1,10 @@
 package dev.kvorum.core.redis.tree;
 
 import dev.kvorum.core.redis.Tree;
+import dev.kvorum.core.version.ExpiringHash;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -15,15 +18,40 @@ public final class StoredPages {
     private StoredPages() {}
 
     /**
-     * Shows the elements in order. Throws a command's error if a page is missing or damaged.
+     * Shows the entries of each tree in order. Throws a command's error if a page is missing or damaged.
      *
      * @param pages gives no bytes for a page that does not exist
      */
     public static void eachElement(byte[] value, Function<PageId, byte[]> pages, Consumer<Tree.Entry> sink) {
-        Page root = Page.parse(value, Page.ROOT);
-        walk(root.value(1), pages, sink, 0);
-        walk(pages.apply(root.link(0).id()), pages, sink, 0);
-        walk(root.value(2), pages, sink, 0);
+        for (byte[] tree : PagedTree.treesIn(value)) {
+            if (PagedTree.isRoot(tree)) {
+                Page root = Page.parse(tree, Page.ROOT);
+                walk(root.value(1), pages, sink, 0);
+                walk(pages.apply(root.link(0).id()), pages, sink, 0);
+                walk(root.value(2), pages, sink, 0);
+            } else {
+                walk(tree, pages, sink, 0);
+            }
+        }
+    }
+
+    /** The same collection as one value. Fails like {@link #eachElement}. */
+    public static byte[] flattened(byte[] value, Function<PageId, byte[]> pages) {
+        return withEachTree(value, tree -> {
+            List<Tree.Entry> elements = new ArrayList<>();
+            eachElement(tree, pages, elements::add);
+            return PagedTree.valueOf(elements);
+        });
+    }
+
+    private static byte[] withEachTree(byte[] value, UnaryOperator<byte[]> change) {
+        if (!ExpiringHash.isFormOf(value)) {
+            return change.apply(value);
+        }
+        ExpiringHash hash = ExpiringHash.of(value);
+        return new ExpiringHash(
+                        hash.firstMs(), hash.lastMs(), change.apply(hash.lasting()), change.apply(hash.expiring()))
+                .toValue();
     }
 
     private static void walk(byte[] bytes, Function<PageId, byte[]> pages, Consumer<Tree.Entry> sink, int depth) {
@@ -39,6 +67,10 @@ public final class StoredPages {
 
     /** A key's value or a page, with other ids in its links. */
     public static byte[] relinked(byte[] bytes, UnaryOperator<PageId> renamed) {
+        return withEachTree(bytes, tree -> withLinks(tree, renamed));
+    }
+
+    private static byte[] withLinks(byte[] bytes, UnaryOperator<PageId> renamed) {
         Page page = Page.parse(bytes, Page.ROOT);
         if (page.isLeaf()) {
             return bytes;

@@ -12,6 +12,7 @@ import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
@@ -88,6 +89,30 @@ class PagedCopyTest {
                 .containsExactly("list (the collection is damaged or lacks a page)");
     }
 
+    @Test
+    void theFieldsOfAHashKeepTheirTimesInPagesAndAsOneValue() {
+        redis.store.clear();
+        for (int field = 0; field < 40; field++) {
+            String expiry = field % 2 == 0 ? "EX " + (100 + field) : "KEEPTTL";
+            redis.call(("HSETEX list " + expiry + " FIELDS 1 " + field + " " + "x".repeat(1_000)).split(" ", -1));
+        }
+        backup.putAll(redis.store);
+        redis.pass(101_000);
+        Answer times = Answer.array(Answer.integer(-2), Answer.integer(-1), Answer.integer(1));
+
+        redis.store.clear();
+        assertThat(copy(Existing.KEEP, () -> {})).isEqualTo(Tally.WRITTEN);
+        assertThat(redis.call("HTTL", "list", "FIELDS", "3", "0", "1", "2")).isEqualTo(times);
+        Answer all = redis.call("HGETALL", "list");
+        assertThat(((Answer.Pairs) all).elements()).hasSize(2 * 39);
+
+        redis.store.clear();
+        var quorum = BucketSettings.named("q").with(new BucketTraits(false, false, BucketTraits.MAX_PAIR_BYTES, false));
+        redis.run(MemoryRedis.request(key, ((Rewrite.Single) plan(Existing.KEEP, quorum)).put()));
+        assertThat(redis.call("HTTL", "list", "FIELDS", "3", "0", "1", "2")).isEqualTo(times);
+        assertThat(redis.call("HGETALL", "list")).isEqualTo(all);
+    }
+
     private Tally copy(Existing existing, Runnable beforeEachProgram) {
         return new PagedCopy(key, ((Rewrite.Paged) plan(existing)).put(), this::page, 7).run(program -> {
             beforeEachProgram.run();
@@ -96,10 +121,14 @@ class PagedCopyTest {
     }
 
     private Rewrite.Plan plan(Existing existing) {
+        return plan(existing, BUCKET);
+    }
+
+    private Rewrite.Plan plan(Existing existing, BucketSettings target) {
         Sibling value =
                 Objects.requireNonNull(backup.getOrDefault(key, KvObject.ABSENT).latest());
         return Rewrite.of(List.of(BUCKET), "redis", new byte[0], "redis", existing)
-                .plan(key, value, BUCKET, this::page);
+                .plan(key, value, target, this::page);
     }
 
     private byte[] page(PageId id) {
