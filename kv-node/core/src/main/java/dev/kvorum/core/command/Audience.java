@@ -1,13 +1,14 @@
 package dev.kvorum.core.command;
 
+import dev.kvorum.core.redis.hyperloglog.HyperLogLogCommands;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Notice;
 import java.util.List;
 
 /**
- * The subscribers and blocked clients of the cluster, as a home sees them. Called within a step, but {@link #receivers}
- * and {@link #patternSteps} also by worker threads. Never throws.
+ * The subscribers and blocked clients of the cluster, as a home sees them. Called within a step, but {@link #receivers},
+ * {@link #patternSteps} and {@link #maxSparseBytes} also by worker threads. Never throws.
  */
 public interface Audience {
     /** For a lane without clients that listen. */
@@ -37,6 +38,11 @@ public interface Audience {
     /** The most work that the bucket's subscribed patterns take for each byte of a channel. */
     default long patternSteps(int bucket) {
         return 0;
+    }
+
+    /** The bucket's {@code hll-sparse-max-bytes}, which nodes spread like its {@code notify-keyspace-events}. */
+    default int maxSparseBytes(int bucket) {
+        return HyperLogLogCommands.MAX_SPARSE_BYTES;
     }
 
     /** Whether any bucket has keyspace notifications. Asked for every write, so it must be cheap. */

@@ -11,6 +11,7 @@ import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.ExpiringHash;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
@@ -28,6 +29,8 @@ final class Cell {
 
     /** Whether the key counts as absent only because a deletion is newer than a sibling that HTTP still shows. */
     private final boolean hidesSibling;
+
+    private final long storedAtMs;
 
     private Kind kind = Kind.TOMBSTONE;
     private String contentType = "";
@@ -55,6 +58,7 @@ final class Cell {
         this.cells = cells;
         this.key = key;
         this.hidesSibling = newest == null && !object.live(cells.draft.nowMs).isEmpty();
+        this.storedAtMs = newest == null ? 0 : Hlc.millis(newest.hlc());
         if (newest != null) {
             become(newest.kind(), newest.contentType(), newest.value());
             expiresAtMs = newest.expiresAtMs();
@@ -71,6 +75,15 @@ final class Cell {
 
     boolean exists() {
         return kind() != Kind.TOMBSTONE;
+    }
+
+    long writtenAtMs() {
+        return basis == null ? storedAtMs : cells.draft.nowMs;
+    }
+
+    /** Frees the memory of an unchanged cell that is dropped. */
+    void release() {
+        clear();
     }
 
     private boolean isCollection() {

@@ -1,5 +1,6 @@
 package dev.kvorum.core.command;
 
+import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Sizes;
@@ -12,6 +13,10 @@ import dev.kvorum.core.version.KvObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The keys that the Redis commands of one run have opened, and the work that they have done. */
 final class Cells {
@@ -72,6 +77,45 @@ final class Cells {
     void open(List<byte[]> names) {
         if (names.size() > 1) {
             load(names.stream().map(this::key).distinct().toList());
+        }
+    }
+
+    /** See {@link Keyspace#visit}. Like the keys, the pages that the reads lack are all asked for in one run. */
+    <T> void visit(List<T> items, Function<T, byte @Nullable []> name, Consumer<T> read) {
+        if (pages.spills()) {
+            items.forEach(item -> visitAlone(name.apply(item), () -> read.accept(item)));
+            return;
+        }
+        if (!load(items.stream()
+                .map(name)
+                .filter(Objects::nonNull)
+                .map(this::key)
+                .distinct()
+                .toList())) {
+            return;
+        }
+        boolean lacksPages = false;
+        for (T item : items) {
+            try {
+                read.accept(item);
+            } catch (NotLoaded _) {
+                lacksPages = true;
+            }
+        }
+        if (lacksPages) {
+            guess();
+        }
+    }
+
+    /** A run that spills reads the store itself. It closes the key again, so that the limit on keys does not apply. */
+    private void visitAlone(byte @Nullable [] name, Runnable read) {
+        Key key = name == null ? null : key(name);
+        boolean wasOpen = open.containsKey(key);
+        read.run();
+        Cell cell = wasOpen ? null : open.remove(key);
+        if (cell != null) {
+            cell.release();
+            draft.effort.keep(-((long) CELL_BYTES + cell.key.bytes().length));
         }
     }
 

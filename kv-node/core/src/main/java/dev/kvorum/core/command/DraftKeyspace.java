@@ -37,6 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -234,6 +236,11 @@ final class DraftKeyspace implements Keyspace {
     }
 
     @Override
+    public byte @Nullable [] getForUpdate(byte[] key) {
+        return cell(key).string();
+    }
+
+    @Override
     public int length(byte[] key) {
         return cell(key).length();
     }
@@ -327,6 +334,22 @@ final class DraftKeyspace implements Keyspace {
     @Override
     public int maxPairBytes() {
         return cells.bucket.maxPairBytes();
+    }
+
+    @Override
+    public long writtenAtMs(byte[] key) {
+        return cell(key).writtenAtMs();
+    }
+
+    @Override
+    public int maxSparseBytes() {
+        return draft.host.maxSparseBytes(cells.first.baseBucket());
+    }
+
+    @Override
+    public <T> void visit(List<T> items, Function<T, byte @Nullable []> key, Consumer<T> read) {
+        items.stream().map(key).filter(Objects::nonNull).forEach(this::requireRead);
+        cells.visit(items, key, read);
     }
 
     @Override

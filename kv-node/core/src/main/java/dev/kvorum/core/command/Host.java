@@ -1,6 +1,7 @@
 package dev.kvorum.core.command;
 
 import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.redis.hyperloglog.HyperLogLogCommands;
 import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketSettings;
@@ -38,6 +39,11 @@ public interface Host {
     /** See {@link Audience#patternSteps}. */
     default long patternSteps(int bucket) {
         return 0;
+    }
+
+    /** See {@link Audience#maxSparseBytes}. */
+    default int maxSparseBytes(int bucket) {
+        return HyperLogLogCommands.MAX_SPARSE_BYTES;
     }
 
     /** How many subscriptions would get a message on this channel. */

@@ -213,6 +213,11 @@ final class LongRun implements WorkerTask, Host {
     }
 
     @Override
+    public int maxSparseBytes(int number) {
+        return audience.maxSparseBytes(number);
+    }
+
+    @Override
     public long patternSteps(int number) {
         return audience.patternSteps(number);
     }

@@ -2,7 +2,9 @@ package dev.kvorum.core.pubsub;
 
 import dev.kvorum.core.pubsub.BrokerMessage.Published;
 import dev.kvorum.core.pubsub.BrokerMessage.Setting;
+import dev.kvorum.core.pubsub.BrokerMessage.SparseLimit;
 import dev.kvorum.core.pubsub.Directory.Listeners;
+import dev.kvorum.core.redis.hyperloglog.HyperLogLogCommands;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.step.Machine;
@@ -30,6 +32,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     private final Directory directory = new Directory();
     private final Announcements others = new Announcements(effects::add);
     private final TreeMap<Integer, Setting> settings = new TreeMap<>();
+    private final TreeMap<Integer, SparseLimit> sparseLimits = new TreeMap<>();
     private final TreeMap<Integer, Long> behindUntilMs = new TreeMap<>();
     private boolean isEnabled;
     private boolean hasEvents;
@@ -50,6 +53,10 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
 
     public EventFlags flags(int bucket) {
         return setting(bucket).flags();
+    }
+
+    public int maxSparseBytes(int bucket) {
+        return sparseLimit(bucket).bytes();
     }
 
     /** Whether the bucket publishes the event {@code expired}, and a client of any node may listen to it. */
@@ -78,6 +85,9 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
             case BrokerInput.Leave(long client, var topics) -> topics.forEach(topic -> leave(client, topic));
             case BrokerInput.Configure(int bucket, var flags, long wallMs) ->
                 adopt(new Setting(bucket, Math.max(wallMs, setting(bucket).version() + 1), flags));
+            case BrokerInput.LimitSparse(int bucket, int bytes, long wallMs) ->
+                adopt(new SparseLimit(
+                        bucket, Math.max(wallMs, sparseLimit(bucket).version() + 1), bytes));
             case BrokerInput.Sync(long client) ->
                 others.whenKnown(nowMs, () -> effects.add(new BrokerEffect.Synced(client)));
             case BrokerInput.Publish(Published message) -> publish(message);
@@ -130,6 +140,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
             case BrokerMessage.Reset() -> directory.forget(from);
             case BrokerMessage.Count(Topic topic, int clients) -> directory.count(from, topic, clients);
             case Setting setting -> adopt(setting);
+            case SparseLimit limit -> adopt(limit);
             case BrokerMessage.Mark(long number) ->
                 effects.add(new BrokerEffect.Send(from, new BrokerMessage.Seen(number)));
             case BrokerMessage.Seen(long number) -> others.onSeen(from, number);
@@ -242,6 +253,17 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
         }
     }
 
+    private void adopt(SparseLimit limit) {
+        if (limit.replaces(sparseLimit(limit.bucket()))) {
+            sparseLimits.put(limit.bucket(), limit);
+            others.tell(limit);
+        }
+    }
+
+    private SparseLimit sparseLimit(int bucket) {
+        return sparseLimits.getOrDefault(bucket, new SparseLimit(bucket, 0, HyperLogLogCommands.MAX_SPARSE_BYTES));
+    }
+
     private void inform() {
         if (isEnabled) {
             others.inform(this::state);
@@ -250,6 +272,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
 
     private List<BrokerMessage> state() {
         List<BrokerMessage> state = new ArrayList<>(settings.values());
+        state.addAll(sparseLimits.values());
         for (Listeners listeners : directory.all()) {
             if (!listeners.own.isEmpty()) {
                 state.add(new BrokerMessage.Count(listeners.topic, listeners.toldCount()));

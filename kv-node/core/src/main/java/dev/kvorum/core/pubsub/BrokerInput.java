@@ -28,6 +28,9 @@ public sealed interface BrokerInput {
     /** Sets a bucket's {@code notify-keyspace-events}, at this time of the cluster's clock. */
     record Configure(int bucket, EventFlags flags, long wallMs) implements BrokerInput {}
 
+    /** The same for its {@code hll-sparse-max-bytes}. */
+    record LimitSparse(int bucket, int bytes, long wallMs) implements BrokerInput {}
+
     /** Asks for {@link BrokerEffect.Synced} when the other nodes know of all changes so far. */
     record Sync(long client) implements BrokerInput {}
 

@@ -19,6 +19,13 @@ public sealed interface BrokerMessage {
         }
     }
 
+    /** A bucket's {@code hll-sparse-max-bytes}, from feature level 15 on. The highest version wins. */
+    record SparseLimit(int bucket, long version, int bytes) implements BrokerMessage {
+        boolean replaces(SparseLimit other) {
+            return version == other.version ? bytes > other.bytes : version > other.version;
+        }
+    }
+
     /** Asks for {@link Seen}. */
     record Mark(long number) implements BrokerMessage {}
 
@@ -65,6 +72,8 @@ public sealed interface BrokerMessage {
             }
             case Filled(Topic key) -> key.write(out.putByte(6));
             case Behind(int bucket) -> out.putByte(7).putVar(bucket);
+            case SparseLimit(int bucket, long version, int bytes) ->
+                out.putByte(8).putVar(bucket).putVar(version).putVar(bytes);
         }
         return out.toBytes();
     }
@@ -81,6 +90,7 @@ public sealed interface BrokerMessage {
             case 5 -> new Published(Topic.read(in), in.getBytes(), in.getBytes());
             case 6 -> new Filled(Topic.read(in));
             case 7 -> new Behind((int) in.getVar());
+            case 8 -> new SparseLimit((int) in.getVar(), in.getVar(), (int) in.getVar());
             default -> throw new MalformedException("unknown kind of pub/sub message " + bytes[0]);
         };
         in.end();

@@ -9,6 +9,8 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.version.Kind;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,9 @@ public interface Keyspace {
 
     /** The key's string, or null if it is absent. Fails with WRONGTYPE for a collection. */
     byte @Nullable [] get(byte[] key);
+
+    /** The same without the right to read, for a write that shows nothing of the string. */
+    byte @Nullable [] getForUpdate(byte[] key);
 
     /**
      * The length of the key's string, which is 0 if it is absent. Like the next three, it fails as {@link #get} does.
@@ -75,8 +80,20 @@ public interface Keyspace {
     /** About the bytes of the key's value. */
     long sizeBytes(byte[] key);
 
+    /** When the key's value or expiry was last written. */
+    long writtenAtMs(byte[] key);
+
     /** The most bytes of a key and its string together. */
     int maxPairBytes();
+
+    /** The bucket's {@code hll-sparse-max-bytes}: a HyperLogLog that grows beyond it becomes dense. */
+    int maxSparseBytes();
+
+    /**
+     * Runs {@code read} for each item in turn, which may read the item's key if it has one. For keys that the words do
+     * not name: they are loaded together, not in one run each. Fails unless the user may read them all.
+     */
+    <T> void visit(List<T> items, Function<T, byte @Nullable []> key, Consumer<T> read);
 
     /** The key's collection, which is empty if the key is absent. Fails with WRONGTYPE for another kind. */
     Tree tree(byte[] key, Kind kind);

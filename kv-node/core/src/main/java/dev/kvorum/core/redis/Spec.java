@@ -49,6 +49,8 @@ public record Spec(
         LIST,
         SORTED_SET,
         STREAM,
+        HYPERLOGLOG,
+        GEO,
         SCRIPTING,
         PUBSUB,
         CONNECTION,

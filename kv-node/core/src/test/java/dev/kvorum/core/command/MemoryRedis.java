@@ -47,6 +47,9 @@ public final class MemoryRedis {
     /** How often the last request ran. */
     public int runs;
 
+    /** How many keys and pages the last request loaded. */
+    public int loads;
+
     private final Host host;
     private final int bucket;
     private long hlc = Hlc.plus(0, 1_800_000_000_000L);
@@ -148,6 +151,7 @@ public final class MemoryRedis {
             missing.forEach(key -> loaded.put(key, store.getOrDefault(key, KvObject.ABSENT)));
             Programs.Run run = Programs.run(request, loaded::get, new Programs.Times(hlc, hlc - 1, 0), host, effort);
             if (run instanceof Programs.Done done) {
+                loads = loaded.size();
                 return done;
             }
             missing = ((Programs.Missing) run).keys();

@@ -36,6 +36,8 @@ class SpillingPropertyTest {
             SINTERCARD 2 S S; RENAME S S; LRANGE L 0 -1; LREM L 0 same; LREM L -# same
             LPOS L same COUNT 0 RANK -2; RPOP L #; LTRIM L # -9; LINSERT L AFTER same @
             COPY L L REPLACE; SORT L ALPHA DESC LIMIT # 400 STORE L; SORT S ALPHA
+            SORT L BY {key}H*->same ALPHA GET # GET {key}* STORE L; GEORADIUS Z -180 -85 # km DESC WITHCOORD
+            GEOSEARCHSTORE Z Z FROMLONLAT -180 -85 BYBOX 99 99 km COUNT 1# ANY STOREDIST
             SORT Z BY nosort DESC; HGETALL H; HVALS H; HDEL H @; COPY H H REPLACE""".split("; |\\n", -1));
 
     private final ThreeLanes spilling = cluster();

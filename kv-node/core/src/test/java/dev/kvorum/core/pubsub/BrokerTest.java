@@ -159,6 +159,18 @@ class BrokerTest {
         assertThat(pass()).containsExactly("[1] __keyevent@7__:lpush jobs");
     }
 
+    @Test
+    void theLaterLimitOfSparseHyperLogLogsReachesAllNodes() {
+        step(0, new BrokerInput.LimitSparse(0, 9_000, 9_000));
+        pass();
+        step(1, new BrokerInput.LimitSparse(0, 100, 1_000));
+        pass();
+        assertThat(brokers).allSatisfy(broker -> {
+            assertThat(broker.maxSparseBytes(0)).isEqualTo(100);
+            assertThat(broker.maxSparseBytes(1)).isEqualTo(3_000);
+        });
+    }
+
     private void join(int node, long client, Topic topic) {
         step(node, new BrokerInput.Join(client, List.of(topic)));
     }

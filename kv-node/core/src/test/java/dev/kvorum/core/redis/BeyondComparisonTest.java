@@ -44,6 +44,19 @@ class BeyondComparisonTest {
         assertThat(redis.call("GET", "b")).isEqualTo(Answer.NIL);
     }
 
+    @Test
+    void theIdleTimeCountsFromTheLastWriteAndThereIsNoFrequency() {
+        redis.call("SADD", "s", "a");
+        redis.pass(5_500);
+        redis.call("SMEMBERS", "s");
+        assertThat(redis.call("OBJECT", "IDLETIME", "s")).isEqualTo(Answer.integer(5));
+        assertThat(redis.exec(List.of(Words.of("SADD", "s", "b"), Words.of("OBJECT", "IDLETIME", "s"))))
+                .isEqualTo(Answer.array(Answer.ONE, Answer.ZERO));
+        assertThat(redis.call("OBJECT", "ENCODING", "s")).isEqualTo(Answer.bulk("hashtable"));
+        assertThat(redis.call("OBJECT", "FREQ", "s").toString()).contains("access frequency not tracked");
+        assertThat(redis.call("OBJECT", "HELP").toString()).contains("Reads do not count");
+    }
+
     @ParameterizedTest
     @CsvSource(textBlock = """
             SETRANGE a 9223372036854775807 x,          maxPairBytes

@@ -47,6 +47,13 @@ class LargeCollectionsTest {
         assertThat(call("SINTERCARD 2 a b")).isEqualTo(Answer.integer(30_000));
     }
 
+    @Test
+    void namesThatRiseWithTheirScoresHaveRanges() {
+        fill("ZADD z", 3_000, 3_000, number -> number + " m" + (1_000 + number));
+        assertThat(call("ZLEXCOUNT z (m1500 [m3000")).isEqualTo(Answer.integer(1_500));
+        assertThat(call("ZREVRANGEBYLEX z (m2000 - LIMIT 0 1")).isEqualTo(Answer.array(Answer.bulk("m1999")));
+    }
+
     private void fill(String command, int count, int atOnce, IntFunction<String> element) {
         for (int from = 0; from < count; from += atOnce) {
             String elements =

@@ -227,6 +227,11 @@ public final class BrokerShell implements Audience {
     }
 
     @Override
+    public synchronized int maxSparseBytes(int bucket) {
+        return broker.maxSparseBytes(bucket);
+    }
+
+    @Override
     public boolean wantsEvents() {
         return hasEvents;
     }

@@ -67,7 +67,7 @@ class CommandPathsPropertyIT {
     private static final Pattern LARGE_INTEGER = Pattern.compile("(?<=:)-?\\d{16,}");
 
     /** A blocking command waits only when it comes alone. PUBLISH and TIME then do not go to the store. */
-    private static final Pattern DIFFERS_ALONE = Pattern.compile("B[LRZ].*|PUBLISH|TIME");
+    private static final Pattern DIFFERS_ALONE = Pattern.compile("B[LRZ].*|PUBLISH|TIME|PFSELFTEST");
 
     /** Any other error must fail only its own command, at {@code EXEC}. */
     private static final Pattern ABORTS_MULTI =
@@ -402,6 +402,11 @@ class CommandPathsPropertyIT {
         @Override
         public long receivers(int number, byte[] channel) {
             return 0;
+        }
+
+        @Override
+        public int maxSparseBytes(int number) {
+            return Host.super.maxSparseBytes(number);
         }
 
         @Override

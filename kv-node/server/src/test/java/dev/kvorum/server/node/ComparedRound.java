@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -156,8 +157,8 @@ final class ComparedRound {
             List<Said> kept = new ArrayList<>(row.elements());
             if (kept.size() == 4 && kept.get(2).head().startsWith(":")) {
                 kept.remove(2);
-            } else if (kept.size() == 12) {
-                // Lua does not keep the order of a map.
+            } else if (kept.size() >= 8) {
+                // Lua keeps neither the order of a map nor its nulls.
                 kept = kept.stream()
                         .gather(Gatherers.windowFixed(2))
                         .filter(fact -> !fact.getFirst().head().endsWith("consumers"))
@@ -175,6 +176,12 @@ final class ComparedRound {
         String name = command.get(command.getFirst().matches("EVAL|FCALL") ? 3 + Integer.parseInt(command.get(2)) : 0);
         if (name.matches("XPENDING|XINFO")) {
             return withoutVarying(said).toString();
+        }
+        if (name.startsWith("GEO")) {
+            // Redis gives a double more digits than it needs. A script in RESP3 can pass one on as a string.
+            return Pattern.compile((name.equals(command.getFirst()) ? "," : "(?:,|\\$\\d+ )") + "(-?\\d+\\.\\d+)")
+                    .matcher(said.toString())
+                    .replaceAll(number -> "," + Double.parseDouble(number.group(1)));
         }
         if (!name.matches(UNORDERED) || said.elements().isEmpty()) {
             return said.toString();

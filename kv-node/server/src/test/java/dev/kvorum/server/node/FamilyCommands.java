@@ -42,7 +42,19 @@ final class FamilyCommands {
             LMOVE list list side side, RPOPLPUSH list list, LMPOP 1+list|2+list+list side COUNT+int?
             BLPOP|BRPOP list list? wait, BLMOVE list list side side wait, BRPOPLPUSH list list wait
             BLMPOP wait 2 list list side COUNT+small?, SORT|SORT_RO list|set|zset ALPHA? DESC? LIMIT+index+index?
-            SORT list|set ALPHA STORE list, SORT list|zset BY NOSORT DESC? LIMIT+small+small?
+            SORT list|set ALPHA STORE list, SORT lex|geo BY NOSORT DESC? LIMIT+small+small?
+            SORT|SORT_RO list|set|zset BY weights|fields DESC? LIMIT+index+small? GET+#? GET+weights? GET+fields?
+            SORT list|set ALPHA GET weights|fields|NONE GET # STORE list, SORT lex BY NOSORT LIMIT 0 9 GET fields
+            PFADD hll token? token?, PFADD hll tokens, PFCOUNT hll hll?, PFCOUNT any any, PFMERGE hll hll? hll?
+            GETRANGE hll 0+7|16+-1, PFDEBUG ENCODING|DECODE|ENCODING|DECODE|TODENSE|GETREG|X hll
+            OBJECT REFCOUNT+lex|ENCODING+hll|ENCODING+ABSENT|IDLETIME+ABSENT|FREQ+ABSENT
+            GEOADD geo NX|XX? CH? lon lat member lon+lat+member|X?, GEOPOS|GEOHASH geo member member?
+            GEODIST geo member member unit?, ZRANGE geo 0 -1 WITHSCORES, ZRANGE found 0 -1
+            GEOSEARCH geo FROMMEMBER+member|FROMLONLAT+lon+lat BYRADIUS+far|BYBOX+far+far unit ASC|DESC? WITHCOORD?
+            GEOSEARCH geo FROMLONLAT lon lat BYBOX far far unit COUNT+small? ANY? WITHDIST? WITHHASH?
+            GEOSEARCHSTORE found geo FROMLONLAT lon lat BYRADIUS far unit COUNT+small? DESC? STOREDIST?
+            GEORADIUS|GEORADIUS_RO geo lon lat far unit COUNT+small+ANY? ASC? WITHDIST|STORE+found|STOREDIST+found?
+            GEORADIUSBYMEMBER|GEORADIUSBYMEMBER_RO geo member far unit WITHHASH|STORE+found? COUNT+small?
             ZADD zset NX|XX? GT|LT? CH? INCR? score member, ZADD zset score member score member, ZCARD zset
             ZINCRBY zset score member, ZREM|ZMSCORE zset member member?, ZSCORE|ZRANK|ZREVRANK zset member
             ZCOUNT|ZCOUNT|ZREMRANGEBYSCORE zset bound bound, ZRANGE|ZREVRANGE zset int int WITHSCORES?
@@ -133,6 +145,11 @@ final class FamilyCommands {
             commands.add(drawn("ZADD " + keys("zset").get(i) + " index member".repeat(size)));
         }
         commands.add(drawn("ZADD lex" + " 0 member".repeat(size)));
+        commands.add(drawn("GEOADD geo" + " lon lat member".repeat(size)));
+        for (int i = 0; i < 5; i++) {
+            commands.add(drawn("SET " + prefix + "weight" + i + " index"));
+            commands.add(drawn("HSET " + prefix + "weight" + (5 + i) + " F index"));
+        }
         commands.add(List.of("MULTI"));
         for (int i = 0; i < size; i++) {
             commands.add(drawn("XADD " + keys("stream").getFirst() + " next member value"));
@@ -151,11 +168,27 @@ final class FamilyCommands {
         for (String part : form.split(" ", -1)) {
             if (!part.endsWith("?") || luck.nextBoolean()) {
                 for (String word : one(part.replace("?", "").split("\\|", -1)).split("\\+", -1)) {
-                    words.add(KINDS.contains(word) || word.matches("any|lex|ABSENT") ? key(word) : argument(word));
+                    words.addAll(words(word));
                 }
             }
         }
         return words;
+    }
+
+    private List<String> words(String word) {
+        return switch (word) {
+            case "tokens" ->
+                Stream.generate(() -> argument("token")).limit(2L * size).toList();
+            case "weights", "fields" -> {
+                drawnKeys.add(prefix + "weight0");
+                yield List.of(prefix + "weight*" + (word.equals("fields") ? "->F" : ""));
+            }
+            case "geo", "found", "hll" -> {
+                drawnKeys.add(prefix + word + (word.equals("hll") ? luck.nextInt(3) : ""));
+                yield List.of(drawnKeys.getLast());
+            }
+            default -> List.of(KINDS.contains(word) || word.matches("any|lex|ABSENT") ? key(word) : argument(word));
+        };
     }
 
     /** All members of the key "lex" have one score, without which Redis does not define ranges of names. */
@@ -167,7 +200,7 @@ final class FamilyCommands {
 
     private String argument(String word) {
         return switch (word) {
-            case "value" -> one("", "abc", "a\r\nb", "\u00FF\u0080", "xbc".repeat(40), "3.5", "007", " 5", "1e3");
+            case "value" -> one("", "abc", "a\r\nb", "\u00FF\u0080", "xbc".repeat(40), "3.5", "007", " 5", "1e-0");
             case "member" -> member(luck.nextInt(size + 3));
             case "small" -> "" + luck.nextInt(10);
             case "index" -> "" + (luck.nextBoolean() ? luck.nextInt(-4, 10) : luck.nextInt(-size - 2, size + 2));
@@ -187,6 +220,11 @@ final class FamilyCommands {
             case "reader" -> one("r", "r0", "r\u00E9");
             // Never reads. Since Redis 7.2, a read that finds nothing creates its consumer too.
             case "idler" -> one("i0", "i1");
+            case "token" -> Long.toString(luck.nextLong() >>> luck.nextInt(64), 36);
+            case "lon" -> "" + (luck.nextInt(4) == 0 ? luck.nextDouble(-180, 180) : luck.nextDouble(-1, 1));
+            case "lat" -> "" + (luck.nextInt(4) == 0 ? luck.nextDouble(-85, 85) : luck.nextDouble(50, 52));
+            case "far" -> one("0", "30", "90.5", "2000", "15000", "80000", "80000", one("-1", "x"));
+            case "unit" -> one("m", "km", "KM", "km", "mi", "ft", one("mi", "yd"));
             case "plus" -> "+";
             default -> word;
         };

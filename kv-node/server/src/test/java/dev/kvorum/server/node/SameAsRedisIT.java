@@ -10,6 +10,7 @@ import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.testkit.RedisTalk;
 import dev.kvorum.testkit.Shell;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
@@ -116,6 +117,9 @@ class SameAsRedisIT {
         nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, bytes, true)));
         nodes.buckets.add(BucketSettings.named("quorum").with(new BucketTraits(false, false, bytes, true)));
         nodes.foundAll();
+        try (RedisTalk probe = new RedisTalk(node(nodes, 0))) {
+            LoopbackNodes.awaitTrue("the feature level is raised", () -> knowsAllCommands(probe));
+        }
         List<String> differences = new ArrayList<>();
         for (int seed = 0; seed < Integer.getInteger("kvorum.redis.rounds", rounds); seed++) {
             try (RedisTalk ours = new RedisTalk(node(nodes, 0));
@@ -124,6 +128,14 @@ class SameAsRedisIT {
             }
         }
         return differences;
+    }
+
+    private static boolean knowsAllCommands(RedisTalk node) {
+        try {
+            return node.ask(List.of(List.of("PFCOUNT", "absent"))).contains(":0");
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
     }
 
     /** In the file, a bar separates words, and a tilde stands for a line break. */
@@ -146,7 +158,7 @@ class SameAsRedisIT {
                         .filter(spec -> spec.group() != Spec.Group.SCRIPTING)
                         .map(Spec::name))
                 .filteredOn(name -> !FamilyCommands.draws(name))
-                .containsOnly("TIME");
+                .containsOnly("TIME", "PFSELFTEST");
     }
 
     /**

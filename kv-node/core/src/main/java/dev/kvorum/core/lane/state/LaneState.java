@@ -104,6 +104,11 @@ public final class LaneState implements ShardOutlook, Host {
     }
 
     @Override
+    public int maxSparseBytes(int bucket) {
+        return audience.maxSparseBytes(bucket);
+    }
+
+    @Override
     public long patternSteps(int bucket) {
         return audience.patternSteps(bucket);
     }

@@ -1,6 +1,5 @@
 package dev.kvorum.core.redis.ordered;
 
-import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.resp.Words;
 import java.util.Arrays;
@@ -26,28 +25,22 @@ enum Bounds {
                 return set.ranks().skip(end, counted.from()).take(end, counted.size());
             };
         }
-        ToLongFunction<Scores> from = cut(words.get(end == End.FIRST ? at : at + 1), End.FIRST);
-        ToLongFunction<Scores> to = cut(words.get(end == End.FIRST ? at + 1 : at), End.LAST);
+        byte[] min = words.get(end == End.FIRST ? at : at + 1);
+        byte[] max = words.get(end == End.FIRST ? at + 1 : at);
+        if (this == LEX) {
+            LexRange names = LexRange.of(min, max);
+            return set -> names.in(set, end);
+        }
+        ToLongFunction<Scores> from = cut(min, End.FIRST);
+        ToLongFunction<Scores> to = cut(max, End.LAST);
         return set -> set.size() == 0 ? set.ranks() : new Ranks(from.applyAsLong(set), to.applyAsLong(set));
     }
 
-    /** Counts the members that lie before the place which a lower or upper bound marks. */
-    private ToLongFunction<Scores> cut(byte[] word, End side) {
-        int mark = word.length == 0 ? 0 : word[0];
-        boolean isAfterEquals = (mark == '(') == (side == End.FIRST);
-        if (this == SCORE) {
-            byte[] number = Arrays.copyOfRange(word, mark == '(' ? 1 : 0, word.length);
-            double score = number.length == 0 ? 0 : Numbers.real(number, "ERR min or max is not a float");
-            return set -> isAfterEquals ? set.countUpTo(score) : set.countBelow(score);
-        }
-        if (word.length == 1 && (mark == '-' || mark == '+')) {
-            return set -> mark == '-' ? 0 : set.size();
-        }
-        if (mark != '(' && mark != '[') {
-            throw new CommandError("ERR min or max not valid string range item");
-        }
-        // A zero byte more makes the next possible member. Redis defines these ranges only if all scores are equal.
-        byte[] member = Arrays.copyOfRange(word, 1, word.length + (isAfterEquals ? 1 : 0));
-        return set -> set.rank(set.range(new Ranks(0, 1)).getFirst().score(), member);
+    /** Counts the members that lie before the place which a lower or upper score marks. */
+    private static ToLongFunction<Scores> cut(byte[] word, End side) {
+        boolean isOpen = word.length > 0 && word[0] == '(';
+        byte[] number = Arrays.copyOfRange(word, isOpen ? 1 : 0, word.length);
+        double score = number.length == 0 ? 0 : Numbers.real(number, "ERR min or max is not a float");
+        return set -> isOpen == (side == End.FIRST) ? set.countUpTo(score) : set.countBelow(score);
     }
 }

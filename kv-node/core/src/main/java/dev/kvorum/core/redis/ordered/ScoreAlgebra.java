@@ -97,7 +97,7 @@ final class ScoreAlgebra {
             return Scores.store(keyspace, words, result);
         }
         return (showsScores ? Scored.Form.withScores(words) : Scored.Form.MEMBERS)
-                .of(keyspace, sink -> Scores.sort(keyspace, End.FIRST, result, sink));
+                .of(keyspace, sink -> Scores.sort(keyspace, result, sink));
     }
 
     /** Returns the place of the first option. */

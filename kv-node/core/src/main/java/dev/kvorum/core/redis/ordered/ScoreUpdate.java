@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** One call of {@code ZADD} or {@code ZINCRBY}. */
-final class ScoreUpdate {
+/** One call of {@code ZADD}, {@code ZINCRBY} or {@code GEOADD}. */
+public final class ScoreUpdate {
 
     private static final List<String> FLAGS = List.of("NX", "XX", "GT", "LT", "CH", "INCR");
 
@@ -23,6 +23,13 @@ final class ScoreUpdate {
     static Answer run(Keyspace keyspace, Words words) {
         ScoreUpdate update = new ScoreUpdate();
         return update.applyAll(keyspace, words.get(1), update.read(words));
+    }
+
+    /** Does what {@code ZADD} does with these flags, which must be compatible. */
+    public static Answer add(Keyspace keyspace, byte[] key, Set<String> flags, List<Scored> given) {
+        ScoreUpdate update = new ScoreUpdate();
+        update.flags.addAll(flags);
+        return update.applyAll(keyspace, key, given);
     }
 
     private List<Scored> read(Words words) {

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,33 +35,32 @@ public record Scores(Tree tree) {
     /** For fewer than one member in so many, a search for each costs less than a pass over all. */
     private static final int FEW = 8;
 
-    static Scores of(Keyspace keyspace, byte[] key) {
+    public static Scores of(Keyspace keyspace, byte[] key) {
         return new Scores(keyspace.tree(key, Kind.SORTED_SET));
     }
 
-    /** Replaces the key in word 1 by the distinct members that the source gives, and answers their number. */
+    /** Stores in the key of word 1, with the command's name as the event. */
     static Answer store(Keyspace keyspace, Words words, Consumer<Consumer<Scored>> source) {
+        return store(keyspace, words.get(1), words.name().toLowerCase(Locale.ROOT), source);
+    }
+
+    /** Replaces the key by the distinct members that the source gives, and answers their number. */
+    public static Answer store(Keyspace keyspace, byte[] key, String event, Consumer<Consumer<Scored>> source) {
         Sorter entries = keyspace.sorter(Sorter.BY_BYTES);
         source.accept(scored -> {
             entries.add(byMember(scored.member()), coded(scored.score()));
             entries.add(byScore(scored.score(), scored.member()), NOTHING);
         });
         long size = entries.size() / 2;
-        Events.replaced(
-                keyspace,
-                'z',
-                words.name().toLowerCase(Locale.ROOT),
-                words.get(1),
-                size,
-                keyspace.delete(words.get(1)));
-        Tree target = keyspace.tree(words.get(1), Kind.SORTED_SET);
+        Events.replaced(keyspace, 'z', event, key, size, keyspace.delete(key));
+        Tree target = keyspace.tree(key, Kind.SORTED_SET);
         entries.drain(entry -> target.put(entry.name(), entry.value()));
         return Answer.integer(size);
     }
 
-    /** Gives the sink the members of the source in Redis's order from one end. */
-    static void sort(Keyspace keyspace, End end, Consumer<Consumer<Scored>> source, Consumer<Scored> sink) {
-        Sorter names = keyspace.sorter(end == End.FIRST ? Sorter.BY_BYTES : Sorter.BY_BYTES.reversed());
+    /** Gives the sink the members of the source in Redis's order. */
+    static void sort(Keyspace keyspace, Consumer<Consumer<Scored>> source, Consumer<Scored> sink) {
+        Sorter names = keyspace.sorter(Sorter.BY_BYTES);
         // The name has no negative zero.
         source.accept(scored -> names.add(
                 byScore(scored.score(), scored.member()),
@@ -95,8 +95,7 @@ public record Scores(Tree tree) {
         return new Ranks(0, size());
     }
 
-    @Nullable
-    Double score(byte[] member) {
+    public @Nullable Double score(byte[] member) {
         byte[] code = tree.get(byMember(member));
         return code == null ? null : scoreAt(code, 0);
     }
@@ -173,6 +172,24 @@ public record Scores(Tree tree) {
         inUpperHalf(ranks).each(tree, end, entry -> sink.accept(inOrder(entry)));
     }
 
+    /**
+     * Shows the members with a score from {@code min} to just below {@code max}, as long as more are wanted. It first
+     * reads only that many, and then twice as many each time.
+     */
+    public void search(double min, double max, LongSupplier wanted, Consumer<Scored> sink) {
+        Ranks left = new Ranks(countBelow(min), countBelow(max));
+        for (long seen = 0; left.size() > 0 && wanted.getAsLong() > 0; ) {
+            Ranks batch = left.take(End.FIRST, Math.max(seen, wanted.getAsLong()));
+            each(batch, End.FIRST, scored -> {
+                if (wanted.getAsLong() > 0) {
+                    sink.accept(scored);
+                }
+            });
+            seen += batch.size();
+            left = left.skip(End.FIRST, batch.size());
+        }
+    }
+
     /** The member of an entry in the lower half, which has the ranks up to {@link #size}. */
     static Scored byHash(Tree.Entry entry) {
         return new Scored(Elements.member(entry.name(), 1), scoreAt(entry.value(), 0));
@@ -182,12 +199,16 @@ public record Scores(Tree tree) {
         return inUpperHalf(ranks).in(tree).stream().map(Scores::inOrder).toList();
     }
 
+    Scored at(long rank) {
+        return inOrder(tree.range(size() + rank, size() + rank + 1).getFirst());
+    }
+
     /** How many members sort before this one, which need not exist. */
     long rank(double score, byte[] member) {
         return tree.rank(byScore(score, member)) - size();
     }
 
-    long countBelow(double score) {
+    public long countBelow(double score) {
         return rank(score, NOTHING);
     }
 
@@ -232,7 +253,7 @@ public record Scores(Tree tree) {
                 .array();
     }
 
-    private static byte[] coded(double score) {
+    static byte[] coded(double score) {
         return ByteBuffer.allocate(Long.BYTES).putLong(code(score)).array();
     }
 

@@ -53,6 +53,7 @@ public final class GenericCommands {
             GENERIC.read("PTTL", 2, "Shows the milliseconds until a value expires.", PTTL),
             GENERIC.read("EXPIRETIME", 2, "Shows the second at which a value expires.", timeOfExpiry(1000)),
             GENERIC.read("PEXPIRETIME", 2, "Shows the millisecond at which a value expires.", timeOfExpiry(1)),
+            ObjectCommand.SPEC,
             GENERIC.read("MEMORY", -2, "With USAGE, shows the bytes of a key and its value.", GenericCommands::memory)
                     .on(KeyPlaces.range(2, 2)));
 

@@ -1,9 +1,11 @@
 package dev.kvorum.core.redis.table;
 
 import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.geo.GeoCommands;
 import dev.kvorum.core.redis.hashes.FieldExpiryCommands;
 import dev.kvorum.core.redis.hashes.HashCommands;
 import dev.kvorum.core.redis.hashes.SetCommands;
+import dev.kvorum.core.redis.hyperloglog.HyperLogLogCommands;
 import dev.kvorum.core.redis.ordered.ListCommands;
 import dev.kvorum.core.redis.ordered.SortedSetCommands;
 import dev.kvorum.core.redis.ordered.Sorting;
@@ -40,6 +42,8 @@ public final class Specs {
         add(SortedSetCommands.specs());
         add(StreamCommands.specs());
         add(Sorting.specs());
+        add(HyperLogLogCommands.specs());
+        add(GeoCommands.specs());
         add(KeylessCommands.specs());
         add(ScriptCommands.specs());
         add(FunctionCommands.specs());

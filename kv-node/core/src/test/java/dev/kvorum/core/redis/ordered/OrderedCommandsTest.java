@@ -27,14 +27,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OrderedCommandsTest {
 
     private final MemoryRedis redis = MemoryRedis.led();
 
-    @Test
-    void answersAndEventsAreThoseOfRedis() throws IOException {
-        try (var file = Objects.requireNonNull(getClass().getResourceAsStream("/redis/ordered.txt"))) {
+    @ParameterizedTest
+    @ValueSource(strings = {"ordered", "sort", "geo", "hyperloglog"})
+    void answersAndEventsAreThoseOfRedis(String name) throws IOException {
+        try (var file = Objects.requireNonNull(getClass().getResourceAsStream("/redis/" + name + ".txt"))) {
             List<String> lines = new String(file.readAllBytes(), UTF_8)
                     .lines()
                     .skip(1)

@@ -29,6 +29,9 @@ final class Settings {
             Pattern.compile("(hash|list|z?set)-max-(listpack|ziplist|intset)-(entries|value|size)|list-compress-depth"
                     + "|stream-node-max-(entries|bytes)");
 
+    private static final List<String> CHANGEABLE =
+            List.of(ChannelCommands.EVENTS_SETTING, ChannelCommands.SPARSE_SETTING);
+
     private final NodeView node;
     private final ChannelCommands channels;
 
@@ -42,7 +45,7 @@ final class Settings {
         if (arguments.count() < 3 || (!isGet && arguments.count() % 2 != 0)) {
             throw CONFIG.refusal(arguments);
         }
-        if (!isGet && arguments.word(2).equals(ChannelCommands.EVENTS_SETTING)) {
+        if (!isGet && CHANGEABLE.contains(arguments.word(2))) {
             channels.configure(connection, arguments);
         } else {
             connection.session().reply(isGet ? get(connection, arguments) : set(connection, arguments));
@@ -106,6 +109,11 @@ final class Settings {
         settings.put("appendonly", "yes");
         settings.put("cluster-enabled", connection.session().isSingleServer() ? "no" : "yes");
         settings.put("databases", Integer.toString(databases(connection)));
+        if (bucket != null) {
+            settings.put(
+                    ChannelCommands.SPARSE_SETTING,
+                    Integer.toString(node.broker().maxSparseBytes(bucket.number())));
+        }
         settings.put("maxclients", Integer.toString(connection.loop().config().connections()));
         settings.put("maxmemory", Long.toString(maxMemory(bucket)));
         settings.put("maxmemory-policy", maxMemoryPolicy(bucket));

@@ -10,6 +10,7 @@ import dev.kvorum.core.redis.Glob;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.memory.Budget;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 /** The commands that subscribe, publish and count, and the setting of keyspace notifications. */
 public final class ChannelCommands {
     public static final String EVENTS_SETTING = "notify-keyspace-events";
+    public static final String SPARSE_SETTING = "hll-sparse-max-bytes";
 
     private static final Reply TOO_MANY_MESSAGES =
             Reply.error("BUSY overloaded too many messages wait to be matched against this bucket's patterns");
@@ -163,19 +165,37 @@ public final class ChannelCommands {
         return all.stream().map(Topic::bytes).filter(rights(connection)::mayRead);
     }
 
-    /** Carries out {@code CONFIG SET notify-keyspace-events}. */
+    /** Carries out {@code CONFIG SET} of a setting that the brokers spread. */
     public void configure(RespConnection connection, Arguments arguments) {
         require(rights(connection).mayConfigure(), connection, arguments, "write all keys");
         if (connection.session().isQueueing() || arguments.count() != 4) {
-            throw new Refusal("ERR bad_request set " + EVENTS_SETTING + " alone, and outside a transaction");
+            throw new Refusal("ERR bad_request set " + arguments.word(2) + " alone, and outside a transaction");
         }
+        int bucket = buckets.apply(connection).number();
+        BrokerInput change = arguments.word(2).equals(EVENTS_SETTING)
+                ? new BrokerInput.Configure(bucket, eventFlags(arguments), node.clusterMs())
+                : new BrokerInput.LimitSparse(bucket, sparseBytes(arguments), node.clusterMs());
+        connection.listening().runAlone(() -> Subscriber.of(connection, node).announce(change, Reply.OK));
+    }
+
+    private int sparseBytes(Arguments arguments) {
+        if (!Objects.requireNonNull(node.founded()).has(Feature.EXTENDED_COMMANDS)) {
+            throw new Refusal(Feature.EXTENDED_COMMANDS.refusalOf(SPARSE_SETTING));
+        }
+        if (!arguments.word(3).matches("\\d{1,9}")) {
+            throw new Refusal("ERR CONFIG SET failed (possibly related to argument '" + SPARSE_SETTING
+                    + "') - argument must be a number of bytes");
+        }
+        return Integer.parseInt(arguments.word(3));
+    }
+
+    private static EventFlags eventFlags(Arguments arguments) {
         EventFlags flags = EventFlags.parse(arguments.text(3));
         if (flags == null) {
             throw new Refusal("ERR CONFIG SET failed (possibly related to argument '" + EVENTS_SETTING
                     + "') - Invalid event class character. Use 'Ag$lshzxeKEtdn'.");
         }
-        var change = new BrokerInput.Configure(buckets.apply(connection).number(), flags, node.clusterMs());
-        connection.listening().runAlone(() -> Subscriber.of(connection, node).announce(change, Reply.OK));
+        return flags;
     }
 
     private List<Topic> topics(Kind kind, RespConnection connection, Arguments arguments, int from) {
