@@ -42,6 +42,9 @@ final class Cells {
     final DraftPages pages;
     boolean isReadOnly;
 
+    /** A key of the database to which the names in the present command refer. */
+    Key selected;
+
     private final Map<Key, Cell> open = new LinkedHashMap<>();
 
     /** Those that the present command has changed, each with whether it existed before. */
@@ -58,6 +61,7 @@ final class Cells {
     Cells(Draft draft, Key first) {
         this.draft = draft;
         this.first = first;
+        this.selected = first;
         this.bounds = draft.effort.bounds;
         this.bucket = draft.host.settings(first);
         this.pages = new DraftPages(this);
@@ -139,7 +143,7 @@ final class Cells {
         if (error != null) {
             throw new CommandError(error);
         }
-        Key key = first.beside(name);
+        Key key = selected.beside(name);
         if (key.isHidden() || (bucket.isLed() ? key.slot() != first.slot() : !key.equals(first))) {
             throw new ProgramAborted(Programs.CROSS_SLOT);
         }
@@ -251,8 +255,9 @@ final class Cells {
     }
 
     CommandError tooLarge(String what, long bytes, String remedy) {
-        return new CommandError("ERR value_too_large " + what + " would have " + bytes
-                + " bytes, but the bucket's maxPairBytes is " + bucket.maxPairBytes() + remedy);
+        return new CommandError(
+                "ERR value_too_large " + what + " would have " + bytes + " bytes, but the bucket's maxPairBytes is "
+                        + bucket.maxPairBytes() + remedy + Sizes.remedy(bucket.maxPairBytes()));
     }
 
     void onChange(Cell cell, boolean existed) {

@@ -183,7 +183,7 @@ public final class Draft {
 
     private ClientReply runStep(Key key, Operation operation) {
         if (operation instanceof Operation.Call call) {
-            return keyspace(key).run(call);
+            return keyspace(key).run(key, call);
         }
         if (removesFields(key, operation)) {
             keyspace(key).removeExpiredFields(key);

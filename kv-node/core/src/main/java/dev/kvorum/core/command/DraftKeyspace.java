@@ -25,6 +25,7 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
@@ -86,7 +87,9 @@ final class DraftKeyspace implements Keyspace {
         return wouldBlock;
     }
 
-    ClientReply run(Operation.Call call) {
+    /** Runs a command in the database of this key. */
+    ClientReply run(Key key, Operation.Call call) {
+        cells.selected = cells.first.inDatabase(key.database());
         notices = new ArrayList<>();
         grant = call.grant();
         libraries.onCall(call);
@@ -320,10 +323,23 @@ final class DraftKeyspace implements Keyspace {
     }
 
     @Override
-    public void copy(byte[] from, byte[] to) {
-        if (!Arrays.equals(from, to)) {
-            cell(from).copyTo(cell(to));
-        }
+    public int database() {
+        return cells.bucket.isRedis() ? cells.selected.database() : BucketSettings.NO_DATABASE;
+    }
+
+    @Override
+    public void select(int database) {
+        cells.selected = cells.selected.inDatabase(database);
+    }
+
+    @Override
+    public void move(byte[] key, int database) {
+        cell(key).moveTo(inDatabase(database, () -> cell(key)));
+    }
+
+    @Override
+    public void copy(byte[] from, byte[] to, int database) {
+        cell(from).copyTo(inDatabase(database, () -> cell(to)));
     }
 
     @Override

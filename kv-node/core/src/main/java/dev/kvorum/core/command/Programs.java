@@ -194,8 +194,8 @@ public final class Programs {
         }
         Collection<Key> named = named(first, program);
         for (Key key : named) {
-            boolean isOfBucket = key.bucket() == first.bucket()
-                    || (Orphans.isAnchor(first) && key.baseBucket() == first.baseBucket());
+            boolean isOfBucket = key.baseBucket() == first.baseBucket()
+                    && (key.isHidden() == first.isHidden() || Orphans.isAnchor(first));
             if (key.slot() != first.slot() || !isOfBucket) {
                 return CROSS_SLOT;
             }

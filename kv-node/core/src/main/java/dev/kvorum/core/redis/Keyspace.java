@@ -5,12 +5,14 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.version.Kind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,8 +76,31 @@ public interface Keyspace {
     /** Moves the value and expiry of a key that exists to another key, whose value is dropped. */
     void move(byte[] from, byte[] to);
 
-    /** Like {@link #move}, but keeps the source. */
-    void copy(byte[] from, byte[] to);
+    /** The selected database; {@link BucketSettings#NO_DATABASE} unless this is a Redis bucket. */
+    int database();
+
+    /** Chooses a database of a Redis bucket, until the command or script that the client has sent ends. */
+    void select(int database);
+
+    /** Does something in another database, or in the present one as {@link #database} names it. */
+    default <T> T inDatabase(int database, Supplier<T> action) {
+        int present = database();
+        if (database == present) {
+            return action.get();
+        }
+        select(database);
+        try {
+            return action.get();
+        } finally {
+            select(present);
+        }
+    }
+
+    /** Moves a key that exists to another database, and drops the value that it has there. */
+    void move(byte[] key, int database);
+
+    /** Copies a key that exists to another name or database. */
+    void copy(byte[] from, byte[] to, int database);
 
     /** About the bytes of the key's value. */
     long sizeBytes(byte[] key);

@@ -2,6 +2,7 @@ package dev.kvorum.core.redis;
 
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
+import dev.kvorum.core.ring.BucketTraits;
 import java.util.function.BooleanSupplier;
 
 /** What a lane gives the scripts of one bucket. */
@@ -14,7 +15,8 @@ public record Scripts(ScriptEngine engine, ScriptTexts texts, BooleanSupplier ki
 
     /** The refusal in a bucket that allows no scripts. After "unknown command", Redisson would retry for ever. */
     public static CommandError forbiddenIn(String bucket) {
-        return new CommandError("ERR scripting is not available: set scripts: true for the bucket " + bucket);
+        return new CommandError("ERR scripting is not available: set scripts: true for the bucket " + bucket
+                + BucketTraits.REDIS_REMEDY);
     }
 
     public static CommandError unknown() {

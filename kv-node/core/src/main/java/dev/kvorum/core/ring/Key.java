@@ -124,6 +124,11 @@ public final class Key implements Comparable<Key> {
         return new Key(bucket, name);
     }
 
+    /** The key of the same name in a database of this key's Redis bucket. */
+    public Key inDatabase(int database) {
+        return database == database() ? this : new Key(inDatabase(bucket, database), bytes);
+    }
+
     /** A key in the same bucket and slot that no client can name or list, such as a receipt. Databases share them. */
     public Key hidden(byte[] name) {
         return new Key(inSlot(HIDDEN | baseBucket(), slot), name);

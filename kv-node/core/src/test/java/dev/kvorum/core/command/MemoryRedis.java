@@ -44,6 +44,9 @@ public final class MemoryRedis {
 
     public Grant grant = Grant.ALL;
 
+    /** The database of further commands, in a Redis bucket. */
+    public int database;
+
     /** How often the last request ran. */
     public int runs;
 
@@ -79,7 +82,7 @@ public final class MemoryRedis {
     }
 
     public Key key(String name) {
-        return new Key(bucket, name.getBytes(UTF_8));
+        return new Key(bucket, name.getBytes(UTF_8)).inDatabase(database);
     }
 
     public Answer call(String... words) {
@@ -104,7 +107,9 @@ public final class MemoryRedis {
         Spec spec = Specs.named(words.name());
         List<Key> keys = spec == null || !spec.accepts(words)
                 ? List.of()
-                : spec.keys(words).stream().map(name -> new Key(bucket, name)).toList();
+                : spec.keys(words).stream()
+                        .map(name -> new Key(bucket, name).inDatabase(database))
+                        .toList();
         return new Step(
                 keys.isEmpty() ? key("k") : keys.getFirst(),
                 new Operation.Call(words, keys, spec != null && spec.onlyReads(), grant));

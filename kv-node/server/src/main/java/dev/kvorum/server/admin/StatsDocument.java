@@ -140,7 +140,7 @@ final class StatsDocument {
                     && key.baseBucket() < founded.buckets().size()
                     && founded.deletion(key.baseBucket()) == null) {
                 String bucket = founded.buckets().get(key.baseBucket()).name();
-                json.beginObject().field("bucket", bucket);
+                json.beginObject().field("bucket", key.database() == 0 ? bucket : bucket + ':' + key.database());
                 if (maySee(reader, bucket, key)) {
                     ValueText.key(key.bytes(), json);
                 }

@@ -1,7 +1,9 @@
 package dev.kvorum.server.door;
 
 import dev.kvorum.core.authority.command.ClusterSetting;
+import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.KeyLimit;
@@ -14,6 +16,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -233,6 +236,20 @@ public final class CurrentRing {
     /** Whether the cluster's feature level allows the feature. */
     public boolean has(Feature feature) {
         return state.featureLevel() >= feature.level();
+    }
+
+    /** Whether the cluster is new, and raises its feature level by itself as soon as all nodes have registered. */
+    public boolean awaitsFirstLevel() {
+        Collection<NodeEntry> nodes = state.nodes().values();
+        boolean isNew = nodes.stream().anyMatch(node -> node.state() == NodeState.EXPECTED)
+                || nodes.stream()
+                        .allMatch(node -> node.registered() != null
+                                && node.registered().boot() == 1
+                                && node.former().isEmpty());
+        return isNew
+                && state.featureLevel() < Feature.KNOWN_LEVEL
+                && nodes.stream()
+                        .allMatch(node -> node.registered() == null || node.featureLevel() >= Feature.KNOWN_LEVEL);
     }
 
     public KeyLimit keyLimit() {

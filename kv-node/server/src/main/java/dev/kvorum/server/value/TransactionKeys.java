@@ -38,7 +38,9 @@ public final class TransactionKeys {
 
     /** Whether two keys can change atomically, given the bucket of the first. */
     public static boolean isShared(CurrentRing.Bucket bucket, Key one, Key other) {
-        return bucket.isLed() ? one.slot() == other.slot() && one.bucket() == other.bucket() : one.equals(other);
+        return bucket.isLed()
+                ? one.slot() == other.slot() && one.baseBucket() == other.baseBucket()
+                : one.equals(other);
     }
 
     public CurrentRing.Bucket bucket() {

@@ -4,6 +4,8 @@ import static dev.kvorum.server.node.LoopbackNodes.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.config.SetUpException;
 import dev.kvorum.testkit.Pause;
@@ -46,6 +48,7 @@ class StandaloneIT {
         assertThat(ask("MULTI", "SET user:1 ada EX 3600", "RPUSH jobs a b", "EXEC", "EVAL return(7) 2 a b"))
                 .containsExactly("+OK", "+QUEUED", "+QUEUED", "*2 +OK :2", ":7");
         assertThat(ask("KV.BUCKET shop", "SET cart full")).containsOnly("+OK");
+        databasesWorkBesideClusterClientsAndNumberedBuckets();
         stopAll();
 
         startUntilReady(standalone("second", "orders"));
@@ -54,6 +57,20 @@ class StandaloneIT {
         assertThat(get("8080/v1/buckets/shop/keys/cart")).isEqualTo("full");
         assertThat(get("8080/v1/openapi.yaml")).startsWith("openapi: 3.1").contains("/v1/capacity:");
         assertThat(get("9600/admin/v1/openapi.yaml")).startsWith("openapi: 3.1").contains("/health/ready:");
+    }
+
+    private void databasesWorkBesideClusterClientsAndNumberedBuckets() throws Exception {
+        NodeProcess node = servers.getLast().process();
+        await(node.ownCluster()
+                .decide(
+                        0,
+                        new Command.DeclareBucket(BucketSettings.named("cache").withDatabase(1))));
+        until(() -> Objects.requireNonNull(node.founded()).bucket("cache") != null);
+
+        assertThat(ask("SELECT 1", "SET k one", "SELECT 15", "SET k last")).containsOnly("+OK");
+        assertThat(get("8080/v1/buckets/cache/keys/k")).isEqualTo("one");
+        assertThat(get("8080/v1/buckets/default:15/keys/k")).isEqualTo("last");
+        assertThat(ask("CLUSTER SLOTS").getFirst()).contains(":16383");
     }
 
     @Test

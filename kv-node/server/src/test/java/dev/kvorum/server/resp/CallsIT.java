@@ -30,9 +30,9 @@ class CallsIT extends RespTalk {
     private final List<ClientRequest> seen = new CopyOnWriteArrayList<>();
 
     @Test
-    void callsWaitForTheFeatureLevel() {
+    void callsWaitForTheFeatureLevelOfANewCluster() {
         assertThat(replies("HSET h f v; SET k v"))
-                .startsWith("-ERR nodes_too_old HSET")
+                .startsWith("-LOADING starting")
                 .endsWith("+OK");
     }
 

@@ -7,6 +7,7 @@ import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.server.door.DoorFixture;
@@ -282,7 +283,9 @@ class RespDoorIT extends RespTalk {
     void whatIsNotThereSaysSo() {
         says("FLY away", "-ERR unknown command 'FLY'; COMMAND LIST names those that are there\r\n");
         says("GET", "-ERR wrong number of arguments for 'get' command\r\n");
-        says("SELECT 1", "-ERR DB index is out of range; no bucket has database: 1\r\n");
+        says(
+                "SELECT 1",
+                "-ERR DB index is out of range; no bucket has database: 1" + BucketTraits.REDIS_REMEDY + "\r\n");
         says("AUTH secret", "-ERR AUTH is not available: this cluster has no users\r\n");
         says(
                 "CONFIG SET save x",

@@ -83,7 +83,8 @@ public final class CacheClients {
         }
 
         private Key newKey() {
-            return new Key(keyNumber, ("cached-" + names++).getBytes(UTF_8));
+            var fresh = new Key(keyNumber, ("cached-" + names++).getBytes(UTF_8));
+            return bucket.isRedis() ? fresh.inDatabase(names % BucketSettings.DATABASES) : fresh;
         }
 
         void goOn() {

@@ -155,16 +155,16 @@ public final class World extends SimulatedWorld {
                 List.of(
                         first,
                         led,
-                        cache(BucketSettings.led("led-any"), true, 30_000, EvictionPolicy.ALLKEYS_LRU),
-                        cache(BucketSettings.led("led-volatile"), false, 4_000, EvictionPolicy.VOLATILE_LRU),
-                        cache(BucketSettings.named("quorum-any"), false, 4_000, EvictionPolicy.ALLKEYS_LRU),
-                        cache(BucketSettings.named("quorum-volatile"), false, 4_000, EvictionPolicy.VOLATILE_LRU));
+                        BucketSettings.redis("led-any")
+                                .with(BucketTraits.REDIS.limitedTo(new CacheLimit(30_000, EvictionPolicy.ALLKEYS_LRU))),
+                        cache(BucketSettings.led("led-volatile"), 4_000, EvictionPolicy.VOLATILE_LRU),
+                        cache(BucketSettings.named("quorum-any"), 4_000, EvictionPolicy.ALLKEYS_LRU),
+                        cache(BucketSettings.named("quorum-volatile"), 4_000, EvictionPolicy.VOLATILE_LRU));
         };
     }
 
-    private static BucketSettings cache(BucketSettings bucket, boolean oneSlot, int maxBytes, EvictionPolicy policy) {
-        return bucket.with(new BucketTraits(oneSlot, false, BucketTraits.PAIR_STANDARD_BYTES, false)
-                .limitedTo(new CacheLimit(maxBytes, policy)));
+    private static BucketSettings cache(BucketSettings bucket, int maxBytes, EvictionPolicy policy) {
+        return bucket.with(BucketTraits.STANDARD.limitedTo(new CacheLimit(maxBytes, policy)));
     }
 
     public boolean isCached(Key key) {

@@ -42,8 +42,6 @@ public final class GenericCommands {
                     .on(KeyPlaces.TWO),
             GENERIC.both("RENAMENX", 3, "Moves a value to a key that has none.", GenericCommands::renamenx)
                     .on(KeyPlaces.TWO),
-            GENERIC.both("COPY", -3, "Copies a value within its bucket.", GenericCommands::copy)
-                    .on(KeyPlaces.TWO),
             GENERIC.write("EXPIRE", -3, "Lets a value expire after seconds.", expiring("ex")),
             GENERIC.write("PEXPIRE", -3, "Lets a value expire after milliseconds.", expiring("px")),
             GENERIC.write("EXPIREAT", -3, "Lets a value expire at a second.", expiring("exat")),
@@ -93,27 +91,6 @@ public final class GenericCommands {
             return Answer.ZERO;
         }
         rename(keyspace, words);
-        return Answer.ONE;
-    }
-
-    private static Answer copy(Keyspace keyspace, Words words) {
-        for (int at = 3; at < words.size(); at++) {
-            if (words.is(at, "DB")) {
-                throw new CommandError("ERR Copying to another database is not allowed in cluster mode: leave out DB "
-                        + words.integer(at + 1));
-            }
-            if (!words.is(at, "REPLACE")) {
-                throw CommandError.syntax();
-            }
-        }
-        if (Arrays.equals(words.get(1), words.get(2))) {
-            throw new CommandError("ERR source and destination objects are the same");
-        }
-        if (!keyspace.exists(words.get(1)) || (words.size() == 3 && keyspace.exists(words.get(2)))) {
-            return Answer.ZERO;
-        }
-        keyspace.copy(words.get(1), words.get(2));
-        keyspace.notify('g', "copy_to", words.get(2));
         return Answer.ONE;
     }
 

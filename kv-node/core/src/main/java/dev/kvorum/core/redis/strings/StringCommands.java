@@ -6,6 +6,7 @@ import static dev.kvorum.core.redis.strings.Translation.READ;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.Sizes;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
@@ -83,7 +84,7 @@ public final class StringCommands {
         int most = keyspace.maxPairBytes() - key.length;
         if (offset > (long) most - length) {
             throw new CommandError("ERR string exceeds maximum allowed size (proto-max-bulk-len): with this key, "
-                    + "the bucket's maxPairBytes allows " + most + " bytes");
+                    + "the bucket's maxPairBytes allows " + most + " bytes" + Sizes.remedy(keyspace.maxPairBytes()));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.kvorum.core.redis.ordered.SortedSetCommands;
 import dev.kvorum.core.redis.ordered.Sorting;
 import dev.kvorum.core.redis.streams.StreamCommands;
 import dev.kvorum.core.redis.strings.BitCommands;
+import dev.kvorum.core.redis.strings.DatabaseCommands;
 import dev.kvorum.core.redis.strings.GenericCommands;
 import dev.kvorum.core.redis.strings.StringCommands;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public final class Specs {
     public static final List<String> OF_THE_DOOR = List.of("""
             ACL AUTH CLIENT CLUSTER COMMAND CONFIG DBSIZE DISCARD EXEC FLUSHALL FLUSHDB HELLO INFO KEYS KV.BUCKET KV.DEL
             KV.EXPLAIN KV.GET KV.LEVEL KV.ONCE KV.PUT MULTI PSUBSCRIBE PUBSUB PUNSUBSCRIBE QUIT RANDOMKEY READONLY
-            READWRITE RESET SCAN SELECT SLOWLOG SPUBLISH SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE UNSUBSCRIBE UNWATCH
+            READWRITE RESET SCAN SLOWLOG SPUBLISH SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE UNSUBSCRIBE UNWATCH
             WATCH""".split("\\s", -1));
 
     private static final Map<String, Spec> BY_NAME = new LinkedHashMap<>();
@@ -35,6 +36,7 @@ public final class Specs {
         add(StringCommands.specs());
         add(BitCommands.specs());
         add(GenericCommands.specs());
+        add(DatabaseCommands.specs());
         add(HashCommands.specs());
         add(FieldExpiryCommands.specs());
         add(SetCommands.specs());

@@ -122,6 +122,32 @@ class LeaderBucketsTest {
         assertThat(cluster.stored().buckets()).containsExactly(DEFAULT);
     }
 
+    @Test
+    void aRedisBucketWaitsForLevelFifteenAndStaysOne() {
+        BucketSettings redis = BucketSettings.redis("redis");
+        cluster.enable(Feature.CHUNKED_STRINGS);
+        assertThat(cluster.refusal(new DeclareBucket(redis))).isEqualTo(RefusalCode.BUILD_TOO_OLD);
+        cluster.enable(Feature.DATABASES);
+        cluster.apply(new DeclareBucket(redis.withDatabase(0)));
+
+        var without = new BucketTraits(true, false, BucketTraits.MAX_LEADER_PAIR_BYTES, true);
+        assertThat(cluster.refusal(new AlterBucket(redis.with(without)))).isEqualTo(RefusalCode.BUCKET_FIXED);
+        assertThat(cluster.stored().buckets()).containsExactly(DEFAULT, redis.withDatabase(0));
+        assertThatThrownBy(() -> redis.withDatabase(1)).hasMessageStartingWith("database of bucket redis");
+    }
+
+    @Test
+    void redisBucketsHaveALimitOfTheirOwn() {
+        cluster.enable(Feature.DATABASES);
+        for (int number = 0; number < BucketSettings.MAX_REDIS_BUCKETS; number++) {
+            cluster.apply(new DeclareBucket(BucketSettings.redis("team-" + number)));
+        }
+        assertThat(cluster.refusal(new DeclareBucket(BucketSettings.redis("more"))))
+                .isEqualTo(RefusalCode.BAD_REQUEST);
+        cluster.apply(new DeclareBucket(LOCKS));
+        assertThat(cluster.stored().buckets()).endsWith(LOCKS);
+    }
+
     private static void assertExcluded(String field, Conflict conflict, Level read, Level write, boolean sloppy) {
         assertThatThrownBy(() -> new BucketSettings("a", Mode.LEADER, conflict, read, write, sloppy))
                 .hasMessageStartingWith(field + " of leader bucket a");

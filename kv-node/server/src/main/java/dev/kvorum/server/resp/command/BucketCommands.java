@@ -7,6 +7,7 @@ import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.Session;
+import dev.kvorum.server.resp.connection.Session.Selection;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.value.RequestLevels;
@@ -35,16 +36,12 @@ final class BucketCommands {
     void bucket(RespConnection connection, Arguments arguments) {
         BucketName name = name(arguments);
         Session session = connection.session();
-        session.select(name.bucket(), BucketSettings.NO_DATABASE);
-        session.selectDatabase(name.database());
+        session.select(new Selection(name.bucket(), name.database(), BucketSettings.NO_DATABASE));
         session.use(name);
         Permissions.requireAny(name.bucket(), "bucket " + name.bucket(), connection, arguments);
         CurrentRing.Bucket bucket = keys.bucket(connection);
-        if (bucket.isRedis()) {
-            session.selectDatabase(bucket.database());
-        } else {
-            session.select(bucket.name(), bucket.settings().database());
-        }
+        int shown = bucket.isRedis() ? bucket.database() : bucket.settings().database();
+        session.select(new Selection(name.bucket(), name.database(), shown));
         connection.reply(Reply.OK);
     }
 
@@ -52,20 +49,31 @@ final class BucketCommands {
     void select(RespConnection connection, Arguments arguments) {
         long number = arguments.number(1);
         Session session = connection.session();
-        boolean keepsBucket = session.isSingleServer();
+        String kept = session.isSingleServer() ? session.selection().bucket() : null;
         if (number == 0) {
-            session.select(keepsBucket ? session.standingBucket() : null, 0);
+            session.select(new Selection(kept, BucketSettings.NO_DATABASE, 0));
         } else {
             CurrentRing.Bucket bucket = selectable(connection, number);
             Permissions.requireAny(bucket.name(), "database " + number, connection, arguments);
-            if (bucket.isRedis()) {
-                session.select(keepsBucket ? session.standingBucket() : null, 0);
-                session.selectDatabase(bucket.database());
-            } else {
-                session.select(bucket.name(), (int) number);
-            }
+            session.select(
+                    bucket.isRedis()
+                            ? new Selection(kept, bucket.database(), bucket.database())
+                            : new Selection(bucket.name(), BucketSettings.NO_DATABASE, (int) number));
         }
-        connection.reply(Reply.OK);
+        session.reply(Reply.OK);
+    }
+
+    /** Whether this {@code SELECT} begins in a Redis bucket and cannot leave it, so that a transaction may hold it. */
+    static boolean keepsToRedisBucket(RespConnection connection, Arguments arguments) {
+        CurrentRing founded = connection.session().founded();
+        CurrentRing.Bucket present =
+                founded == null ? null : connection.session().bucket(founded);
+        if (founded == null || present == null || !present.isRedis()) {
+            return false;
+        }
+        return connection.session().selectable(founded).entrySet().stream()
+                .filter(each -> each.getKey().toString().equals(arguments.text(1)))
+                .allMatch(each -> each.getValue().number() == present.number());
     }
 
     private CurrentRing.Bucket selectable(RespConnection connection, long number) {

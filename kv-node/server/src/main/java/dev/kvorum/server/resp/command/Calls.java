@@ -9,6 +9,7 @@ import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.pubsub.BlockedCall;
+import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
 
 /** Sends commands of the home's table to the home as they are, unless they are plain operations. */
@@ -45,7 +46,7 @@ final class Calls {
 
     private void require(Feature feature, String command) {
         if (!keys.founded().has(feature)) {
-            throw new Refusal(feature.refusalOf(command));
+            throw new Refusal(keys.founded().awaitsFirstLevel() ? ErrorLines.NEW_CLUSTER : feature.refusalOf(command));
         }
     }
 }

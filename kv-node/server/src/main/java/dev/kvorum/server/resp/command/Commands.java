@@ -68,10 +68,12 @@ public final class Commands implements Interpreter {
         Map<String, Handler> handlers =
                 new HashMap<>(Map.of("ping", connection::ping, "echo", connection::echo, "time", server::time));
         handlers.put("publish", channels::publish);
+        BucketCommands buckets = new BucketCommands(keys);
+        handlers.put("select", buckets::select);
         all.addAll(channels.commands());
         ScriptCommands.NAMES.forEach(name -> handlers.put(name, new ScriptCommands(keys, node.scripts())::run));
         Specs.all().forEach(spec -> all.add(derived(spec, handlers, calls)));
-        all.addAll(ofBuckets(new BucketCommands(keys), new VersionCommands(keys)));
+        all.addAll(ofBuckets(buckets, new VersionCommands(keys)));
         all.addAll(ofTransactions(new Transactions(keys)));
         this.table = new CommandTable(all);
     }
@@ -99,7 +101,6 @@ public final class Commands implements Interpreter {
 
     private static List<Command> ofBuckets(BucketCommands buckets, VersionCommands versions) {
         return List.of(
-                of("select", 2, "Chooses a database of a Redis bucket, or a bucket by its number.", buckets::select),
                 of("kv.bucket", -2, "Chooses the bucket of the connection, or of one command.", buckets::bucket),
                 of("kv.level", -1, "Chooses the levels and the timeout of the connection.", buckets::level),
                 of("kv.once", -3, "Runs a write once, however often it is sent with this id.", Prefixes.REPEATED),
@@ -304,7 +305,10 @@ public final class Commands implements Interpreter {
 
     private static String unknown(String name) {
         String shown = name.substring(0, Math.min(name.length(), SHOWN_NAME_CHARACTERS));
-        return "ERR unknown command '" + shown + "'; COMMAND LIST names those that are there";
+        return "ERR unknown command '" + shown + "'; "
+                + (name.equalsIgnoreCase("swapdb")
+                        ? "databases cannot be swapped, but MOVE moves single keys"
+                        : "COMMAND LIST names those that are there");
     }
 
     private static Command of(String name, int arity, String summary, Handler handler) {

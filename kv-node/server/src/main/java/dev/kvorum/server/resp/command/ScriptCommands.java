@@ -84,7 +84,8 @@ final class ScriptCommands {
 
     private static void function(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
         if (connection.session().isQueueing() && !bucket.oneSlot()) {
-            connection.refuse("ERR FUNCTION inside a transaction needs a bucket with oneSlot: true");
+            connection.refuse(
+                    "ERR FUNCTION inside a transaction needs a bucket with oneSlot: true" + BucketTraits.REDIS_REMEDY);
             return;
         }
         Spec spec = Objects.requireNonNull(Specs.named("FUNCTION"));

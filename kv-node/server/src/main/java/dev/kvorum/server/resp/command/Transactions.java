@@ -26,7 +26,11 @@ final class Transactions {
 
     /** Carries out a command after MULTI. As in Redis, a wrong argument fails only its own command, at EXEC. */
     static void queue(Command command, RespConnection connection, Arguments arguments) {
-        if (!command.hasKeys() && !KEYLESS.contains(command.name()) && !ScriptCommands.NAMES.contains(command.name())) {
+        boolean isSelect = command.name().equals("select") && BucketCommands.keepsToRedisBucket(connection, arguments);
+        if (!command.hasKeys()
+                && !isSelect
+                && !KEYLESS.contains(command.name())
+                && !ScriptCommands.NAMES.contains(command.name())) {
             throw new Refusal(
                     "ERR Command not allowed inside a transaction; send '" + command.name() + "' before MULTI");
         }

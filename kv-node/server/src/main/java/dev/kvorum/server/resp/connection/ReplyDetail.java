@@ -4,6 +4,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Explanation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
 import java.util.List;
@@ -42,6 +43,10 @@ enum ReplyDetail {
     Reply failure(RespConnection connection, ClientReply.Failed failed) {
         stopIfCloses(connection, failed);
         boolean closes = this == REDIS && connection.pipeline().isStopped();
+        CurrentRing founded = connection.session().founded();
+        if (failed.code() == ErrorCode.NODES_TOO_OLD && founded != null && founded.awaitsFirstLevel()) {
+            return Reply.error(ErrorLines.NEW_CLUSTER);
+        }
         return closes ? _ -> connection.breakOff() : Reply.error(line(failed));
     }
 

@@ -41,16 +41,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Session {
 
+    /**
+     * What {@code SELECT} or {@code KV.BUCKET} has chosen.
+     *
+     * @param bucket null for the one with which the connection began
+     * @param database of a Redis bucket, or {@link BucketSettings#NO_DATABASE}
+     * @param shown the number in {@code CLIENT LIST}, which may also be that of another kind of bucket
+     */
+    public record Selection(@Nullable String bucket, int database, int shown) {
+        static final Selection FIRST = new Selection(null, BucketSettings.NO_DATABASE, 0);
+    }
+
     private final RespConnection connection;
-    private @Nullable String standingBucket;
+    private Selection selection = Selection.FIRST;
     private Options standingOptions = Options.NONE;
-
-    /** The chosen database of a Redis bucket, if any. */
-    private int standingDatabase = BucketSettings.NO_DATABASE;
-
-    /** What {@code CLIENT LIST} shows, which may also be the number of another kind of bucket. */
-    private int selected;
-
     private @Nullable Transaction transaction;
 
     // These four hold for the present command only.
@@ -65,8 +69,8 @@ public final class Session {
 
     /** Forgets what the previous command has chosen for itself. */
     public void onCommand() {
-        bucketName = standingBucket;
-        database = standingDatabase;
+        bucketName = selection.bucket;
+        database = selection.database;
         options = standingOptions;
         manner = ReplyDetail.REDIS;
     }
@@ -74,11 +78,6 @@ public final class Session {
     /** The bucket of the present command; null for an anonymous client that has chosen none. */
     public @Nullable String bucketName() {
         return orDefault(bucketName);
-    }
-
-    /** The bucket that the connection has chosen; null for the one with which it began. */
-    public @Nullable String standingBucket() {
-        return standingBucket;
     }
 
     private @Nullable String orDefault(@Nullable String name) {
@@ -105,13 +104,18 @@ public final class Session {
 
     /** What {@code SELECT} would choose, by number. The user may lack the permissions. */
     public SortedMap<Integer, CurrentRing.Bucket> selectable(CurrentRing founded) {
-        return founded.selectable(find(founded, standingBucket), find(founded, null));
+        return founded.selectable(find(founded, selection.bucket), find(founded, null));
+    }
+
+    /** The node's ring; null until it has joined a cluster. */
+    public @Nullable CurrentRing founded() {
+        return connection.loop().commands().node().founded();
     }
 
     /** Whether the connection is shown a single Redis server instead of a cluster. */
     public boolean isSingleServer() {
-        CurrentRing founded = connection.loop().commands().node().founded();
-        CurrentRing.Bucket bucket = founded == null ? null : find(founded, standingBucket);
+        CurrentRing founded = founded();
+        CurrentRing.Bucket bucket = founded == null ? null : find(founded, selection.bucket);
         return founded != null && bucket != null && founded.isSingleServer(bucket);
     }
 
@@ -135,17 +139,13 @@ public final class Session {
         return options.explain() ? ReplyDetail.EXPLAINED : manner;
     }
 
-    /** Chooses the bucket of all further commands; null for the one with which the connection began. */
-    public void select(@Nullable String name, int number) {
-        standingBucket = name;
-        standingDatabase = BucketSettings.NO_DATABASE;
-        selected = number;
+    public Selection selection() {
+        return selection;
     }
 
-    /** Chooses a database of the connection's Redis bucket for all further commands. */
-    public void selectDatabase(int number) {
-        standingDatabase = number;
-        selected = number;
+    /** Chooses the bucket and database of all further commands. */
+    public void select(Selection chosen) {
+        selection = chosen;
     }
 
     public void setLevels(RequestLevels chosen) {
@@ -161,7 +161,7 @@ public final class Session {
 
     public void reset() {
         discard();
-        select(null, 0);
+        select(Selection.FIRST);
         setLevels(RequestLevels.NOTHING);
     }
 
@@ -355,7 +355,7 @@ public final class Session {
 
     /** This session's part of the line in {@code CLIENT LIST}. */
     String describe() {
-        return "flags=" + (isQueueing() ? 'x' : connection.listening().flag()) + " db=" + selected
+        return "flags=" + (isQueueing() ? 'x' : connection.listening().flag()) + " db=" + selection.shown
                 + connection.listening().describe() + " multi="
                 + (isQueueing() ? transaction().commands() : -1);
     }

@@ -21,6 +21,7 @@ import dev.kvorum.server.resp.wire.RespWriter;
 import dev.kvorum.server.value.Options;
 import dev.kvorum.server.value.TransactionKeys;
 import dev.kvorum.server.web.Refused;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -53,6 +54,10 @@ public final class Transaction {
     private @Nullable TransactionKeys unit;
     private @Nullable Rights rights;
     private ClientReply.@Nullable Failed failedWatch;
+
+    /** A {@code SELECT} after {@code MULTI} holds at once. This returns unless the transaction runs. */
+    private Session.@Nullable Selection formerSelection;
+
     private long replyBytes;
     private boolean queueing;
     private boolean spoiled;
@@ -74,6 +79,7 @@ public final class Transaction {
 
     public void beginQueue() {
         queueing = true;
+        formerSelection = connection.session().selection();
         rights = presentRights();
     }
 
@@ -159,6 +165,7 @@ public final class Transaction {
             throw new Refusal(DISCARDED + "the user's permissions have changed since MULTI.");
         }
         if (unit == null) {
+            formerSelection = null;
             connection.reply(replies(List.of()));
             return;
         }
@@ -177,14 +184,28 @@ public final class Transaction {
         long startNs = connection.turnNs();
         RespOutput output = connection.output();
         steps.forEach(step -> output.ask());
+        boolean selects = !connection.session().selection().equals(formerSelection);
         submitParts(all, answer -> {
             holding.release();
+            if (selects && !(answer instanceof ClientReply.Ran ran && ran.end() == ClientReply.Ran.End.DONE)) {
+                undoSelect();
+            }
             Reply reply = manner.reply(connection, this::shaped, answer);
             steps.forEach(step -> output.arrived(reply.sizeBytes() / steps.size()));
             boolean fits = output.mayKeep(reply.sizeBytes(), program);
             pending.set(fits ? reply : manner.reply(connection, this::shaped, RespOutput.noRoomFor(program)));
             connection.session().noteIfSlow(user, "exec", null, startNs, System.nanoTime());
         });
+        if (selects) {
+            // Later commands wait, because their database depends on whether the transaction runs.
+            var _ = connection.pipeline().alone(Future::succeededFuture);
+        }
+    }
+
+    private void undoSelect() {
+        if (formerSelection != null) {
+            connection.session().select(formerSelection);
+        }
     }
 
     private void submitParts(TransactionKeys all, ReplySink sink) {
@@ -234,6 +255,7 @@ public final class Transaction {
     void abandon() {
         if (!submitted) {
             holding.release();
+            undoSelect();
         }
     }
 }

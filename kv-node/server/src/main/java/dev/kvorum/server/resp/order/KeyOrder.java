@@ -68,14 +68,14 @@ public final class KeyOrder {
     private int used;
     private boolean beginning;
 
-    /** Whether the key's bucket has one slot. As in a single Redis, all its commands then keep their order. */
+    /** Whether the key's bucket has one slot. As in a single Redis, the commands of all its databases keep their order. */
     public static boolean hasOneLine(Key key) {
         return key.bucket() != key.baseBucket();
     }
 
     /** The key for which a command on this key has to queue. */
     public static Key lineOf(Key key) {
-        return hasOneLine(key) ? key.beside(WHOLE_BUCKET) : key;
+        return hasOneLine(key) ? key.beside(WHOLE_BUCKET).inDatabase(0) : key;
     }
 
     /**

@@ -48,7 +48,7 @@ public final class Parts {
             Step step = steps.get(place);
             boolean isKeyless = TransactionKeys.keysOf(step).isEmpty();
             part = isKeyless ? part : partOf(step.key());
-            part.steps.add(isKeyless ? new Step(part.key, step.operation()) : step);
+            part.steps.add(isKeyless ? new Step(part.key.inDatabase(step.key().database()), step.operation()) : step);
             part.places.add(place);
         }
     }

@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.wire;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.json.Problem;
 
 /**
@@ -12,10 +13,18 @@ import dev.kvorum.server.json.Problem;
  */
 public final class ErrorLines {
 
+    /** In place of {@code nodes_too_old}, while a new cluster has not reached its feature level. */
+    public static final String NEW_CLUSTER = "LOADING starting the nodes of this new cluster are still registering";
+
     private ErrorLines() {}
 
     public static String of(Failed failed) {
-        return prefix(failed.code(), failed.outcome()) + ' ' + failed.code().word() + ' ' + failed.detail();
+        return prefix(failed.code(), failed.outcome())
+                + ' '
+                + failed.code().word()
+                + ' '
+                + failed.detail()
+                + remedy(failed.code().word());
     }
 
     private static String prefix(ErrorCode code, Outcome outcome) {
@@ -45,6 +54,11 @@ public final class ErrorLines {
         return (problem.code().equals(ErrorCode.CROSS_SLOT.word()) ? "CROSSSLOT " : "ERR ")
                 + problem.code()
                 + ' '
-                + problem.detail();
+                + problem.detail()
+                + remedy(problem.code());
+    }
+
+    private static String remedy(String code) {
+        return code.equals(ErrorCode.CROSS_SLOT.word()) ? BucketTraits.REDIS_REMEDY : "";
     }
 }

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.wire;
 
+import dev.kvorum.core.redis.Sizes;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.memory.Budget;
 import java.nio.charset.StandardCharsets;
@@ -342,7 +343,7 @@ public final class RespParser {
     private boolean exceedsLimit(int length) {
         if (length > MAX_ARGUMENT_BYTES && length > argumentMostBytes.getAsInt()) {
             problem = "value_too_large argument of " + length + " bytes; key and value together have at most "
-                    + argumentMostBytes.getAsInt() + " (maxPairBytes)";
+                    + argumentMostBytes.getAsInt() + " (maxPairBytes)" + Sizes.remedy(argumentMostBytes.getAsInt());
             return true;
         }
         String refusal = length > keptBytes(length) ? large.refusal(name()) : null;

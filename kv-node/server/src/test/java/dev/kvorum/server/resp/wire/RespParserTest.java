@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.ring.BucketTraits;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -56,7 +57,8 @@ class RespParserTest {
         assertThat(parsed("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$10241\r\n" + BIG + "\r\n*1\r\n$4\r\nPING\r\n"))
                 .containsExactly(
                         "? value_too_large argument of 10241 bytes;"
-                                + " key and value together have at most 10240 (maxPairBytes)",
+                                + " key and value together have at most 10240 (maxPairBytes)"
+                                + BucketTraits.REDIS_REMEDY,
                         "[PING]");
         assertThat(parsed("*1025\r\n" + "$1\r\na\r\n".repeat(1_025) + "*1\r\n$4\r\nPING\r\n"))
                 .containsExactly("? bad_request array of 1025 elements; a command has at most 1024", "[PING]");
@@ -107,7 +109,7 @@ class RespParserTest {
     void anArgumentThatIsAnnouncedTooLargeIsRefusedBeforeItArrives() {
         assertThat(parsed("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$419430400\r\n"))
                 .containsExactly("? value_too_large argument of 419430400 bytes;"
-                        + " key and value together have at most 10240 (maxPairBytes)");
+                        + " key and value together have at most 10240 (maxPairBytes)" + BucketTraits.REDIS_REMEDY);
     }
 
     @Test

@@ -1,0 +1,201 @@
+package dev.kvorum.server.node;
+
+import static dev.kvorum.server.door.WebUsers.bearer;
+import static dev.kvorum.server.door.WebUsers.password;
+import static dev.kvorum.server.node.LoopbackNodes.awaitTrue;
+import static dev.kvorum.server.node.Redis.parse;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Slots;
+import dev.kvorum.keys.Policy;
+import dev.kvorum.storage.Count;
+import dev.kvorum.testkit.RedisTalk;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Three real nodes have a Redis bucket for anonymous clients, and one for each of two users. */
+@Timeout(120)
+class DatabasesIT extends OnRealNodes {
+
+    private static final String LONG_LIST = (" " + "x".repeat(1_000)).repeat(50);
+
+    @Test
+    void aRedisBucketIsOneServerWithSixteenDatabases() throws Exception {
+        Path keys = Files.createDirectory(directory.resolve("keys"));
+        Files.writeString(keys.resolve("policy.yaml"), Policy.OPEN.text());
+        Files.writeString(keys.resolve("backup.yaml"), "directory: " + Files.createDirectory(directory.resolve("s")));
+        start(Map.of("KV_NODE_KEYS", keys.toString(), "KVORUM_REQUEST_TIMEOUT_MS", "20000"));
+        nodes.shards = 4;
+        nodes.buckets.add(BucketSettings.redis("redis").withDatabase(0));
+        nodes.foundAll();
+        nodes.awaitLinked();
+
+        databasesAreApart();
+        itLooksLikeOneServer();
+        scriptsAreSharedAndTransactionsSelect();
+        eventsAndBlockedClientsKeepToTheirDatabase();
+        usersHaveARedisEach();
+        aRestoreKeepsTheDatabases();
+        evictionCoversAllDatabases();
+        deletionFreesAllDatabases();
+    }
+
+    private void databasesAreApart() {
+        assertThat(ask(0, each(16, "SELECT #;SET k #"))).containsOnly("+OK");
+        assertThat(ask(1, "SELECT 9;GET k;KEYS *;FLUSHDB;DBSIZE;SELECT 16;KV.BUCKET redis:15 GET k;SELECT 0;GET k"))
+                .containsExactly(
+                        "+OK", "$1 9", "*1 $1 k", "+OK", ":0", "-ERR DB index is out of range", "$2 15", "+OK", "$1 0");
+        assertThat(nodes.http(2, "GET", "redis:7/keys/k").body()).isEqualTo("7");
+        assertThat(nodes.http(2, "GET", "redis:9/keys").body()).contains("\"keys\":[]");
+        assertThat(nodes.http(2, "GET", "default:1/keys/k").body()).contains("bucket_unknown", "redis: true");
+        assertThat(ask(1, "KV.BUCKET default:0;SET k v")).allMatch(reply -> reply.startsWith("-ERR bucket_unknown"));
+        assertThat(ask(2, "FLUSHALL;" + each(16, "KV.BUCKET redis:# DBSIZE"))).containsOnly("+OK", ":0");
+    }
+
+    private void itLooksLikeOneServer() {
+        assertThat(call(0, "INFO")).contains("redis_mode:standalone", "cluster_enabled:0");
+        assertThat(ask(0, "CLUSTER SLOTS;CLUSTER NODES"))
+                .containsOnly("-ERR This instance has cluster support disabled");
+        assertThat(ask(0, "CLUSTER INFO;CLUSTER NODES").getLast()).contains("myself,master");
+        assertThat(String.join(" ", ask(0, "HELLO 2;CONFIG GET databases"))).contains("standalone", "databases $2 16");
+        List<String> other = ask(0, "KV.BUCKET default;HELLO 2;SELECT 1;EVAL return 0;RPOPLPUSH a b");
+        assertThat(other.get(1)).contains("mode $7 cluster");
+        assertThat(other.subList(2, 5)).allMatch(reply -> reply.contains("redis: true"));
+    }
+
+    private void scriptsAreSharedAndTransactionsSelect() {
+        String library = "#!lua name=l\nredis.register_function('f', function() return redis.call('get', 'k') end)";
+        call(0, "FUNCTION", "LOAD", library);
+        String sha = call(0, "SCRIPT", "LOAD", "redis.call('select', 5) return redis.call('incr', 'k')")
+                .lines()
+                .toList()
+                .getLast();
+        assertThat(ask(1, "SELECT 4;SET k four;FCALL f 0;EVALSHA " + sha + " 0;GET k"))
+                .containsExactly("+OK", "+OK", "$4 four", ":1", "$4 four");
+        assertThat(ask(2, "MULTI;SELECT 4;FCALL f 0;SELECT 5;INCR k;EXEC;GET k"))
+                .endsWith("*4 +OK $4 four +OK :2", "$1 2");
+        assertThat(ask(2, "SELECT 4;MULTI;SELECT 5;DISCARD;GET k")).endsWith("$4 four");
+        assertThat(ask(2, "SELECT 4;WATCH k;SET k new;MULTI;SELECT 5;DEL k;EXEC;GET k"))
+                .endsWith("*-1", "$3 new");
+        assertThat(ask(2, "FLUSHALL")).containsOnly("+OK");
+    }
+
+    private void eventsAndBlockedClientsKeepToTheirDatabase() throws IOException {
+        try (var first = new RedisTalk(nodes.host(1), 6379);
+                var second = new RedisTalk(nodes.host(1), 6379);
+                var subscriber = new RedisTalk(nodes.host(2), 6379)) {
+            first.send(parse("KV.BUCKET redis:1 BLPOP jobs 0"));
+            awaitTrue("one waits", () -> nodes.server(1).process().broker().blockedClients() == 1);
+            second.send(parse("KV.BUCKET redis:2 BLPOP jobs 0"));
+            awaitTrue("both wait", () -> nodes.server(1).process().broker().blockedClients() == 2);
+            ask(0, "SELECT 2;RPUSH jobs two");
+            assertThat(second.reply()).endsWith("two");
+            ask(0, "RPUSH jobs one;MOVE jobs 1");
+            assertThat(first.reply()).endsWith("one");
+
+            ask(0, "SELECT 12;SET older v PX 500");
+            subscriber.ask(parse("SELECT 3;CONFIG SET notify-keyspace-events Ex;PSUBSCRIBE __keyevent@*"));
+            assertThat(subscriber.reply()).contains("__keyevent@12__:expired", "older");
+            ask(0, "SELECT 7;SET newer v PX 1");
+            assertThat(subscriber.reply()).contains("__keyevent@7__:expired", "newer");
+        }
+    }
+
+    private void usersHaveARedisEach() {
+        for (String name : List.of("ada", "bob")) {
+            admin.ask(
+                    0,
+                    "POST",
+                    "buckets",
+                    JsonObject.of("name", name, "redis", true).encode());
+            String user = JsonObject.of("defaultBucket", name, "password", password(name))
+                    .encode();
+            awaitTrue(
+                    "the user is taken",
+                    () -> admin.code(0, "PUT", "users/" + name, user).equals("ok"));
+            awaitTrue("it can log in", () -> ask(1, login(name)).contains("+OK"));
+            assertThat(ask(1, login(name) + ";SELECT 3;SET k " + name)).containsOnly("+OK");
+        }
+        List<String> replies =
+                ask(1, login("ada") + ";FLUSHALL;KV.BUCKET bob:3 GET k;" + login("bob") + ";SELECT 3;GET k");
+        assertThat(replies.get(2)).startsWith("-NOPERM");
+        assertThat(replies).endsWith("$3 bob");
+        assertThat(nodes.http(1, "GET", "bob:3/keys/k", bearer("bob")).body()).isEqualTo("bob");
+        assertThat(nodes.http(1, "GET", "bob:3/keys/k", bearer("ada")).statusCode())
+                .isEqualTo(403);
+    }
+
+    private void aRestoreKeepsTheDatabases() {
+        ask(0, "SET k zero;SELECT 15;SET k last;RPUSH list" + LONG_LIST);
+        assertThat(admin.job("POST", "backups", "{}").getString("phase")).isEqualTo("completed");
+
+        assertThat(restoreInto("ada").getLong("keys")).isEqualTo(3);
+        assertThat(ask(0, "KV.BUCKET ada;GET k;SELECT 15;GET k;LINDEX list 25"))
+                .containsExactly("+OK", "$4 zero", "+OK", "$4 last", "$1000 " + "x".repeat(1_000));
+        assertThat(restoreInto("default").encode()).contains("partial", "database 15");
+        assertThat(ask(0, "KV.BUCKET default;GET k;DEL k")).contains("$4 zero");
+    }
+
+    private JsonObject restoreInto(String bucket) {
+        return admin.job(
+                "POST",
+                "restores",
+                JsonObject.of("bucket", "redis", "into", bucket).encode());
+    }
+
+    /** No database alone is above the limit. */
+    private void evictionCoversAllDatabases() {
+        String value = "v".repeat(50_000);
+        assertThat(ask(0, "KV.BUCKET bob;" + each(16, "SELECT #;MSET a " + value + " b " + value)))
+                .containsOnly("+OK");
+        admin.ask(
+                0,
+                "PUT",
+                "buckets/bob",
+                JsonObject.of("name", "bob", "redis", true, "maxBytes", 1 << 20).encode());
+        awaitTrue("a third is evicted", () -> longValuesOfBob() <= (1 << 20) / value.length());
+        assertThat(longValuesOfBob()).isGreaterThan(16);
+    }
+
+    private int longValuesOfBob() {
+        return ask(0, each(16, "KV.BUCKET bob:# KEYS [ab]")).stream()
+                .mapToInt(reply -> reply.charAt(1) - '0')
+                .sum();
+    }
+
+    private void deletionFreesAllDatabases() {
+        admin.get(0, "node").getJsonArray("bucketIds").stream()
+                .skip(1)
+                .forEach(id -> admin.ask(0, "DELETE", "buckets/" + id, ""));
+        for (int node = 0; node < 3; node++) {
+            var store = Objects.requireNonNull(nodes.server(node).process().store());
+            awaitTrue(
+                    "at most the tombstone in default is left",
+                    () -> store.count(0, Slots.COUNT) instanceof Count.Counted(var objects) && objects <= 1);
+        }
+    }
+
+    private static String login(String user) {
+        return "AUTH " + user + " " + password(user);
+    }
+
+    private static String each(int count, String pattern) {
+        return IntStream.range(0, count)
+                .mapToObj(n -> pattern.replace("#", Integer.toString(n)))
+                .collect(Collectors.joining(";"));
+    }
+
+    private List<String> ask(int node, String commands) {
+        return Redis.ask(nodes.host(node), parse(commands));
+    }
+}
