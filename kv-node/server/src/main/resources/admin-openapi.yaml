@@ -300,7 +300,7 @@ paths:
       summary: Add a bucket
       x-role: Full
       parameters: [{$ref: '#/components/parameters/Session'}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Bucket'}}}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BucketRequest'}}}}
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Decided'}}}}
         default: {$ref: '#/components/responses/Error'}
@@ -310,7 +310,7 @@ paths:
       summary: Change a bucket
       x-role: Full
       parameters: [{$ref: '#/components/parameters/Name'}, {$ref: '#/components/parameters/Session'}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Bucket'}}}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BucketRequest'}}}}
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Decided'}}}}
         default: {$ref: '#/components/responses/Error'}
@@ -490,9 +490,21 @@ components:
         oneSlot: {type: boolean}
         splitTransactions: {type: boolean}
         scripts: {type: boolean}
+        redis: {type: boolean}
         maxPairBytes: {type: integer, format: int64, minimum: 10240, maximum: 67117056}
         maxBytes: {type: integer, format: int64, minimum: 1048576, maximum: 281474976710656}
         evictionPolicy: {type: string, enum: [allkeys-lru, volatile-lru]}
+    BucketRequest:
+      anyOf:
+        - {$ref: '#/components/schemas/Bucket'}
+        - type: object
+          required: [name, redis]
+          properties:
+            name: {type: string, pattern: '^[a-z0-9-]{1,63}$'}
+            redis: {type: boolean, enum: [true]}
+            database: {type: integer, format: int64, minimum: 0, maximum: 0}
+            maxBytes: {type: integer, format: int64, minimum: 1048576, maximum: 281474976710656}
+            evictionPolicy: {type: string, enum: [allkeys-lru, volatile-lru]}
     RingNode:
       type: object
       required: [id, name, zone, weight, host, ports]

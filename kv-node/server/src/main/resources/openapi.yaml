@@ -219,7 +219,13 @@ components:
         name that no user can have, or a password of under 20 or over 1,024 bytes.
     certificate: {type: mutualTLS}
   parameters:
-    Bucket: {name: bucket, in: path, required: true, schema: {type: string}, example: default}
+    Bucket:
+      name: bucket
+      in: path
+      required: true
+      description: A bucket's name, or `name:n` for database n of a Redis bucket.
+      schema: {type: string}
+      example: default
     Read: {name: r, in: query, description: Replicas to read., schema: {$ref: '#/components/schemas/Level'}}
     Write: {name: w, in: query, description: Not in leader buckets., schema: {$ref: '#/components/schemas/Level'}}
     Durability: {name: durability, in: query, schema: {type: string, enum: [fsync, os]}}
@@ -307,6 +313,7 @@ components:
         oneSlot: {type: boolean}
         splitTransactions: {type: boolean}
         scripts: {type: boolean}
+        redis: {type: boolean}
         maxPairBytes: {type: integer, format: int64, minimum: 10240, maximum: 67117056}
         maxBytes: {type: integer, format: int64, minimum: 1048576, maximum: 281474976710656}
         evictionPolicy: {type: string, enum: [allkeys-lru, volatile-lru]}

@@ -142,7 +142,7 @@ class DatabasesIT extends OnRealNodes {
         assertThat(restoreInto("ada").getLong("keys")).isEqualTo(3);
         assertThat(ask(0, "KV.BUCKET ada;GET k;SELECT 15;GET k;LINDEX list 25"))
                 .containsExactly("+OK", "$4 zero", "+OK", "$4 last", "$1000 " + "x".repeat(1_000));
-        assertThat(restoreInto("default").encode()).contains("partial", "database 15");
+        assertThat(restoreInto("default").encode()).contains("partial", "2 keys do not fit");
         assertThat(ask(0, "KV.BUCKET default;GET k;DEL k")).contains("$4 zero");
     }
 

@@ -30,10 +30,12 @@ class CallsIT extends RespTalk {
     private final List<ClientRequest> seen = new CopyOnWriteArrayList<>();
 
     @Test
-    void callsWaitForTheFeatureLevelOfANewCluster() {
+    void callsWaitForTheFeatureLevel() {
         assertThat(replies("HSET h f v; SET k v"))
                 .startsWith("-LOADING starting")
                 .endsWith("+OK");
+        fixture.node.registerStarts(1, 1, 1);
+        assertThat(replies("HSET h f v")).startsWith("-ERR nodes_too_old HSET");
     }
 
     @Test
