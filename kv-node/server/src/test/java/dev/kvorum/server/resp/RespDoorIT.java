@@ -228,12 +228,13 @@ class RespDoorIT extends RespTalk {
         says(
                 "SET kk " + "v".repeat(10_239),
                 "-ERR value_too_large key and value of 10241 bytes;"
-                        + " together they have at most 10240 (maxPairBytes)\r\n");
+                        + " together they have at most 10240 (maxPairBytes)" + BucketTraits.REDIS_REMEDY + "\r\n");
         says("SET kk " + "v".repeat(10_238), "+OK\r\n");
         socket.send("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$20000\r\n" + "v".repeat(20_000) + "\r\n");
         assertThat(socket.readThrough("\r\n"))
                 .isEqualTo("-ERR value_too_large argument of 20000 bytes;"
-                        + " key and value together have at most 10240 (maxPairBytes)\r\n");
+                        + " key and value together have at most 10240 (maxPairBytes)" + BucketTraits.REDIS_REMEDY
+                        + "\r\n");
         says("GET \"\"", "-ERR bad_request the empty key needs feature level 13: update all nodes\r\n");
         says("PING", "+PONG\r\n");
     }

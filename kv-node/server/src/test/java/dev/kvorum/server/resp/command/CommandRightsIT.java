@@ -159,6 +159,7 @@ class CommandRightsIT {
     @Test
     void everyCommandOfTheHomeNeedsItsRightsOnEachKey() {
         fixture.node.defaultBucket(BucketSettings.led("default").with(new BucketTraits(true, false, 10_240, true)));
+        fixture.node.raiseFeatureLevel();
 
         List<Right> rights = List.of(
                 new Right("default", "eu:", List.of(READ, WRITE)),
