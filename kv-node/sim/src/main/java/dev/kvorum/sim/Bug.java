@@ -48,6 +48,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             "watch",
             "expiry",
             "pages",
+            "groups",
             "eviction",
             "backup",
             "leader");
@@ -104,7 +105,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         }
         return switch (scenario == Scenario.LEADER && flaws.area() == Area.NONE ? Area.LEADER : flaws.area()) {
             case NONE -> Healing.any(dice);
-            case RECEIPTS, REMOVAL, CLOCK -> Healing.all(dice);
+            case RECEIPTS, REMOVAL, CLOCK, GROUPS -> Healing.all(dice);
             case LEADER, WATCH, EXPIRY -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
             case HINTS -> Healing.hintsAlone(dice);
             case TREES -> Healing.antiEntropyAlone(dice);

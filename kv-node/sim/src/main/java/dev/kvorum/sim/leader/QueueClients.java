@@ -17,6 +17,7 @@ import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
+import dev.kvorum.sim.world.WorldSettings.Area;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Producers and consumers of a paged list, which repeat each command under its id until it is answered (L6). Other
@@ -43,6 +45,7 @@ final class QueueClients {
     private final StringClients strings;
     private final Dice dice;
     private final BitSet taken = new BitSet();
+    private @Nullable GroupClients group;
     private int jobs;
 
     private boolean isStopped;
@@ -67,12 +70,21 @@ final class QueueClients {
             repeat(() -> Words.of(dice.chance(800) ? "LPOP" : "RPOP", QUEUE, "4"), this::onPopped);
             repeat(this::churn, _ -> {});
         }
+        // Runs with other planted bugs do without, and so are shorter.
+        Area area = world.settings().flaws().area();
+        if (area == Area.NONE || area == Area.GROUPS) {
+            group = new GroupClients(world, exchanges, dice.split());
+            group.begin();
+        }
     }
 
     void stop() {
         isStopped = true;
         board.stop();
         strings.stop();
+        if (group != null) {
+            group.stop();
+        }
     }
 
     int succeeded() {
@@ -147,6 +159,9 @@ final class QueueClients {
             patience.until("the queue is emptied (L6)", STEP_US / 10, this::isAllAnswered);
         } while (!isEmpty);
         Violation.unless(taken.nextClearBit(0) == jobs, "L6: job %d is lost", taken.nextClearBit(0));
+        if (group != null) {
+            group.finish(patience);
+        }
         if (world.healing().has(Feature.LONG_PROGRAMS) && (world.settings().mostLoops() > 1 || dice.chance(100))) {
             new SlowCommands(world, exchanges, dice).run();
         }

@@ -32,6 +32,7 @@ public record Decided(long number, Ring ring, List<Row> rows, AuthorityState sta
         // These change no rule of the authority, so a run has them without raising its level that far.
         features.removeIf(feature -> !Healing.OF_LEADERS.contains(feature)
                 && feature != Feature.LARGE_VALUES
+                && feature != Feature.EXTENDED_COMMANDS
                 && !state.features().contains(feature));
         return new ReplicationInput.RingChanged(
                 ring,

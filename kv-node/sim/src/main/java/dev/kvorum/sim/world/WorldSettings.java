@@ -59,6 +59,7 @@ public record WorldSettings(
         LEADER,
         WATCH,
         EXPIRY,
+        GROUPS,
         BUSY,
         OTHER
     }
