@@ -8,6 +8,7 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.e2e.leader.GroupJobs;
 import dev.kvorum.e2e.leader.Jobs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,9 +33,13 @@ class QueueE2E {
     void aKilledLeaderLosesNoJob() throws IOException {
         try (ScaledCluster cluster = found()) {
             Node leader = leader(cluster);
-            try (Jobs jobs = new Jobs(doorsBeside(leader, cluster))) {
+            List<String> doors = doorsBeside(leader, cluster);
+            try (Jobs jobs = new Jobs(doors);
+                    GroupJobs group = new GroupJobs(doors)) {
                 jobs.fill(5_000);
+                group.start();
                 startAndKill(jobs, leader);
+                group.endUnharmed();
                 jobs.endUnharmed();
             }
         }
