@@ -11,6 +11,7 @@ import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,15 @@ public final class Directory {
     public boolean hasOwn(Topic topic) {
         Listeners listeners = topics.get(topic);
         return listeners != null && !listeners.own.isEmpty();
+    }
+
+    /** On how many keys clients of this node are blocked, with topics of the chosen kinds. */
+    public long blockingKeys(Predicate<Topic.Kind> isChosen) {
+        return topics.values().stream()
+                .filter(line -> line.topic.kind().isKey() && isChosen.test(line.topic.kind()) && !line.own.isEmpty())
+                .map(line -> line.topic.onlyKey())
+                .distinct()
+                .count();
     }
 
     /** The most work that the bucket's patterns take for each byte of a channel. */

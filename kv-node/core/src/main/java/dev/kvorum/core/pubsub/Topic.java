@@ -66,6 +66,13 @@ public record Topic(int bucket, Kind kind, String name) implements Comparable<To
                 bucket, Kind.GROUP, name.length() + ":" + name + new String(group, StandardCharsets.ISO_8859_1));
     }
 
+    /** The same topic for all clients that are blocked on one key, whatever they wait for. */
+    Topic onlyKey() {
+        int start = kind == Kind.GROUP ? name.indexOf(':') + 1 : 0;
+        int length = kind == Kind.GROUP ? Integer.parseInt(name.substring(0, start - 1)) : name.length();
+        return new Topic(bucket, Kind.STREAM, name.substring(start, start + length));
+    }
+
     static Topic read(WireReader in) {
         return of((int) in.getVar(), in.getEnum(Kind.values()), in.getBytes());
     }

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BlockedCommandTest {
     private static final RequestId SERIES = new RequestId(1, 2, 0, 0);
@@ -124,6 +126,47 @@ class BlockedCommandTest {
         redis.call("XADD", "b", "1-0", "new", "2");
         command.topics().forEach(command::onWake);
         assertThat(run(command)).isEqualTo(new End(redis.call("XREAD", "STREAMS", "a", "b", "1-0", "0")));
+    }
+
+    @Test
+    void consumerGetsTheEntriesOfAllItsStreamsThatDoNotFail() {
+        for (String key : List.of("a", "b")) {
+            redis.call("XGROUP", "CREATE", key, "g", "0", "MKSTREAM");
+            redis.call("XADD", key, "1-0", "f", key);
+        }
+        assertThatThrownBy(() -> blocked(SERIES, "XREADGROUP GROUP g c BLOCK 0 STREAMS a b > x"))
+                .hasMessageContaining("Invalid stream ID");
+        assertThat(run(blocked(SERIES, "XREADGROUP GROUP g c BLOCK 0 STREAMS a b absent > > >")))
+                .isEqualTo(new End(redis.call("XREAD", "STREAMS", "a", "b", "0", "0")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DEL a, NOGROUP", "XGROUP DESTROY a g, NOGROUP", "SET a text, WRONGTYPE"})
+    void consumerStopsWaitingWhenItsGroupIsGone(String change, String error) {
+        redis.call("XGROUP", "CREATE", "a", "g", "0", "MKSTREAM");
+        BlockedCommand command = blocked(SERIES, "XREADGROUP GROUP g c BLOCK 0 STREAMS a >");
+        assertThat(run(command)).isEqualTo(new Join());
+        redis.call(change.split(" ", -1));
+        command.onWake(command.topics().getFirst());
+        assertThat(((Answer.Failure) ((End) run(command)).answer()).line()).startsWith(error);
+    }
+
+    @Test
+    void waitingConsumerMarksItsTriesUnlessAnEarlierOneMayStillArrive() {
+        for (boolean isDoubted : List.of(false, true)) {
+            BlockedCommand command = blocked(SERIES, "XREADGROUP GROUP g c BLOCK 0 STREAMS a >");
+            Try first = (Try) command.next(0);
+            if (isDoubted) {
+                command.onReply(0, UNKNOWN);
+                assertThat(command.next(0)).isEqualTo(first);
+            }
+            command.onReply(0, answered(Answer.NIL_ARRAY));
+            assertThat(command.next(0)).isEqualTo(new Join());
+            command.onWake(command.topics().getFirst());
+            Try later = (Try) command.next(0);
+            assertThat(later.id()).isNotNull().isEqualTo(first.id());
+            assertThat(later.words().text(1)).isEqualTo(isDoubted ? "GROUP" : "KV.RETRY");
+        }
     }
 
     private Next run(BlockedCommand command) {

@@ -147,6 +147,23 @@ class BrokerTest {
     }
 
     @Test
+    void eachGroupOfAStreamHasItsOwnLine() {
+        Topic stream = new Topic(0, Kind.STREAM, "jobs");
+        List.of(1, 2).forEach(client -> join(0, client, stream.ofGroup(new byte[] {'a'})));
+        List.of(3, 4).forEach(client -> join(0, client, stream.ofGroup(new byte[] {'b'})));
+        join(0, 5, new Topic(0, Kind.STREAM, "jobsa").ofGroup(new byte[0]));
+        join(0, 6, new Topic(0, Kind.LIST, "other"));
+        pass();
+        assertThat(brokers.get(0).directory().blockingKeys(_ -> true)).isEqualTo(3);
+        assertThat(brokers.get(0).directory().blockingKeys(Kind.GROUP::equals)).isEqualTo(2);
+        assertThat(brokers.get(1).directory().blockingKeys(_ -> true)).isZero();
+        notice(1, new Notice.Filled(KEY));
+        assertThat(pass()).containsExactly("wake [1]", "wake [3]");
+        step(0, new BrokerInput.Leave(3, List.of(stream.ofGroup(new byte[] {'b'}))));
+        assertThat(pass()).containsExactly("wake [4]");
+    }
+
+    @Test
     void laterSettingWinsUnderASlowerClockAndChoosesTheEvents() {
         step(0, new BrokerInput.Configure(0, Objects.requireNonNull(EventFlags.parse("KEA")), 9_000));
         join(0, 1, new Topic(0, Kind.PATTERN, "*"));

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -188,6 +189,10 @@ public final class BrokerShell implements Audience {
 
     public synchronized int blockedClients() {
         return blockedUsers.size();
+    }
+
+    public synchronized long blockingKeys(Predicate<Topic.Kind> isChosen) {
+        return blockedUsers.isEmpty() ? 0 : broker.directory().blockingKeys(isChosen);
     }
 
     /** A subscriber has left many of the bucket's keyspace notifications unread. */

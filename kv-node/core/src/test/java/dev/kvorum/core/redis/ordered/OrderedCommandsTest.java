@@ -1,31 +1,20 @@
 package dev.kvorum.core.redis.ordered;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.kvorum.core.redis.Talk.text;
+import static dev.kvorum.core.redis.Talk.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.command.Effort;
-import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.MemoryRedis;
-import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.redis.Blocking;
+import dev.kvorum.core.redis.Talk;
 import dev.kvorum.core.redis.table.Specs;
-import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.resp.Answer;
-import dev.kvorum.core.resp.Numbers;
 import dev.kvorum.core.resp.Words;
-import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.version.Hlc;
-import dev.kvorum.core.version.KvObject;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,21 +22,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OrderedCommandsTest {
 
     private final MemoryRedis redis = MemoryRedis.led();
+    private final Talk talk = new Talk(redis);
 
     @ParameterizedTest
     @ValueSource(strings = {"ordered", "sort", "geo", "hyperloglog"})
     void answersAndEventsAreThoseOfRedis(String name) throws IOException {
-        try (var file = Objects.requireNonNull(getClass().getResourceAsStream("/redis/" + name + ".txt"))) {
-            List<String> lines = new String(file.readAllBytes(), UTF_8)
-                    .lines()
-                    .skip(1)
-                    .filter(line -> !line.isEmpty())
-                    .toList();
-            assertThat(lines)
-                    .isNotEmpty()
-                    .allSatisfy(line -> assertThat(played(line.substring(0, line.indexOf(" | "))))
-                            .isEqualTo(line));
-        }
+        talk.replay(name + ".txt");
     }
 
     @Test
@@ -105,7 +85,7 @@ class OrderedCommandsTest {
             assertThat(ask("RPUSH l " + pairs)).isEqualTo(":" + 2 * (from + 250));
             assertThat(ask("ZADD z " + pairs)).isEqualTo(":250");
         }
-        assertThat(pagesOf("LPOS l absent")).isGreaterThan(50);
+        assertThat(talk.pagesOf("LPOS l absent")).isGreaterThan(50);
         List<String> commands = List.of(
                 "LPUSH l a",
                 "RPOP l",
@@ -118,23 +98,9 @@ class OrderedCommandsTest {
                 "ZRANGEBYSCORE z 0 inf LIMIT 3000 5",
                 "ZINTERCARD 2 z z LIMIT 1");
         assertThat(commands)
-                .allSatisfy(command -> assertThat(pagesOf(command)).as(command).isLessThan(10));
+                .allSatisfy(
+                        command -> assertThat(talk.pagesOf(command)).as(command).isLessThan(10));
         assertThat(ask("ZRANDMEMBER z -4000000000000000000")).contains("too much work");
-    }
-
-    private int pagesOf(String command) {
-        ClientRequest request = MemoryRedis.request(redis.step(words(command)));
-        List<Key> loaded = new ArrayList<>();
-        long now = Hlc.plus(0, redis.nowMs() + 1000);
-        Function<Key, @Nullable KvObject> load = key -> {
-            loaded.add(key);
-            return redis.store.getOrDefault(key, KvObject.ABSENT);
-        };
-        Host host = Host.of(BucketSettings.led("redis"));
-        var done = (Programs.Done)
-                Programs.run(request, load, new Programs.Times(now, now - 1, 0), host, new Effort((_, _) -> true));
-        assertThat(MemoryRedis.answer(done.reply())).isNotInstanceOf(Answer.Failure.class);
-        return (int) loaded.stream().distinct().count() - 1;
     }
 
     private void assertWaits(String command, long timeoutMs, String lastAlone) {
@@ -150,43 +116,11 @@ class OrderedCommandsTest {
                 Objects.requireNonNull(Specs.named(words.name())).blocking());
     }
 
-    private String played(String command) {
-        redis.notices.clear();
-        List<String> parts = new ArrayList<>(List.of(command, ask(command)));
-        for (Notice notice : redis.notices) {
-            if (notice instanceof Notice.Event event && event.group() != 'n') {
-                parts.add(event.name() + " " + new String(event.key().bytes(), UTF_8));
-            }
-        }
-        return String.join(" | ", parts);
-    }
-
     private String ask(String command) {
-        return text(redis.call(words(command)));
+        return talk.ask(command);
     }
 
     private Answer inResp3(String command) {
         return redis.call(new Words(words(command).all(), 3));
-    }
-
-    private static Words words(String command) {
-        return Words.of(command.split(" ", -1));
-    }
-
-    private static String text(Answer answer) {
-        return switch (answer) {
-            case Answer.Status(String text) -> "+" + text;
-            case Answer.Failure(String line) -> "-" + line;
-            case Answer.Int(long value) -> ":" + value;
-            case Answer.Real(double value) -> Numbers.format(value);
-            case Answer.Bulk(byte[] bytes) -> new String(bytes, UTF_8);
-            case Answer.Nil() -> "nil";
-            case Answer.NilArray() -> "none";
-            case Answer.Array(List<Answer> all) ->
-                all.stream().map(OrderedCommandsTest::text).collect(Collectors.joining(" ", "[", "]"));
-            case Answer.Pairs(List<Answer> all) -> "map" + text(Answer.array(all));
-            case Answer.Members _, Answer.Bool _, Answer.BigNumber _, Answer.Verbatim _, Answer.Streamed _ ->
-                answer.toString();
-        };
     }
 }

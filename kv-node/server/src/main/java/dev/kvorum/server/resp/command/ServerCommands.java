@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.access.Users;
+import dev.kvorum.core.pubsub.Topic;
 import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
@@ -177,6 +178,8 @@ final class ServerCommands {
             case "clients" -> {
                 line(text, "connected_clients", connection.loop().meter().onAllLoops(RequestMeter::connections));
                 line(text, "blocked_clients", node.broker().blockedClients());
+                line(text, "total_blocking_keys", node.broker().blockingKeys(_ -> true));
+                line(text, "total_blocking_keys_on_nokey", node.broker().blockingKeys(Topic.Kind.GROUP::equals));
             }
             case "memory" -> memory(cacheOf(connection), text);
             case "persistence" -> line(text, "loading", node.founded() == null ? 1 : 0);
