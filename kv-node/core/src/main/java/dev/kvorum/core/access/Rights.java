@@ -40,11 +40,11 @@ public record Rights(String defaultBucket, List<Right> onKeys, AdminRole admin, 
         Checks.require(name.matches("[a-z0-9-]{1,63}"), field, name, "use 1 to 63 of a-z, 0-9 and -");
     }
 
-    static Rights read(WireReader in) {
+    public static Rights read(WireReader in) {
         return new Rights(in.getText(), Users.readList(in, Right::read), in.getEnum(AdminRole.values()), in.getInt());
     }
 
-    void write(WireWriter out) {
+    public void write(WireWriter out) {
         out.putText(defaultBucket).putVar(onKeys.size());
         onKeys.forEach(right -> right.write(out));
         out.putEnum(admin).putInt(requestsPerSecondPerNode);

@@ -208,6 +208,8 @@ public sealed interface ReplicationEffect {
         /** Anti-entropy found a write on another replica that this node lacked. */
         KEY_FETCHED,
         /** A deleted or expired key was removed from the disk. */
-        KEY_REMOVED
+        KEY_REMOVED,
+        /** A leader or a sweep has deleted an expired value. One node counts it. */
+        KEY_EXPIRED
     }
 }

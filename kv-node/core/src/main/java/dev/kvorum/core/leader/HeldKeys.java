@@ -212,7 +212,11 @@ final class HeldKeys {
         if (one.round > leader.rounds.sent() && one.object != null) {
             leader.here.emit(new ReplicationEffect.Overwritten(one.key, one.object));
         }
-        one.round = leader.rounds.add(stored, one.object == null ? former : one.object);
+        KvObject replaced = one.object == null ? former : one.object;
+        if (!one.key.isHidden() && replaced.hasExpired(leader.here.wallMs())) {
+            leader.here.trace(ReplicationEffect.Event.KEY_EXPIRED, leader.shard);
+        }
+        one.round = leader.rounds.add(stored, replaced);
         one.object = stored.object();
         return one.round;
     }

@@ -115,6 +115,9 @@ public final class Steps {
         } else if (removes) {
             objects.store(turn.key(), object, KvObject.ABSENT, Durability.FSYNC, count);
             here.trace(Event.KEY_REMOVED, step.asked.shard());
+            if (step.leader.equals(here.self) && !turn.key().isHidden() && object.hasExpired(here.wallMs())) {
+                here.trace(Event.KEY_EXPIRED, step.asked.shard());
+            }
         } else if (!object.live(here.wallMs()).isEmpty()) {
             // The leader's clock is wrong. A horizon that is far ahead already keeps begin() from noticing that.
             onDurable(turn.stepId());

@@ -63,6 +63,8 @@ public enum Feature {
     SPILLING(14),
     /** A leader bucket may allow strings that are stored in chunks. */
     CHUNKED_STRINGS(14),
+    /** Nodes ask each other about their Redis clients, for {@code CLIENT LIST}, {@code INFO} and {@code MONITOR}. */
+    INQUIRIES(15),
     /** Consumer groups, expiries of hash fields, HyperLogLogs, geo commands, and scans in scripts. */
     EXTENDED_COMMANDS(15),
     /** Redis buckets, which have 16 databases. */

@@ -71,6 +71,12 @@ public final class KvObject {
         return newest != null && newest.isLive(nowMs) ? newest : null;
     }
 
+    /** Whether the latest sibling is a value that has expired. */
+    public boolean hasExpired(long nowMs) {
+        Sibling latest = latest();
+        return latest != null && latest.kind() != Kind.TOMBSTONE && !latest.isLive(nowMs);
+    }
+
     /**
      * The latest of the siblings by timestamp, then by dot, even if it is a tombstone or has expired. Null if there are
      * none.

@@ -1,8 +1,13 @@
 package dev.kvorum.server.access;
 
 import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 
 /**
@@ -11,7 +16,6 @@ import java.util.function.LongSupplier;
  */
 public final class SlowLog {
 
-    public static final long SLOW_NS = 10_000_000;
     public static final int MAX_ENTRIES = 1_024;
 
     /** Of a longer key, an entry holds only the beginning. */
@@ -25,34 +29,77 @@ public final class SlowLog {
     /** Who sent what. */
     public record Sent(String user, String address, String clientName, List<String> words) {}
 
+    /**
+     * What a user has set.
+     *
+     * @param slowUs from how many microseconds on a command is slow; negative for never
+     */
+    public record Limits(long slowUs, int entries) {
+        static final Limits STANDARD = new Limits(10_000, MAX_ENTRIES);
+    }
+
     private final LongSupplier clusterMs;
-    private final Deque<Entry> entries = new ArrayDeque<>();
-    private volatile long lastNs;
+    private final Map<String, Deque<Entry>> byUser = new HashMap<>();
+    private volatile Map<String, Limits> limitsByUser = Map.of();
+    private volatile long lowestUs = Limits.STANDARD.slowUs;
+
+    /** Faster commands are spaced apart, so that a user with a low limit does not crowd out the slow ones of others. */
+    private final AtomicLongArray lastNs = new AtomicLongArray(2);
+
+    private int size;
     private long nextId;
 
     SlowLog(LongSupplier clusterMs) {
         this.clusterMs = clusterMs;
     }
 
-    /** Under load every command is slow, so only one in a millisecond is noted. */
-    public boolean takes(long startNs, long endNs) {
-        return endNs - startNs >= SLOW_NS && Math.abs(endNs - lastNs) >= SPACING_NS;
+    public Limits limits(String user) {
+        return limitsByUser.getOrDefault(user, Limits.STANDARD);
     }
 
+    /** Replaces the limits of all users. */
+    public void limitBy(Map<String, Limits> next) {
+        limitsByUser = next;
+        lowestUs = next.values().stream()
+                .mapToLong(Limits::slowUs)
+                .filter(slowUs -> slowUs >= 0)
+                .reduce(Limits.STANDARD.slowUs, Math::min);
+    }
+
+    /** Under load every command is slow, so only one in a millisecond is noted. */
+    public boolean takes(String user, long startNs, long endNs) {
+        long tookUs = (endNs - startNs) / 1_000;
+        if (tookUs < lowestUs || Math.abs(endNs - lastNs.get(speed(endNs - startNs))) < SPACING_NS) {
+            return false;
+        }
+        long slowUs = limits(user).slowUs;
+        return slowUs >= 0 && tookUs >= slowUs;
+    }
+
+    /** A full log drops an entry of the user that has the most. */
     public synchronized void add(Sent sent, long startNs, long endNs) {
-        lastNs = endNs;
-        entries.addFirst(new Entry(nextId++, clusterMs.getAsLong(), endNs - startNs, sent));
-        if (entries.size() > MAX_ENTRIES) {
-            entries.removeLast();
+        lastNs.set(speed(endNs - startNs), endNs);
+        byUser.computeIfAbsent(sent.user, _ -> new ArrayDeque<>())
+                .addFirst(new Entry(nextId++, clusterMs.getAsLong(), endNs - startNs, sent));
+        if (++size > MAX_ENTRIES) {
+            size--;
+            Collections.max(byUser.values(), Comparator.comparingInt(Deque::size))
+                    .removeLast();
+            byUser.values().removeIf(Deque::isEmpty);
         }
     }
 
     /** The user's entries, newest first. */
     public synchronized List<Entry> of(String user) {
-        return entries.stream().filter(entry -> entry.sent.user.equals(user)).toList();
+        return List.copyOf(byUser.getOrDefault(user, new ArrayDeque<>()));
     }
 
     public synchronized void reset(String user) {
-        entries.removeIf(entry -> entry.sent.user.equals(user));
+        size -= of(user).size();
+        byUser.remove(user);
+    }
+
+    private static int speed(long tookNs) {
+        return tookNs / 1_000 < Limits.STANDARD.slowUs ? 0 : 1;
     }
 }

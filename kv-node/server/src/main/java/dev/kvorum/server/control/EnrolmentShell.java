@@ -19,6 +19,7 @@ import dev.kvorum.core.node.Leftovers;
 import dev.kvorum.core.node.NodeInput;
 import dev.kvorum.core.node.NodeStanding.State;
 import dev.kvorum.core.node.link.ControlMessage;
+import dev.kvorum.core.node.link.InquiryMessage;
 import dev.kvorum.core.node.link.LoadMessage;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.Bootstrap;
@@ -39,6 +40,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,6 +90,7 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
 
     final ScanShell scan;
     final ShardLoads loads;
+    BiConsumer<NodeId, InquiryMessage> inquiries = (_, _) -> {};
     private final Context context;
     private final AuthorityStart start;
     private final Node node;
@@ -325,6 +328,11 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
     @Override
     public void onLoad(NodeId from, LoadMessage message) {
         loads.onMessage(from, message);
+    }
+
+    @Override
+    public void onInquiry(NodeId from, InquiryMessage message) {
+        inquiries.accept(from, message);
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.kvorum.server.door.ClusterControl.Founding;
 import dev.kvorum.server.door.ClusterControl.Recovery;
 import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.MoveCost;
+import dev.kvorum.server.door.Peers;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.door.RestoreControl;
 import dev.kvorum.server.restore.Loader;
@@ -59,6 +60,7 @@ public final class OwnCluster implements AuthorityControl {
     private final ProcessEnd processEnd;
     private final ShardSizes sizes;
     private final MoveTimes times;
+    private final InquiryLinks inquiries;
     private final AtomicBoolean enrolling = new AtomicBoolean();
     private final AtomicBoolean hasCompany = new AtomicBoolean();
     private volatile @Nullable NodeStorage store;
@@ -87,6 +89,7 @@ public final class OwnCluster implements AuthorityControl {
         this.node = node;
         this.processEnd = processEnd;
         this.sizes = new ShardSizes(vertx, () -> store);
+        this.inquiries = new InquiryLinks(context, node, control::view);
         this.times = new MoveTimes(sizes::estimate);
     }
 
@@ -126,6 +129,7 @@ public final class OwnCluster implements AuthorityControl {
     private Future<Void> begin(AuthorityStart start, AuthorityShell.Parts parts) {
         EnrolmentShell begun = new EnrolmentShell(context, start, parts, node, processEnd);
         begun.loads.countBy(ownRequests);
+        inquiries.begin(begun);
         enrolment = begun;
         control.enrol(begun);
         begun.begin(parts.found());
@@ -261,6 +265,10 @@ public final class OwnCluster implements AuthorityControl {
     /** Completes when this node learns that it is retired. */
     public Future<Void> retired() {
         return processEnd.retired();
+    }
+
+    public Peers peers() {
+        return inquiries;
     }
 
     public ClusterKeys clusterKeys() {

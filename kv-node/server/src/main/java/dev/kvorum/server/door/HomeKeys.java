@@ -38,11 +38,11 @@ public interface HomeKeys {
     /** Counts the keys of the slots {@code first} to {@code last} that pass a test, on another thread. */
     Future<Answer> count(int bucket, int first, int last, Predicate<byte[]> counted);
 
-    /** Like {@link #count} for all slots, but reads only a bounded sample: exact for few keys, else an estimate. */
-    Future<Answer> estimate(int bucket, Predicate<byte[]> counted);
+    /** Like {@link #count} for all slots, but reads only a bounded sample: exact for few keys, else an estimate. It takes the {@link CurrentRing.Bucket#keyNumber} of a bucket or database. */
+    Future<Answer> estimate(int keyNumber, Predicate<byte[]> counted);
 
     /** Estimates the keys of the whole cluster from a bounded sample of the slots that this node holds. */
-    Future<Answer> estimateCluster(int bucket, Predicate<byte[]> counted);
+    Future<Answer> estimateCluster(int keyNumber, Predicate<byte[]> counted);
 
     /** Likewise for all buckets together, and with the sizes of keys and values. */
     Future<Answer> measure();
@@ -66,8 +66,9 @@ public interface HomeKeys {
          * The number of live keys in the requested bucket and slots, as far as this node is their home.
          *
          * @param expiring how many of them have an expiry
+         * @param meanTtlMs the time that those have left
          */
-        record Counted(long keys, long expiring) implements Answer {}
+        record Counted(long keys, long expiring, long meanTtlMs) implements Answer {}
 
         record Measured(Capacity.Stock data) implements Answer {}
 

@@ -1,5 +1,6 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.server.admin.AdminDoor;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.data.Loop;
@@ -12,6 +13,8 @@ import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.Sockets;
 import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.server.resp.RespDoors;
+import dev.kvorum.server.resp.tools.Tools;
+import dev.kvorum.server.resp.tools.stats.NodeFigures;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
 import dev.kvorum.server.value.StaleStrings;
@@ -58,6 +61,7 @@ public final class NodeServer {
     private final Contexts contexts;
     private final Metrics metrics = new Metrics();
     private final AdminDoor adminDoor;
+    private final Tools tools;
     private final List<HttpDoor> httpDoors = new ArrayList<>();
     private final List<RespDoor> respDoors = new ArrayList<>();
     private final RespDoors listening = new RespDoors();
@@ -82,6 +86,13 @@ public final class NodeServer {
         this.contexts = Contexts.create(vertx, sockets, loops);
         this.process = new NodeProcess(vertx, config, contexts, halt);
         process.ownCluster().countRequestsBy(metrics::recentByShard);
+        var store = new NodeFigures.Store(
+                () -> process.loops().stream()
+                        .mapToLong(loop -> loop.count(Event.KEY_EXPIRED))
+                        .sum(),
+                () -> process.loops().stream().mapToLong(Loop::cacheBytes).sum());
+        this.tools = new Tools(
+                process, contexts.data().getLast(), process.ownCluster().peers(), store);
         this.adminDoor = new AdminDoor(
                 vertx,
                 config,
@@ -178,7 +189,7 @@ public final class NodeServer {
         var requests = new GatedRequests(
                 config.doors().now().gate(), new Uploads(new StaleStrings(store, process), process.scratch()));
         HttpDoor http = new HttpDoor(vertx, config.doors(), requests, process, metrics.meter("http"));
-        RespDoor resp = new RespDoor(vertx, config.doors(), requests, process, metrics.meter("resp"));
+        RespDoor resp = new RespDoor(vertx, config.doors(), requests, tools, metrics.meter("resp"));
         metrics.overload().watch(requests.gate(), resp::inputBytes);
         httpDoors.add(http);
         respDoors.add(resp);

@@ -8,6 +8,7 @@ import dev.kvorum.core.consensus.packet.ConsensusPacket;
 import dev.kvorum.core.node.Greetings;
 import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.node.link.Frames;
+import dev.kvorum.core.node.link.InquiryMessage;
 import dev.kvorum.core.node.link.LoadMessage;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.NodeId;
@@ -97,6 +98,8 @@ public final class ControlLinks {
         void onScan(NodeId from, ScanMessage message);
 
         void onLoad(NodeId from, LoadMessage message);
+
+        void onInquiry(NodeId from, InquiryMessage message);
 
         void onPacket(ConsensusPacket packet);
 
@@ -289,6 +292,7 @@ public final class ControlLinks {
                 case ControlMessage.LogPacket(ConsensusPacket packet) -> onPacket(packet);
                 case ControlMessage.Scan(var scan) -> ifTrusted(from -> listener.onScan(from, scan));
                 case ControlMessage.Load(var load) -> ifTrusted(from -> listener.onLoad(from, load));
+                case ControlMessage.Inquiry(var inquiry) -> ifTrusted(from -> listener.onInquiry(from, inquiry));
                 case ControlMessage.Command(AuthorityMessage command) -> {
                     if (link != null) {
                         listener.onMessage(link.peer(), command);

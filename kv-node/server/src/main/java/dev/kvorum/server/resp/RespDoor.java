@@ -4,13 +4,13 @@ import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.GatedRequests;
-import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.Tls;
 import dev.kvorum.server.resp.command.Commands;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.RespLoop;
+import dev.kvorum.server.resp.tools.Tools;
 import dev.kvorum.server.resp.wire.Endpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -41,6 +41,7 @@ public final class RespDoor {
     private final Vertx vertx;
     private final DoorSettings config;
     private final Commands commands;
+    private final Tools tools;
     private final RespLoop loop;
     private final Visitors visitors;
     private final List<NetServer> servers = new CopyOnWriteArrayList<>();
@@ -51,11 +52,12 @@ public final class RespDoor {
      * @param requests admits and carries out the reads and writes that this door has parsed
      * @param meter counts the requests; must not be shared with another loop
      */
-    public RespDoor(Vertx vertx, DoorSettings config, GatedRequests requests, NodeView node, RequestMeter meter) {
+    public RespDoor(Vertx vertx, DoorSettings config, GatedRequests requests, Tools tools, RequestMeter meter) {
         this.vertx = vertx;
         this.config = config;
-        this.visitors = node.access().visitors("resp");
-        this.commands = new Commands(node, vertx);
+        this.visitors = tools.node.access().visitors("resp");
+        this.commands = new Commands(tools, vertx);
+        this.tools = tools;
         this.loop = new RespLoop(vertx, config, requests, commands, meter);
     }
 
@@ -67,6 +69,7 @@ public final class RespDoor {
      */
     public Future<Integer> listen(String host, int port) {
         loop.start(visitors);
+        tools.add(loop);
         return open(host, port, this::onNodeClient);
     }
 

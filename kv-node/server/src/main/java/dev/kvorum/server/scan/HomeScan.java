@@ -20,6 +20,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -106,13 +107,13 @@ public final class HomeScan implements HomeKeys {
     }
 
     @Override
-    public Future<Answer> estimate(int bucket, Predicate<byte[]> counted) {
-        return onWorker(() -> estimate(bucket, counted, isHome, slots(isHome, Slots.COUNT)));
+    public Future<Answer> estimate(int keyNumber, Predicate<byte[]> counted) {
+        return onWorker(() -> estimate(keyNumber, counted, isHome, slots(isHome, Slots.COUNT)));
     }
 
     @Override
-    public Future<Answer> estimateCluster(int bucket, Predicate<byte[]> counted) {
-        return onWorker(() -> estimate(bucket, counted, isHeld, Slots.COUNT));
+    public Future<Answer> estimateCluster(int keyNumber, Predicate<byte[]> counted) {
+        return onWorker(() -> estimate(keyNumber, counted, isHeld, Slots.COUNT));
     }
 
     @Override
@@ -130,21 +131,19 @@ public final class HomeScan implements HomeKeys {
     }
 
     /** Counts the first objects of the sampled slots, and scales the result to so many slots. */
-    private Counted estimate(int bucket, Predicate<byte[]> counted, IntPredicate isSampled, long slots)
+    private Counted estimate(int keyNumber, Predicate<byte[]> counted, IntPredicate isSampled, long slots)
             throws IOException {
-        int keyNumber =
-                Objects.requireNonNull(node.founded()).buckets().get(bucket).keyNumber(bucket);
-        if (keyNumber != bucket) {
+        if (keyNumber != Key.baseOf(keyNumber)) {
             // A part of one slot says nothing of the rest, so each of its replicas counts all.
             SlotRange slot = Key.slotsOf(keyNumber);
             var all = new HomeEntries(HomeEntries.Source.of(storage), isHeld, slot.first(), slot.end());
             return count(all, keyNumber, counted, Long.MAX_VALUE);
         }
         HomeEntries entries = new HomeEntries(HomeEntries.Source.of(storage), isSampled, 0, Slots.COUNT);
-        Counted sample = count(entries, bucket, counted, MAX_SAMPLE);
+        Counted sample = count(entries, keyNumber, counted, MAX_SAMPLE);
         Scan.Entry unread = entries.peek();
         long read = Math.max(1, slots(isSampled, unread == null ? Slots.COUNT : unread.slot() + 1));
-        return new Counted(sample.keys() * slots / read, sample.expiring() * slots / read);
+        return new Counted(sample.keys() * slots / read, sample.expiring() * slots / read, sample.meanTtlMs());
     }
 
     private static long slots(IntPredicate chosen, int end) {
@@ -155,9 +154,11 @@ public final class HomeScan implements HomeKeys {
             throws IOException {
         long nowMs = node.clusterMs();
         long keys = 0;
-        long[] expiring = new long[1];
+        var ttlMs = new DoubleSummaryStatistics();
         Wanted all = (key, newest) -> {
-            expiring[0] += newest.expiresAtMs() == 0 ? 0 : 1;
+            if (newest.expiresAtMs() != 0) {
+                ttlMs.accept((double) (newest.expiresAtMs() - nowMs));
+            }
             return true;
         };
         long objects = 0;
@@ -165,7 +166,7 @@ public final class HomeScan implements HomeKeys {
             keys += counted.test(entry.key()) && isWanted(entry, bucket, nowMs, all) ? 1 : 0;
             entries.skip();
         }
-        return new Counted(keys, expiring[0]);
+        return new Counted(keys, ttlMs.getCount(), (long) ttlMs.getAverage());
     }
 
     private Future<Answer> onWorker(Reading reading) {

@@ -8,6 +8,8 @@ import dev.kvorum.server.http.HttpDoor;
 import dev.kvorum.server.metrics.Metrics;
 import dev.kvorum.server.net.Sockets;
 import dev.kvorum.server.resp.RespDoor;
+import dev.kvorum.server.resp.tools.Tools;
+import dev.kvorum.server.resp.tools.stats.NodeFigures;
 import dev.kvorum.testkit.Pause;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -31,6 +33,8 @@ public final class DoorFixture implements AutoCloseable {
     public final MapRequests requests = new MapRequests();
     public final FakeNode node = new FakeNode();
     public final Metrics metrics = new Metrics();
+    public final FakePeers peers = new FakePeers();
+    public final Tools tools;
     private final Context loop;
 
     public DoorFixture() {
@@ -39,6 +43,7 @@ public final class DoorFixture implements AutoCloseable {
                 .withTransport(Sockets.transport())
                 .build();
         loop = vertx.getOrCreateContext();
+        tools = new Tools(node, loop, peers, new NodeFigures.Store(() -> 0, () -> 0));
     }
 
     /** A node's default configuration, overridden by these {@code KVORUM_*} environment variables. */
@@ -61,7 +66,7 @@ public final class DoorFixture implements AutoCloseable {
     }
 
     public RespDoor respDoor(DoorSettings settings, GatedRequests store) {
-        return new RespDoor(vertx, settings, store, node, metrics.meter("resp"));
+        return new RespDoor(vertx, settings, store, tools, metrics.meter("resp"));
     }
 
     public HttpDoor httpDoor(DoorSettings settings, Requests store) {

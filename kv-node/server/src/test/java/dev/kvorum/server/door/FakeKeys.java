@@ -96,6 +96,6 @@ public final class FakeKeys implements HomeKeys {
         long count = keys.stream()
                 .filter(key -> counted.test(key.getBytes(StandardCharsets.UTF_8)))
                 .count();
-        return Future.succeededFuture(failed == null ? new Answer.Counted(count, 0) : new Answer.Refused(failed));
+        return Future.succeededFuture(failed == null ? new Answer.Counted(count, 0, 0) : new Answer.Refused(failed));
     }
 }

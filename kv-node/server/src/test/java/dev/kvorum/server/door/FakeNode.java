@@ -106,6 +106,10 @@ public final class FakeNode implements NodeView {
         return Ring.founded(document.clusterId(), document.factor(), document.nodes(), sets);
     }
 
+    public void becomeNode(int number) {
+        identity = new Identity(id(number), "0123456789abcdef0123456789abcdef");
+    }
+
     /** Puts the cluster's clock ahead of this host's. */
     public void leadClock(long ms) {
         clockLeadMs = ms;

@@ -20,7 +20,7 @@ class PubSubIT extends OnRealNodes {
     @Test
     @Timeout(120)
     void clientsOfDifferentNodesHearEachOther() throws Exception {
-        start(Map.of("KVORUM_LOOPS", "2", "KVORUM_REQUEST_TIMEOUT_MS", "20000"));
+        start(Map.of("KVORUM_LOOPS", "2", "KVORUM_REQUEST_TIMEOUT_MS", "20000", "KVORUM_ENDPOINT_PORT", "6380"));
         nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, 10_240, false)));
         nodes.foundAll();
         nodes.awaitLinked();
@@ -31,6 +31,7 @@ class PubSubIT extends OnRealNodes {
                 lineIsServedInOrder(bucket, writer);
             }
         }
+        toolsSeeTheWholeCluster();
         waitOutlastsTheLeader();
     }
 
@@ -69,6 +70,33 @@ class PubSubIT extends OnRealNodes {
             write(writer, "KV.ONCE 3 RPUSH jobs a b");
             assertThat(List.of(first.reply(), first.reply(), second.reply()))
                     .containsExactly("*2 $4 jobs $1 a", "+PONG", "*2 $4 jobs $1 b");
+        }
+    }
+
+    private void toolsSeeTheWholeCluster() throws IOException {
+        try (RedisTalk tool = new RedisTalk(nodes.host(0), 6380);
+                RedisTalk monitor = new RedisTalk(nodes.host(1), 6380);
+                RedisTalk first = open(2, "led");
+                RedisTalk second = open(2, "led")) {
+            String id = ask(first, "CLIENT ID").substring(1);
+            ask(second, "CLIENT SETNAME second");
+            first.send(Redis.parse("BLPOP nothing 0"));
+            LoopbackNodes.awaitTrue("both loops of another node are listed", () -> {
+                String list = ask(tool, "CLIENT LIST");
+                return list.contains(" flags=b ") && list.contains(" name=second ");
+            });
+            assertThat(ask(tool, "CLIENT UNBLOCK " + id)).isEqualTo(":1");
+            assertThat(first.reply()).isEqualTo("*-1");
+
+            assertThat(ask(monitor, "MONITOR")).isEqualTo("+OK");
+            write(second, "KV.ONCE 5 SET brief v EX 1000");
+            assertThat(monitor.reply()).endsWith("\"SET\" \"brief\" \"v\" \"EX\" \"1000\"");
+            ask(tool, "KV.BUCKET led");
+            LoopbackNodes.awaitTrue("the counts cover the cluster", () -> {
+                String info = ask(tool, "INFO all");
+                return info.contains("cmdstat_monitor:calls=1,")
+                        && info.matches("(?s).*expired_keys:[1-9].*db0:keys=1,expires=1,avg_ttl=9\\d{5}\\b.*");
+            });
         }
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 
 /**
@@ -15,8 +14,7 @@ class RespTalk {
 
     final DoorFixture fixture = new DoorFixture();
     final DoorSettings settings = DoorFixture.doors();
-    final RespDoor door =
-            new RespDoor(fixture.vertx, settings, fixture.gated(Map.of()), fixture.node, fixture.metrics.meter("resp"));
+    final RespDoor door = fixture.respDoor(settings);
     final int port = fixture.on(() -> door.listen("127.0.0.1", 0));
     final RawSocket socket = new RawSocket(port);
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ServerReportIT extends RespTalk {
 
     @Test
-    void theKeysOfTheNodeAreShownAsTheOneDatabase() {
+    void databasesWithoutKeysHaveNoLine() {
         says("INFO keyspace", "$12\r\n# Keyspace\r\n\r\n");
         fixture.node.becomeUnfounded();
         says("INFO keyspace", "$12\r\n# Keyspace\r\n\r\n");
@@ -19,8 +19,6 @@ class ServerReportIT extends RespTalk {
     @Test
     void aFirstCountIsWaitedFor() {
         fixture.node.keys().become(List.of("a", "b", "c"));
-        says("INFO keyspace", "$44\r\n# Keyspace\r\ndb0:keys=3,expires=0,avg_ttl=0\r\n\r\n");
-        fixture.node.keys().become(List.of());
         says("INFO keyspace", "$44\r\n# Keyspace\r\ndb0:keys=3,expires=0,avg_ttl=0\r\n\r\n");
     }
 

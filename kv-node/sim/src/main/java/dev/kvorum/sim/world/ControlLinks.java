@@ -205,8 +205,11 @@ final class ControlLinks {
                 shell.step(new AuthorityGroupInput.MessageReceived(from, command));
             case ControlMessage.Retired(NodeId id) -> shell.hear(new EnrolmentInput.Retired(id));
             case ControlMessage.Neighbours(var nodes) -> shell.step(greetings.meet(nodes));
-            case ControlMessage.Hello _, ControlMessage.TurnedAway _, ControlMessage.Scan _, ControlMessage.Load _ ->
-                throw new IllegalStateException(message + " travels another way here");
+            case ControlMessage.Hello _,
+                    ControlMessage.TurnedAway _,
+                    ControlMessage.Scan _,
+                    ControlMessage.Load _,
+                    ControlMessage.Inquiry _ -> throw new IllegalStateException(message + " travels another way here");
         }
     }
 }

@@ -70,6 +70,9 @@ public sealed interface ControlMessage {
     /** A question for a node's recent requests by shard, or its answer. Needs feature level 12. */
     record Load(LoadMessage message) implements ControlMessage {}
 
+    /** A question about a node's Redis clients, or its answer. Needs feature level 15. */
+    record Inquiry(InquiryMessage message) implements ControlMessage {}
+
     default void write(WireWriter out) {
         out.putByte(VERSION);
         switch (this) {
@@ -79,6 +82,7 @@ public sealed interface ControlMessage {
             case Command(AuthorityMessage message) -> out.putByte(4).putBytes(AuthorityCodec.encode(message));
             case Scan(ScanMessage message) -> message.write(out.putByte(7));
             case Load(LoadMessage message) -> message.write(out.putByte(8));
+            case Inquiry(InquiryMessage message) -> message.write(out.putByte(9));
             case Retired(NodeId node) -> node.write(out.putByte(5));
             case Neighbours(List<RingNode> nodes) -> {
                 out.putByte(6).putVar(nodes.size());
@@ -107,6 +111,7 @@ public sealed interface ControlMessage {
             case 6 -> Neighbours.read(in);
             case 7 -> new Scan(ScanMessage.read(in));
             case 8 -> new Load(LoadMessage.read(in));
+            case 9 -> new Inquiry(InquiryMessage.read(in));
             default -> throw new MalformedException("unknown kind of control message " + kind);
         };
         in.end();

@@ -52,7 +52,11 @@ public final class GenericCommands {
             GENERIC.read("EXPIRETIME", 2, "Shows the second at which a value expires.", timeOfExpiry(1000)),
             GENERIC.read("PEXPIRETIME", 2, "Shows the millisecond at which a value expires.", timeOfExpiry(1)),
             ObjectCommand.SPEC,
-            GENERIC.read("MEMORY", -2, "With USAGE, shows the bytes of a key and its value.", GenericCommands::memory)
+            GENERIC.read(
+                            "MEMORY",
+                            -2,
+                            "With USAGE, shows the bytes of a key and its value; with STATS, those of the nodes.",
+                            GenericCommands::memory)
                     .on(KeyPlaces.range(2, 2)));
 
     private GenericCommands() {}
@@ -109,7 +113,8 @@ public final class GenericCommands {
 
     private static Answer memory(Keyspace keyspace, Words words) {
         if (!words.is(1, "USAGE")) {
-            throw new CommandError("ERR unknown subcommand '" + words.text(1) + "'; use USAGE");
+            throw new CommandError("ERR unknown subcommand '" + words.text(1)
+                    + "'; use USAGE, or STATS outside transactions and scripts");
         }
         if (words.size() < 3) {
             throw CommandError.arity("memory|usage");

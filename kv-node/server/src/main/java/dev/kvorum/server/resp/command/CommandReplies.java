@@ -1,20 +1,29 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.core.redis.Glob;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.CommandTable;
+import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The replies to {@code COMMAND} and its subcommands, which describe the command table to clients. */
 final class CommandReplies {
 
     private static final int ROW_BYTES = 128;
+
+    private static final Set<String> MOVES = Set.of("lmove", "blmove", "rpoplpush", "brpoplpush", "smove");
 
     private CommandReplies() {}
 
@@ -51,18 +60,69 @@ final class CommandReplies {
         });
     }
 
-    /** {@code COMMAND LIST}, which names subcommands too. */
-    static Reply names(CommandTable table) {
-        List<Reply> names = new ArrayList<>();
-        for (Command command : table.all()) {
-            names.add(Reply.bulk(command.name()));
-            command.needs().subcommands().keySet().forEach(each -> names.add(Reply.bulk(command.name() + '|' + each)));
-        }
-        return Reply.array(names);
+    /** {@code COMMAND LIST}, with or without {@code FILTERBY}. */
+    static Reply list(CommandTable table, Arguments arguments) {
+        boolean isFiltered = arguments.count() == 5 && arguments.word(2).equals("filterby");
+        Stream<String> names = switch (isFiltered ? arguments.word(3) + ' ' : arguments.count() == 2 ? "all" : "") {
+            case "all" -> names(table, _ -> true);
+            case "module " -> Stream.empty();
+            case "aclcat " -> names(table, command -> categories(command).anyMatch(arguments.word(4)::equals));
+            case "pattern " -> names(table, _ -> true).filter(new Glob(arguments.word(4))::matches);
+            default -> throw Refusal.syntax("use FILTERBY with one of MODULE name, ACLCAT category or PATTERN pattern");
+        };
+        return Reply.array(names.map(Reply::bulk).toList());
+    }
+
+    /** The names of the chosen commands and of their subcommands. */
+    static Stream<String> names(CommandTable table, Predicate<Command> chosen) {
+        return table.all().stream()
+                .filter(chosen)
+                .flatMap(command -> Stream.concat(
+                        Stream.of(command.name()),
+                        command.needs().subcommands().keySet().stream().map(each -> command.name() + '|' + each)));
+    }
+
+    /** The command's ACL categories, which follow from its group and its flags. */
+    static Stream<String> categories(Command command) {
+        String group =
+                command.group().equals("generic") ? "keyspace" : command.group().replace("-", "");
+        Stream<String> flags = command.flags().stream().filter(List.of("readonly", "write", "blocking")::contains);
+        return Stream.concat(Stream.of(group), flags.map(flag -> flag.equals("readonly") ? "read" : flag));
     }
 
     /** {@code COMMAND GETKEYS}, by which cluster clients route a command with movable keys. */
     static Reply keys(CommandTable table, Arguments asked) {
+        return Reply.array(IntStream.of(places(table, asked))
+                .mapToObj(at -> Reply.bulk(asked.bytes(at)))
+                .toList());
+    }
+
+    /** {@code COMMAND GETKEYSANDFLAGS}. */
+    static Reply keysAndFlags(CommandTable table, Arguments asked) {
+        int[] places = places(table, asked);
+        Command command = Objects.requireNonNull(asked.find(table));
+        List<Answer> keys = new ArrayList<>();
+        for (int key = 0; key < places.length; key++) {
+            Stream<Answer> flags =
+                    Stream.of(keyFlags(command, key).split(" ", -1)).map(Answer.Status::new);
+            keys.add(Answer.array(Answer.bulk(asked.bytes(places[key])), new Answer.Members(flags.toList())));
+        }
+        return Reply.of(new Answer.Array(keys));
+    }
+
+    /** Most writes are only said to update their keys, where Redis tells insertions and deletions apart. */
+    private static String keyFlags(Command command, int key) {
+        if (MOVES.contains(command.name())) {
+            return key == 0 ? "RW access delete" : "RW insert";
+        }
+        if (command.name().endsWith("store") || command.name().equals("bitop")) {
+            return key == 0 ? "OW update" : "RO access";
+        }
+        Need need = command.needs().alone();
+        return need == Need.READ ? "RO access" : need == Need.WRITE ? "RW update" : "RW access update";
+    }
+
+    private static int[] places(CommandTable table, Arguments asked) {
         Command command = asked.find(table);
         if (command == null) {
             throw new Refusal("ERR Invalid command specified");
@@ -77,8 +137,7 @@ final class CommandReplies {
         if (places.length == 0 && !command.group().equals("scripting")) {
             throw new Refusal("ERR Invalid arguments specified for command");
         }
-        return Reply.array(
-                IntStream.of(places).mapToObj(at -> Reply.bulk(asked.bytes(at))).toList());
+        return places;
     }
 
     private static void row(@Nullable Command command, RespWriter out) {

@@ -20,6 +20,11 @@ import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.pubsub.ChannelCommands;
+import dev.kvorum.server.resp.tools.Tools;
+import dev.kvorum.server.resp.tools.clients.ClientCommands;
+import dev.kvorum.server.resp.tools.monitor.Monitors;
+import dev.kvorum.server.resp.tools.stats.ReportCommands;
+import dev.kvorum.server.resp.tools.stats.SlowCommands;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.LargeArguments;
 import dev.kvorum.server.resp.wire.Refusal;
@@ -31,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,28 +54,34 @@ public final class Commands implements Interpreter {
 
     private final NodeView node;
     private final SlowLog slowLog;
+    private final Monitors monitors;
     private final Redirects redirects;
     private final CommandTable table;
 
-    public Commands(NodeView node, Vertx vertx) {
-        this.node = node;
+    public Commands(Tools tools, Vertx vertx) {
+        this.node = tools.node;
+        this.monitors = tools.monitors;
         this.slowLog = node.access().slowLog();
         HostNames hosts = new HostNames(vertx);
         this.redirects = new Redirects(node, hosts);
         KeyCommands keys = new KeyCommands(node);
         Calls calls = new Calls(node, keys);
         ChannelCommands channels = new ChannelCommands(node, calls::bucketOfChannels);
-        ConnectionCommands connection = new ConnectionCommands(node);
-        ServerCommands server = new ServerCommands(node, vertx, this::table);
+        ConnectionCommands connection = new ConnectionCommands();
+        ServerCommands server = new ServerCommands(node, this::table);
         KeyspaceCommands keyspace = new KeyspaceCommands(node, keys);
-        List<Command> all = new ArrayList<>(ofConnection(connection));
-        all.addAll(ofServer(server, new Settings(node, channels), new ClusterCommands(node, hosts, keyspace)));
+        List<Command> all = new ArrayList<>(ofConnection(connection, new AclCommands(this::table)));
+        all.addAll(ofTools(tools));
+        all.addAll(ofServer(
+                server, new Settings(node, channels, tools.statistics), new ClusterCommands(node, hosts, keyspace)));
         all.addAll(ofKeyspace(keyspace));
         Map<String, Handler> handlers =
                 new HashMap<>(Map.of("ping", connection::ping, "echo", connection::echo, "time", server::time));
         handlers.put("publish", channels::publish);
         BucketCommands buckets = new BucketCommands(keys);
         handlers.put("select", buckets::select);
+        Handler usage = calls.handler(Objects.requireNonNull(Specs.named("MEMORY")));
+        handlers.put("memory", (client, arguments) -> tools.reports.memory(client, arguments, usage));
         all.addAll(channels.commands());
         ScriptCommands.NAMES.forEach(name -> handlers.put(name, new ScriptCommands(keys, node.scripts())::run));
         Specs.all().forEach(spec -> all.add(derived(spec, handlers, calls)));
@@ -78,16 +90,41 @@ public final class Commands implements Interpreter {
         this.table = new CommandTable(all);
     }
 
-    private static List<Command> ofConnection(ConnectionCommands connection) {
+    private static List<Command> ofConnection(ConnectionCommands connection, AclCommands acl) {
         return List.of(
                 open("hello", -1, "Chooses the protocol version, and may authenticate.", connection::hello),
                 open("auth", -2, "Authenticates the connection.", connection::auth),
-                keyless("acl", -2, ConnectionCommands.ACL, "Names the user of the connection.", connection::acl),
+                keyless("acl", -2, AclCommands.ACL, "Describes the user of the connection.", acl::acl),
                 open("quit", -1, "Closes the connection.", connection::quit),
                 open("reset", 1, "Resets the connection, including its authentication.", connection::reset),
                 of("readonly", 1, "Changes nothing: every node answers every key.", connection::accept),
-                of("readwrite", 1, "Changes nothing: every node answers every key.", connection::accept),
-                keyless("client", -2, ConnectionCommands.CLIENT, "Shows and names connections.", connection::client));
+                of("readwrite", 1, "Changes nothing: every node answers every key.", connection::accept));
+    }
+
+    private static List<Command> ofTools(Tools tools) {
+        ReportCommands reports = tools.reports;
+        return List.of(
+                keyless(
+                        "client",
+                        -2,
+                        ClientCommands.CLIENT,
+                        "Names, lists and closes the user's connections.",
+                        tools.clients::client),
+                of("info", -1, "Shows statistics of the node or the cluster.", reports::info),
+                of("lastsave", 1, "Tells when the last backup began.", reports::lastSave),
+                keyless("latency", -2, ReportCommands.LATENCY, "Shows how long commands take.", reports::latency),
+                keyless(
+                        "monitor",
+                        1,
+                        Needs.of(Need.LIST),
+                        "Streams the commands that the user may read.",
+                        tools.monitors::monitor),
+                keyless(
+                        "slowlog",
+                        -2,
+                        SlowCommands.SLOWLOG,
+                        "Shows the user's slow commands.",
+                        tools.slowCommands::slowlog));
     }
 
     private static List<Command> ofTransactions(Transactions transactions) {
@@ -118,9 +155,7 @@ public final class Commands implements Interpreter {
                         ServerCommands.COMMAND,
                         "Describes the commands of this server.",
                         server::command),
-                of("info", -1, "Shows statistics of this node.", server::info),
                 keyless("config", -2, Settings.CONFIG, "Shows the settings that clients ask for.", settings::config),
-                keyless("slowlog", -2, ServerCommands.SLOWLOG, "Shows the user's slow commands.", server::slowlog),
                 keyless(
                         "cluster",
                         -2,
@@ -218,6 +253,7 @@ public final class Commands implements Interpreter {
             }
             carryOut(command, connection, arguments);
         } catch (Refusal | Refused refusal) {
+            connection.session().timer().reject(fullName(command, arguments));
             Transactions.onRefused(command, connection.session());
             throw refusal instanceof Refused shared ? new Refusal(ErrorLines.of(shared.problem())) : refusal;
         } catch (CommandError error) {
@@ -241,14 +277,28 @@ public final class Commands implements Interpreter {
         Permissions.require(command.needs().given(arguments), command.keys(), connection, arguments);
         checkKeys(command, arguments);
         if (connection.session().isQueueing()) {
-            connection.client().onCommand(command.name());
+            begin(command, connection, arguments);
             Transactions.queue(command, connection, arguments);
         } else if (!command.hasKeys()
                 || command.name().equals("watch")
                 || !redirects.redirect(connection, command.keys(), arguments)) {
-            connection.client().onCommand(command.name());
+            begin(command, connection, arguments);
             command.handler().run(connection, arguments);
         }
+    }
+
+    private void begin(Command command, RespConnection connection, Arguments arguments) {
+        connection.client().onCommand(command.name());
+        connection.session().timer().begin(fullName(command, arguments));
+        monitors.onCommand(connection, command, arguments);
+    }
+
+    /** With the subcommand, such as {@code client|list}, if there is a known one. */
+    private static String fullName(Command command, Arguments arguments) {
+        Map<String, Need> known = command.needs().subcommands();
+        return !known.isEmpty() && arguments.count() > 1 && known.containsKey(arguments.word(1))
+                ? command.name() + '|' + arguments.word(1)
+                : command.name();
     }
 
     /** Refuses the whole command if older nodes cannot read one of its keys. The handlers check the upper limit. */

@@ -1,30 +1,19 @@
 package dev.kvorum.server.resp.command;
 
-import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Admission;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Command;
-import dev.kvorum.server.resp.connection.Need;
-import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
-import dev.kvorum.server.resp.pubsub.BlockedCall;
+import dev.kvorum.server.resp.tools.stats.ServerReport;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
 import dev.kvorum.server.resp.wire.RespWriter;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Commands about the connection itself. */
 final class ConnectionCommands {
-
-    /** The Redis release that is shown to clients. Some of them choose by it which commands they use. */
-    static final String REDIS_VERSION = "7.2.0";
-
-    static final Needs CLIENT = Needs.of(Need.LOGIN)
-            .with(Need.LOGIN, "id", "getname", "setname", "setinfo", "info", "list", "reply", "unblock");
-    static final Needs ACL = Needs.of(Need.LOGIN).with(Need.LOGIN, "whoami");
 
     /** Where the values of the options {@code AUTH} and {@code SETNAME} begin; 0 for one that is absent. */
     private record HelloOptions(int userAt, int nameAt) {
@@ -48,12 +37,6 @@ final class ConnectionCommands {
             }
             return new HelloOptions(userAt, nameAt);
         }
-    }
-
-    private final NodeView node;
-
-    ConnectionCommands(NodeView node) {
-        this.node = node;
     }
 
     /** Whether the client means to log in with this command, even if it is malformed. */
@@ -81,7 +64,7 @@ final class ConnectionCommands {
             client.setName(arguments.text(options.nameAt()));
         }
         client.askVersion(version);
-        String mode = mode(connection);
+        String mode = ServerReport.mode(connection);
         connection.reply(out -> {
             // Switch the RESP version only when this reply is written. Replies to earlier commands may still be
             // pending, and must use the old version.
@@ -103,7 +86,7 @@ final class ConnectionCommands {
         out.bulk("server");
         out.bulk("kvorum");
         out.bulk("version");
-        out.bulk(REDIS_VERSION);
+        out.bulk(ServerReport.REDIS_VERSION);
         out.bulk("proto");
         out.number(client.version());
         out.bulk("id");
@@ -116,10 +99,6 @@ final class ConnectionCommands {
         out.array(0);
     }
 
-    static String mode(RespConnection connection) {
-        return connection.session().isSingleServer() ? "standalone" : "cluster";
-    }
-
     void auth(RespConnection connection, Arguments arguments) {
         if (arguments.count() > 3) {
             throw Refusal.syntax("use AUTH [user] password");
@@ -128,13 +107,6 @@ final class ConnectionCommands {
         if (connection.admission().logIn(name, arguments.bytes(arguments.count() - 1))) {
             connection.reply(Reply.OK);
         }
-    }
-
-    void acl(RespConnection connection, Arguments arguments) {
-        if (arguments.count() > 2) {
-            throw ACL.refusal(arguments);
-        }
-        connection.reply(Reply.bulk(connection.admission().userName()));
     }
 
     void ping(RespConnection connection, Arguments arguments) {
@@ -171,36 +143,5 @@ final class ConnectionCommands {
             connection.client().reset();
             out.simple("RESET");
         });
-    }
-
-    void client(RespConnection connection, Arguments arguments) {
-        RespClient client = connection.client();
-        String subcommand = arguments.word(1);
-        switch (subcommand + ' ' + (arguments.count() - 2)) {
-            case "id 0" -> connection.reply(Reply.number(client.id()));
-            case "getname 0" ->
-                connection.reply(client.name().isEmpty() ? RespWriter::nothing : Reply.bulk(client.name()));
-            case "setname 1" -> {
-                client.setName(arguments.text(2));
-                connection.reply(Reply.OK);
-            }
-            case "setinfo 2" -> {
-                client.setLibrary(arguments.word(2), arguments.text(3));
-                connection.reply(Reply.OK);
-            }
-            case "info 0" -> connection.reply(Reply.verbatim(connection.clientLine() + '\n'));
-            case "list 0" -> connection.reply(Reply.verbatim(linesOfUser(connection)));
-            case "reply 1" -> connection.listening().chooseReplies(arguments.word(2));
-            case "unblock 1", "unblock 2" -> BlockedCall.unblock(connection, node, arguments);
-            default -> throw CLIENT.refusal(arguments);
-        }
-    }
-
-    private static String linesOfUser(RespConnection asking) {
-        return asking.loop().connections().stream()
-                .filter(other ->
-                        other.admission().userName().equals(asking.admission().userName()))
-                .map(RespConnection::clientLine)
-                .collect(Collectors.joining("\n", "", "\n"));
     }
 }

@@ -16,6 +16,7 @@ import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.RespParser;
 import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,13 @@ public final class Arguments implements Options {
     @Override
     public byte[] bytes(int argument) {
         return parser.owned(first + argument);
+    }
+
+    /** A copy of the argument's beginning; empty if it lies in a scratch file. */
+    public byte[] head(int argument, int maxBytes) {
+        int from = parser.offset(first + argument);
+        int length = isLarge(argument) ? 0 : Math.min(maxBytes, length(argument));
+        return Arrays.copyOfRange(parser.bytes(first + argument), from, from + length);
     }
 
     /** A copy of the whole command. Whoever keeps it must charge it to the memory budget. */

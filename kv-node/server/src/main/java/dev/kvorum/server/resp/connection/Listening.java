@@ -33,6 +33,7 @@ public final class Listening {
     private final RespConnection connection;
     private @Nullable Party party;
     private @Nullable Runnable next;
+    private @Nullable Runnable stopsMonitor;
     private boolean holds;
     private boolean mayWait = true;
     private boolean repliesOff;
@@ -52,6 +53,27 @@ public final class Listening {
     public boolean isSubscribed() {
         return party != null
                 && count(Topic.Kind.CHANNEL) + count(Topic.Kind.PATTERN) + count(Topic.Kind.SHARD_CHANNEL) > 0;
+    }
+
+    public boolean isMonitor() {
+        return stopsMonitor != null;
+    }
+
+    /** The task runs when the connection closes, is reset, or {@link #stopMonitor} is called. */
+    public void becomeMonitor(Runnable stop) {
+        stopsMonitor = stop;
+    }
+
+    public void stopMonitor() {
+        if (stopsMonitor != null) {
+            stopsMonitor.run();
+            stopsMonitor = null;
+        }
+    }
+
+    /** Whether a client that sends nothing is waiting for the node, and so is not idle. */
+    boolean waits() {
+        return holds || isSubscribed() || isMonitor();
     }
 
     /** Whether the client could not tell a reply from a message, and so may send only a few commands. */
@@ -166,14 +188,11 @@ public final class Listening {
 
     void leave() {
         next = null;
+        stopMonitor();
         if (party != null) {
             party.leave();
             party = null;
         }
-    }
-
-    char flag() {
-        return isBlocked() ? 'b' : isSubscribed() ? 'P' : 'N';
     }
 
     String describe() {

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.server.metrics.CommandMeter;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespWriter;
@@ -13,6 +14,11 @@ public abstract class PendingReply {
 
     @Nullable
     PendingReply next;
+
+    /** The command that this answers and when it was read, for the {@link CommandTimer}. */
+    CommandMeter.@Nullable Row command;
+
+    long readNs;
 
     /** Whether {@link #writeTo} may be called now, because the reply or a part of it is known. */
     abstract boolean isDone();

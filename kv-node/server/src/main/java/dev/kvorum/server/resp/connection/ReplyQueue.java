@@ -6,11 +6,17 @@ import org.jspecify.annotations.Nullable;
 /** The pending replies of a connection, in the order of their commands. */
 final class ReplyQueue {
 
+    private final CommandTimer timer;
     private @Nullable PendingReply first;
     private @Nullable PendingReply last;
     private int size;
 
+    ReplyQueue(CommandTimer timer) {
+        this.timer = timer;
+    }
+
     void add(PendingReply pending) {
+        timer.onQueued(pending);
         if (last == null) {
             first = pending;
         } else {
@@ -34,6 +40,7 @@ final class ReplyQueue {
             last = null;
         }
         size--;
+        timer.onWritten(done);
         done.onRemoved();
     }
 

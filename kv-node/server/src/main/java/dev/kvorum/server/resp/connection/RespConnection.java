@@ -29,19 +29,19 @@ public final class RespConnection {
     private final RespClient client;
     private final RespParser parser;
     private final Arguments arguments;
-    private final InputBuffer input;
+    final InputBuffer input;
     private final RespOutput output;
     private final Intake intake;
     private final SocketEvents events;
-    private final ReplyQueue owed = new ReplyQueue();
     private final CommandFiles files;
     private final Pipeline pipeline;
     private final Admission admission;
     private final Session session = new Session(this);
+    final ReplyQueue owed = new ReplyQueue(session.timer());
     private final Listening listening = new Listening(this);
 
     private final TurnWait turnWait;
-    private long lastReadMs;
+    long lastReadMs;
     private long halfSinceMs;
     private long turnNs;
 
@@ -59,7 +59,7 @@ public final class RespConnection {
         this.loop = loop;
         this.socket = socket;
         this.lastReadMs = loop.nowMs();
-        this.client = RespClient.on(channel(), lastReadMs);
+        this.client = RespClient.on(channel(), lastReadMs, session.timer()::onError);
         this.files = new CommandFiles(loop, channel(), owed, this::onDrained);
         this.parser = new RespParser(
                 loop.config().respArrayElements(),
@@ -122,10 +122,6 @@ public final class RespConnection {
         return turnNs;
     }
 
-    public String clientLine() {
-        return client.line(admission.userName(), session.describe(), loop.nowMs(), lastReadMs);
-    }
-
     /** Replies to the command that is being carried out. */
     public void reply(Reply reply) {
         if (owed.isEmpty()) {
@@ -173,7 +169,7 @@ public final class RespConnection {
     /** Whether the client has sent nothing since this time, and would lose nothing but the connection if it closed. */
     public boolean isIdleSince(long ms) {
         boolean isServed = !ending && !held && !hasInput() && !events.hasUndelivered() && owed.isEmpty();
-        boolean hasState = session.hasTransaction() || listening.holds() || listening.isSubscribed();
+        boolean hasState = session.hasTransaction() || listening.waits();
         return lastReadMs <= ms && isServed && !hasState && !output.hasUnsent() && output.isFlushed();
     }
 
@@ -214,7 +210,7 @@ public final class RespConnection {
      */
     void sweep(long nowMs) {
         listening.sweep();
-        if (listening.holds() || listening.isSubscribed()) {
+        if (listening.waits()) {
             lastReadMs = nowMs;
         }
         long idleMs = loop.config().idleTimeoutMs();
@@ -249,6 +245,7 @@ public final class RespConnection {
         ByteBuf received = (ByteBuf) message;
         events.onDelivered();
         pipeline.onBytesArrived();
+        loop.commandMeter().received(received.readableBytes());
         try {
             if (!ending && !input.append(received)) {
                 // Bytes of the client are lost, so nobody can tell where its next command begins.
@@ -362,6 +359,7 @@ public final class RespConnection {
         } catch (Refusal refusal) {
             refuse(refusal.line());
         }
+        session.timer().afterCommand();
         files.afterCommand(session);
     }
 

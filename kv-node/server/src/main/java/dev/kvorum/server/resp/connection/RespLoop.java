@@ -8,6 +8,7 @@ import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.GatedRequests;
 import dev.kvorum.server.keyring.DoorKind;
 import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.metrics.CommandMeter;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Acceptance;
 import dev.kvorum.server.net.Tls;
@@ -39,6 +40,7 @@ public final class RespLoop {
     private final GatedRequests requests;
     private final Interpreter commands;
     private final RequestMeter meter;
+    private final CommandMeter commandMeter = new CommandMeter();
     private final InputBuffer.Shared shared = new InputBuffer.Shared();
     private final Set<RespConnection> connections = new LinkedHashSet<>();
     private final Walks walks = new Walks(() -> config().requestTimeoutMs());
@@ -96,6 +98,10 @@ public final class RespLoop {
 
     public RequestMeter meter() {
         return meter;
+    }
+
+    public CommandMeter commandMeter() {
+        return commandMeter;
     }
 
     Interpreter commands() {
@@ -178,7 +184,8 @@ public final class RespLoop {
         meter.connections(connections.size());
     }
 
-    private static void turnAway(NetSocket socket, String why) {
+    private void turnAway(NetSocket socket, String why) {
+        commandMeter.turnedAway();
         socket.write("-BUSY overloaded " + why + "; try another node\r\n").onComplete(written -> socket.close());
     }
 

@@ -114,6 +114,11 @@ final class RespOutput {
         return keptBytes;
     }
 
+    /** All replies that the socket has yet to take. */
+    long unreadBytes() {
+        return writtenBytes() + keptBytes;
+    }
+
     RespWriter audibleWriter() {
         RespWriter open = writer;
         if (open == null) {
@@ -308,6 +313,7 @@ final class RespOutput {
         int bytes = piece.readableBytes();
         movedAtMs = unsentBytes == 0 ? loop.nowMs() : movedAtMs;
         unsentBytes += bytes;
+        loop.commandMeter().sent(bytes);
         encoded.resize(unsentBytes);
         socket.writeMessage(piece).onComplete(taken -> onSent(bytes));
     }

@@ -31,6 +31,7 @@ import dev.kvorum.server.value.TransactionKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,7 @@ public final class Session {
     }
 
     private final RespConnection connection;
+    private final CommandTimer timer;
     private Selection selection = Selection.FIRST;
     private Options standingOptions = Options.NONE;
     private @Nullable Transaction transaction;
@@ -65,6 +67,21 @@ public final class Session {
 
     Session(RespConnection connection) {
         this.connection = connection;
+        this.timer = new CommandTimer(connection);
+    }
+
+    public CommandTimer timer() {
+        return timer;
+    }
+
+    /** The number of the present command's database, or 0 if its bucket has none. */
+    public int databaseNumber(CurrentRing.@Nullable Bucket present) {
+        if (present == null || (Objects.equals(bucketName, selection.bucket) && database == selection.database)) {
+            return Math.max(0, selection.shown);
+        }
+        return present.isRedis()
+                ? present.database()
+                : Math.max(0, present.settings().database());
     }
 
     /** Forgets what the previous command has chosen for itself. */
@@ -303,7 +320,7 @@ public final class Session {
     /** The user is the one that sent the command: the connection may have logged in as another since. */
     void noteIfSlow(String user, String command, @Nullable Key key, long startNs, long endNs) {
         SlowLog log = connection.loop().commands().slowLog();
-        if (log.takes(startNs, endNs)) {
+        if (log.takes(user, startNs, endNs)) {
             List<String> words = key == null
                     ? List.of(command)
                     : List.of(
@@ -355,7 +372,7 @@ public final class Session {
 
     /** This session's part of the line in {@code CLIENT LIST}. */
     String describe() {
-        return "flags=" + (isQueueing() ? 'x' : connection.listening().flag()) + " db=" + selection.shown
+        return " db=" + selection.shown
                 + connection.listening().describe() + " multi="
                 + (isQueueing() ? transaction().commands() : -1);
     }

@@ -17,7 +17,6 @@ import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.memory.TopicMemory;
-import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.Session;
 import dev.kvorum.server.resp.wire.Refusal;
@@ -44,6 +43,7 @@ public final class BlockedCall {
     private final Holding trying;
     private final TopicMemory.Share memory;
     private long weightBytes;
+    private long workedNs;
     private long timer = -1;
     private boolean isDriving;
     private boolean isOver;
@@ -86,25 +86,6 @@ public final class BlockedCall {
             new BlockedCall(Subscriber.of(connection, node), command, one -> request(connection, bucket, one))
                     .begin(words);
         });
-    }
-
-    /** Carries out {@code CLIENT UNBLOCK}, for clients of the same user on this node. */
-    public static void unblock(RespConnection connection, NodeView node, Arguments arguments) {
-        String reason = arguments.count() == 3 ? "timeout" : arguments.word(3);
-        if (!reason.equals("timeout") && !reason.equals("error")) {
-            throw new Refusal("ERR CLIENT UNBLOCK reason should be TIMEOUT or ERROR");
-        }
-        Answer answer = reason.equals("error")
-                ? Answer.error("UNBLOCKED client unblocked via CLIENT UNBLOCK")
-                : Answer.NIL_ARRAY;
-        connection.reply(Reply.number(
-                node.broker()
-                                .unblock(
-                                        arguments.number(2),
-                                        connection.admission().userName(),
-                                        answer)
-                        ? 1
-                        : 0));
     }
 
     /** Each try carries the user's present rights, which the home checks. */
@@ -208,7 +189,9 @@ public final class BlockedCall {
         ClientRequest request = requests.apply(words).withId(id);
         long startNs = System.nanoTime();
         connection.loop().requests().submit(request, reply -> {
-            connection.loop().meter().finished(request.operation(), reply, startNs, System.nanoTime());
+            long endNs = System.nanoTime();
+            workedNs += endNs - startNs;
+            connection.loop().meter().finished(request.operation(), reply, startNs, endNs);
             if (id != null && BlockedCommand.leavesReceipt(reply)) {
                 release(Programs.release(request), RELEASE_ATTEMPTS);
             }
@@ -237,6 +220,7 @@ public final class BlockedCall {
 
     private void end(Reply reply) {
         abandon();
+        connection.session().timer().worked(workedNs);
         connection.listening().end(reply);
     }
 }

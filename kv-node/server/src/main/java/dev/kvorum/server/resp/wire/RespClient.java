@@ -4,7 +4,9 @@ import io.netty.channel.Channel;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,16 +14,18 @@ import org.jspecify.annotations.Nullable;
 public final class RespClient {
 
     /**
-     * The last client id that was given out. All event loops share this counter, because clients compare the ids of
-     * different connections.
+     * The last client id that was given out. Each process begins at a random one of 2^52 numbers, so that an id names one
+     * connection in the cluster without any agreement, and still fits into a JavaScript number.
      */
-    private static final AtomicLong LAST_ID = new AtomicLong();
+    private static final AtomicLong LAST_ID = new AtomicLong(new SecureRandom().nextLong(1L << 52));
 
     private final long id = LAST_ID.incrementAndGet();
     private final String address;
     private final String localAddress;
     private final long sinceMs;
     private final Routing routing = new Routing();
+    private final Consumer<String> errors;
+    private String flags = "";
     private int version = 2;
     private int askedVersion = 2;
     private String command = "NULL";
@@ -32,15 +36,16 @@ public final class RespClient {
     private boolean onlyScanned = true;
     private @Nullable Supplier<Endpoint> endpoint;
 
-    public RespClient(String address, String localAddress, long nowMs) {
+    private RespClient(String address, String localAddress, long nowMs, Consumer<String> errors) {
+        this.errors = errors;
         this.address = address;
         this.localAddress = localAddress;
         this.sinceMs = nowMs;
     }
 
-    /** The client of a new connection. */
-    public static RespClient on(Channel channel, long nowMs) {
-        return new RespClient(text(channel.remoteAddress()), text(channel.localAddress()), nowMs);
+    /** The client of a new connection. Each error line that it is sent goes to {@code errors} too. */
+    public static RespClient on(Channel channel, long nowMs, Consumer<String> errors) {
+        return new RespClient(text(channel.remoteAddress()), text(channel.localAddress()), nowMs, errors);
     }
 
     /** One end of a connection as Redis prints it: {@code 10.0.0.1:6379} or {@code [2001:db8::1]:6379}. */
@@ -77,6 +82,10 @@ public final class RespClient {
 
     public String address() {
         return address;
+    }
+
+    public String localAddress() {
+        return localAddress;
     }
 
     /** The name of the present or last command. */
@@ -143,14 +152,29 @@ public final class RespClient {
     public void reset() {
         version = 2;
         name = "";
+        flags = "";
     }
 
-    /** The line of {@code CLIENT INFO} and {@code CLIENT LIST}. */
-    public String line(String user, String state, long nowMs, long lastReadMs) {
-        return "id=" + id + " addr=" + address + " laddr=" + localAddress + " name=" + name + " age="
-                + (nowMs - sinceMs) / 1_000 + " idle=" + (nowMs - lastReadMs) / 1_000 + ' ' + state
-                + " cmd=" + command + " user=" + user + " lib-name=" + library + " lib-ver=" + libraryVersion + " resp="
-                + version;
+    public long ageSeconds(long nowMs) {
+        return (nowMs - sinceMs) / 1_000;
+    }
+
+    /** The letters in {@code CLIENT LIST} of the modes that the client has turned on. */
+    public String flags() {
+        return flags;
+    }
+
+    public void setFlags(String letters) {
+        flags = letters;
+    }
+
+    /** The library's part of the line in {@code CLIENT LIST}. */
+    public String describeLibrary() {
+        return " lib-name=" + library + " lib-ver=" + libraryVersion;
+    }
+
+    void onError(String line) {
+        errors.accept(line);
     }
 
     private static String plain(String what, String text) {

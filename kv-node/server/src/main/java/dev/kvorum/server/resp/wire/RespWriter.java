@@ -52,6 +52,7 @@ public final class RespWriter {
 
     /** An error line: a prefix in capitals, a blank, the message. Line breaks in it are replaced by blanks. */
     public void error(String line) {
+        client.onError(line);
         line('-', line);
     }
 

@@ -50,8 +50,11 @@ class CommandRightsIT {
             command docs, command info, command list, info, config get save, time, cluster slots, cluster shards,
             cluster nodes, cluster info, cluster myid, cluster keyslot x, multi, exec, discard, unwatch, kv.level r 1,
             command getkeys get x, config set maxmemory 0, slowlog get, slowlog len, slowlog reset,
+            acl users, acl list, acl cat, acl genpass, acl help, client kill id 1, client no-evict on, client getredir,
+            client no-touch on, client tracking off, client trackinginfo, command getkeysandflags get x, lastsave,
+            config resetstat, latency histogram, latency latest, latency history x, latency reset,
             client reply on, client unblock 0, unsubscribe, punsubscribe, sunsubscribe""",
-            Need.LIST, "scan 0, dbsize, cluster countkeysinslot 1, keys *, randomkey",
+            Need.LIST, "scan 0, dbsize, cluster countkeysinslot 1, keys *, randomkey, monitor",
             Need.CLEAR, "flushdb, flushall async",
             Need.READ, """
             get eu:1, mget eu:1 eu:2 eu:3, exists eu:1 eu:2, strlen eu:1, type eu:1, ttl eu:1, pttl eu:1, kv.get eu:1,
@@ -84,7 +87,7 @@ class CommandRightsIT {
     @AutoClose
     private final DoorFixture fixture = new DoorFixture();
 
-    private final Commands commands = new Commands(fixture.node, fixture.vertx);
+    private final Commands commands = new Commands(fixture.tools, fixture.vertx);
     private final RespDoor door = fixture.respDoor(DoorFixture.doors());
     private final List<Integer> ports = List.of(
             fixture.listen(door),

@@ -3,10 +3,9 @@ package dev.kvorum.server.resp.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.redis.table.Specs;
-import dev.kvorum.server.door.FakeNode;
+import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.CommandTable;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -77,12 +76,8 @@ class CommandsTest {
     }
 
     private static CommandTable table() {
-        Vertx vertx = Vertx.vertx();
-        try {
-            FakeNode node = new FakeNode();
-            return new Commands(node, vertx).table();
-        } finally {
-            vertx.close().toCompletionStage().toCompletableFuture().join();
+        try (DoorFixture fixture = new DoorFixture()) {
+            return new Commands(fixture.tools, fixture.vertx).table();
         }
     }
 }

@@ -1,0 +1,204 @@
+package dev.kvorum.server.resp.tools.inquiry;
+
+import dev.kvorum.core.node.link.InquiryMessage;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import dev.kvorum.server.door.DoorBugs;
+import dev.kvorum.server.door.Peers;
+import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.resp.wire.Reply;
+import dev.kvorum.server.thread.Clock;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Sends a question to other nodes, collects the answers that come in time, and answers their questions. This and all
+ * services that use it run on one event loop of the node, unless a method says otherwise.
+ */
+public final class Inquiries {
+
+    /** The questions of one topic that may be under way, because they share their links with the authority. */
+    private static final int MAX_OPEN = 256;
+
+    /** A node that has missed an answer is awaited again once it has sent one, or was not asked for this long. */
+    private static final int SILENT_MS = 5_000;
+
+    private static final byte[] NOTHING = {};
+
+    private static final class Inquiry {
+        final Topic topic;
+        final Set<NodeId> awaited = new HashSet<>();
+        final Map<NodeId, WireReader> answers = new HashMap<>();
+        final Promise<Map<NodeId, WireReader>> done = Promise.promise();
+        long timer = -1;
+
+        Inquiry(Topic topic) {
+            this.topic = topic;
+        }
+    }
+
+    private final Context context;
+    private final Peers peers;
+    private final Map<Integer, Function<WireReader, Future<byte[]>>> services = new ConcurrentHashMap<>();
+    private final Map<Long, Inquiry> open = new HashMap<>();
+    private final Map<Topic, Integer> openByTopic = new EnumMap<>(Topic.class);
+    private final Map<NodeId, Long> silentUntilMs = new HashMap<>();
+
+    /** An answer to the node's previous process must not match. */
+    private long lastId = ThreadLocalRandom.current().nextLong();
+
+    public Inquiries(Context context, Peers peers) {
+        this.context = context;
+        this.peers = peers;
+        peers.listen((from, message) -> execute(() -> onMessage(from, message)));
+    }
+
+    public static byte[] bytes(Consumer<WireWriter> content) {
+        WireWriter out = new WireWriter();
+        content.accept(out);
+        return out.toBytes();
+    }
+
+    /** Sets what answers the other nodes. If its future fails, they go without. Called on any thread. */
+    public void serve(Topic topic, Function<WireReader, Future<byte[]>> service) {
+        services.put(topic.code, service);
+    }
+
+    public List<NodeId> others(Scope scope) {
+        return scope == Scope.CLUSTER ? peers.others() : List.of();
+    }
+
+    /** The answers by node. Fails only with a {@link Refusal}, if too many questions are under way. */
+    public Future<Map<NodeId, WireReader>> ask(Collection<NodeId> nodes, Topic topic, Consumer<WireWriter> question) {
+        if (nodes.isEmpty()) {
+            return Future.succeededFuture(Map.of());
+        }
+        if (openByTopic.getOrDefault(topic, 0) >= MAX_OPEN) {
+            return Future.failedFuture(new Refusal("BUSY overloaded too many such commands wait for other nodes"));
+        }
+        long id = ++lastId;
+        long nowMs = Clock.nowMs();
+        Inquiry inquiry = new Inquiry(topic);
+        open.put(id, inquiry);
+        openByTopic.merge(topic, 1, Integer::sum);
+        silentUntilMs.values().removeIf(untilMs -> untilMs < nowMs);
+        var message = new InquiryMessage.Question(id, topic.code, bytes(question));
+        for (NodeId node : nodes) {
+            if (silentUntilMs.replace(node, nowMs + SILENT_MS) == null) {
+                inquiry.awaited.add(node);
+            }
+            peers.send(node, message);
+        }
+        inquiry.timer = context.owner().setTimer(inquiry.awaited.isEmpty() ? 1 : topic.waitMs, _ -> end(id));
+        return inquiry.done.future();
+    }
+
+    /**
+     * Carries out a connection's command after its earlier ones. Called on the connection's event loop, on which the
+     * reply is shaped too, while the work runs on this one.
+     */
+    public <T> void answer(RespConnection connection, Supplier<Future<T>> work, Function<T, Reply> shape) {
+        connection
+                .listening()
+                .runAlone(() -> execute(() -> attempt(work)
+                        .onComplete(done -> execute(connection.loop().context(), () -> {
+                            try {
+                                connection
+                                        .listening()
+                                        .end(done.succeeded() ? shape.apply(done.result()) : error(done.cause()));
+                            } catch (Throwable bug) {
+                                connection.fail(bug);
+                            }
+                        }))));
+    }
+
+    /** The same result, delivered on this event loop. */
+    public <T> Future<T> here(Future<T> elsewhere) {
+        Promise<T> done = Promise.promise();
+        elsewhere.onComplete(result -> execute(() -> done.handle(result)));
+        return done.future();
+    }
+
+    /** Runs a task on this event loop. Called on any thread. */
+    public void execute(Runnable task) {
+        execute(context, task);
+    }
+
+    /** Does nothing if the loop has stopped. Called on any thread. */
+    public static void execute(Context loop, Runnable task) {
+        try {
+            loop.runOnContext(_ -> task.run());
+        } catch (RejectedExecutionException _) {
+            // The node stops, and has closed the connections that might wait for this.
+        }
+    }
+
+    public void after(long delayMs, Runnable task) {
+        context.owner().setTimer(delayMs, _ -> task.run());
+    }
+
+    private void onMessage(NodeId from, InquiryMessage message) {
+        switch (message) {
+            case InquiryMessage.Question(long id, int topic, byte[] body) ->
+                attempt(() -> services.getOrDefault(topic, _ -> Future.succeededFuture(NOTHING))
+                                .apply(new WireReader(body)))
+                        .otherwise(NOTHING)
+                        .onSuccess(answer -> peers.send(from, new InquiryMessage.Answer(id, answer)));
+            case InquiryMessage.Answer(long id, byte[] body) -> onAnswer(from, id, body);
+        }
+    }
+
+    private void onAnswer(NodeId from, long id, byte[] body) {
+        silentUntilMs.remove(from);
+        Inquiry inquiry = open.get(id);
+        if (inquiry == null) {
+            return;
+        }
+        if (body.length > 0) {
+            inquiry.answers.put(from, new WireReader(body));
+        }
+        if (inquiry.awaited.remove(from) && inquiry.awaited.isEmpty()) {
+            end(id);
+        }
+    }
+
+    private void end(long id) {
+        Inquiry inquiry = open.remove(id);
+        if (inquiry != null) {
+            context.owner().cancelTimer(inquiry.timer);
+            openByTopic.merge(inquiry.topic, -1, Integer::sum);
+            inquiry.awaited.forEach(node -> silentUntilMs.put(node, Clock.nowMs() + SILENT_MS));
+            inquiry.done.complete(inquiry.answers);
+        }
+    }
+
+    /** Turns an exception into a failed future, so that nobody waits for ever. */
+    static <T> Future<T> attempt(Supplier<Future<T>> work) {
+        return Future.succeededFuture().compose(_ -> work.get()).onFailure(cause -> {
+            if (!(cause instanceof Refusal)) {
+                DoorBugs.log("an inquiry", cause);
+            }
+        });
+    }
+
+    private static Reply error(Throwable cause) {
+        return Reply.error(
+                cause instanceof Refusal refusal ? refusal.line() : "ERR internal error; see the node's log");
+    }
+}

@@ -1,0 +1,68 @@
+package dev.kvorum.server.resp.tools.monitor;
+
+import dev.kvorum.core.access.Access;
+import dev.kvorum.core.access.Rights;
+import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.Command;
+import dev.kvorum.server.resp.connection.Need;
+import dev.kvorum.server.resp.connection.RespConnection;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which commands a monitor's user may see.
+ *
+ * @param rights null for an anonymous client, which may read every bucket
+ */
+record Viewer(String user, @Nullable Rights rights) {
+
+    /** Redis hides these too. Their arguments may be passwords that were meant for a Redis server. */
+    private static final Set<String> HIDDEN = Set.of("acl", "config", "monitor");
+
+    private static final Set<String> OF_TRANSACTIONS = Set.of("multi", "exec", "discard", "unwatch");
+
+    /** The bucket is that of the command, or null if it does not exist. */
+    boolean maySee(RespConnection sender, @Nullable String bucket, Command command, Arguments arguments) {
+        if (HIDDEN.contains(command.name())) {
+            return false;
+        }
+        if (rights == null) {
+            return true;
+        }
+        if (isAboutTheConnection(command)) {
+            return sender.admission().userName().equals(user)
+                    || (OF_TRANSACTIONS.contains(command.name())
+                            && bucket != null
+                            && rights.allowsAll(Access.READ, bucket));
+        }
+        if (bucket == null) {
+            return false;
+        }
+        if (rights.allowsAll(Access.READ, bucket)) {
+            return true;
+        }
+        int[] places = rights.hasAnyOn(bucket) ? namesIn(command, arguments) : new int[0];
+        return places.length > 0
+                && IntStream.of(places).allMatch(at -> arguments.isAllowed(at, Access.READ, rights, bucket));
+    }
+
+    private static boolean isAboutTheConnection(Command command) {
+        Need need = command.needs().alone();
+        return (need == Need.NOTHING || need == Need.LOGIN) && !command.group().equals("pubsub");
+    }
+
+    /** The places of all keys or channels that the command tells of; none if other arguments may tell of further ones. */
+    private static int[] namesIn(Command command, Arguments arguments) {
+        String name = command.name();
+        if (name.endsWith("publish")) {
+            return new int[] {1};
+        }
+        if (name.endsWith("subscribe")) {
+            return IntStream.range(1, arguments.count()).toArray();
+        }
+        return command.group().equals("scripting") || name.startsWith("sort")
+                ? new int[0]
+                : arguments.places(command.keys());
+    }
+}

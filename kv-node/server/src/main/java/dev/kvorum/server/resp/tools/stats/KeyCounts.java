@@ -1,0 +1,146 @@
+package dev.kvorum.server.resp.tools.stats;
+
+import dev.kvorum.core.access.Access;
+import dev.kvorum.core.access.Rights;
+import dev.kvorum.core.access.User;
+import dev.kvorum.core.access.Users;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.HomeKeys;
+import dev.kvorum.server.door.HomeKeys.Answer.Counted;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.scan.ByVisibleKeys;
+import dev.kvorum.server.resp.scan.VisibleKeys;
+import dev.kvorum.server.resp.tools.inquiry.Inquiries;
+import dev.kvorum.server.resp.tools.inquiry.Scope;
+import dev.kvorum.server.resp.tools.inquiry.Topic;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Counts the keys that a user may read in each database. The home of a database's first slot counts for the cluster, so
+ * that all nodes show the same number, even those that hold none of its keys.
+ */
+final class KeyCounts {
+
+    private static final int MAX_COUNTS = Users.MAX * BucketSettings.DATABASES;
+
+    /** Counting takes at most a twentieth of the time. */
+    private static final int REUSE_TIMES = 20;
+
+    private final NodeView node;
+    private final Inquiries inquiries;
+    private final ByVisibleKeys<KeyCount> ofHomeSlots;
+    private final ByVisibleKeys<KeyCount> ofCluster;
+    private final ByVisibleKeys<KeyCount> fromHome;
+
+    KeyCounts(NodeView node, Inquiries inquiries) {
+        this.node = node;
+        this.inquiries = inquiries;
+        this.ofHomeSlots =
+                counts(keys -> local(node.homeKeys().estimate(keys.bucket().keyNumber(), keys::contains)));
+        this.ofCluster = counts(
+                keys -> local(node.homeKeys().estimateCluster(keys.bucket().keyNumber(), keys::contains)));
+        this.fromHome = new ByVisibleKeys<>(MAX_COUNTS, keys -> new KeyCount(inquiries, () -> askHome(keys), 0));
+        inquiries.serve(Topic.KEYS, this::answer);
+    }
+
+    /** The databases that {@code INFO} lists for a connection. Called on its event loop. */
+    SortedMap<Integer, VisibleKeys> databases(RespConnection connection) {
+        SortedMap<Integer, VisibleKeys> visible = new TreeMap<>();
+        CurrentRing founded = node.founded();
+        if (founded == null) {
+            return visible;
+        }
+        var buckets = new TreeMap<>(connection.session().selectable(founded));
+        CurrentRing.Bucket present = connection.session().bucket(founded);
+        if (present != null && !buckets.containsValue(present)) {
+            // It was chosen by name, and has no number.
+            buckets.put(0, present);
+        }
+        User user = connection.admission().visitor().user();
+        buckets.forEach((number, bucket) -> {
+            if (user == null
+                    || !user.rights().prefixes(Access.READ, bucket.name()).isEmpty()) {
+                visible.put(number, VisibleKeys.of(bucket, user));
+            }
+        });
+        return visible;
+    }
+
+    /** The counts of those databases that have keys. Never fails. */
+    Future<SortedMap<Integer, Counted>> count(Scope scope, SortedMap<Integer, VisibleKeys> databases) {
+        SortedMap<Integer, Counted> counts = new TreeMap<>();
+        return Future.all(databases.entrySet().stream()
+                        .map(database -> countOf(scope, database.getValue())
+                                .get()
+                                .map(count ->
+                                        count.filter(it -> it.keys() > 0).map(it -> counts.put(database.getKey(), it))))
+                        .toList())
+                .map(counts);
+    }
+
+    private KeyCount countOf(Scope scope, VisibleKeys keys) {
+        if (scope == Scope.NODE && !keys.bucket().oneSlot()) {
+            return ofHomeSlots.of(keys);
+        }
+        return (inquiries.others(Scope.CLUSTER).contains(home(keys)) ? fromHome : ofCluster).of(keys);
+    }
+
+    private NodeId home(VisibleKeys keys) {
+        int slot = Key.slotsOf(keys.bucket().keyNumber()).first();
+        return node.home(Objects.requireNonNull(node.founded()).ring().shardOf(slot));
+    }
+
+    private Future<Optional<Counted>> askHome(VisibleKeys keys) {
+        Consumer<WireWriter> question = out -> {
+            out.putText(keys.bucket().name()).putVar(keys.bucket().keyNumber());
+            if (keys.rights() != null) {
+                keys.rights().write(out);
+            }
+        };
+        return inquiries
+                .ask(List.of(home(keys)), Topic.KEYS, question)
+                .map(answers -> answers.values().stream()
+                        .findAny()
+                        .map(in -> new Counted(in.getVar(), in.getVar(), in.getVar())));
+    }
+
+    private Future<byte[]> answer(WireReader in) {
+        CurrentRing founded = node.founded();
+        CurrentRing.Bucket bucket = founded == null ? null : founded.bucket(in.getText());
+        if (bucket == null) {
+            return Future.succeededFuture(new byte[0]);
+        }
+        long keyNumber = in.getVar();
+        Rights rights = in.remaining() == 0 ? null : Rights.read(in);
+        return bucket.databases().stream()
+                .filter(database -> database.keyNumber() == keyNumber)
+                .findAny()
+                .map(database -> ofCluster
+                        .of(new VisibleKeys(database, Access.READ, rights))
+                        .get())
+                .orElse(Future.succeededFuture(Optional.empty()))
+                .map(count -> Inquiries.bytes(out -> count.ifPresent(
+                        it -> out.putVar(it.keys()).putVar(it.expiring()).putVar(it.meanTtlMs()))));
+    }
+
+    private ByVisibleKeys<KeyCount> counts(Function<VisibleKeys, Future<Optional<Counted>>> count) {
+        return new ByVisibleKeys<>(MAX_COUNTS, keys -> new KeyCount(inquiries, () -> count.apply(keys), REUSE_TIMES));
+    }
+
+    private Future<Optional<Counted>> local(Future<HomeKeys.Answer> estimate) {
+        return inquiries.here(estimate).map(answer -> Optional.ofNullable(answer instanceof Counted it ? it : null));
+    }
+}
