@@ -32,6 +32,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import org.rocksdb.RocksDBException;
 
@@ -283,6 +284,18 @@ public final class NodeStorage implements AutoCloseable {
     /** The same for some bucket ids. Each other bucket costs one seek in each slot, however many objects it has. */
     public Scan scan(int fromSlot, int toSlot, Optional<byte[]> cursor, PageLimits limits, IntPredicate buckets) {
         return reader.scan(fromSlot, toSlot, cursor, limits, buckets);
+    }
+
+    /**
+     * Shows the keys and objects of one bucket id in a slot, in order and from this key on, until the visitor returns
+     * false; blocks. It holds one object at a time.
+     */
+    public void eachObject(int slot, int bucket, byte[] from, BiPredicate<byte[], byte[]> visitor) throws IOException {
+        each(
+                Family.DATA,
+                StoredKey.of(slot, bucket, from),
+                StoredKey.of(slot, bucket + 1, new byte[0]),
+                at -> visitor.test(StoredKey.key(at.key()), at.value()));
     }
 
     public StoreHashes tree() {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -136,6 +137,15 @@ final class Cells {
             open.put(key, cell);
         }
         return cell;
+    }
+
+    @Nullable
+    Cell ifOpen(Key key) {
+        return open.get(key);
+    }
+
+    Set<Key> openKeys() {
+        return open.keySet();
     }
 
     private Key key(byte[] name) {
@@ -265,6 +275,7 @@ final class Cells {
             throw new CommandError(READ_ONLY);
         }
         changing.putIfAbsent(cell, existed);
+        draft.onChange(cell.key);
         revision = Math.max(revision, draft.keys.unique());
     }
 

@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of one request while it runs. Nothing is stored before the request has ended. */
@@ -71,6 +72,10 @@ public final class Draft {
 
     /** A receipt would outlive the scratch file of its answer. */
     boolean mayStreamLists;
+
+    /** The keys that the store may lack, for {@link DraftListing}. Null until the run lists keys. */
+    @Nullable
+    NavigableSet<Key> listed;
 
     public Draft(Keys keys, long nowMs, Host host, Effort effort) {
         this.keys = keys;
@@ -218,6 +223,13 @@ public final class Draft {
         return own != null ? own : keys.object(key);
     }
 
+    /** Called for each key that the run changes. */
+    void onChange(Key key) {
+        if (listed != null && !key.isHidden()) {
+            listed.add(key);
+        }
+    }
+
     void change(Key key, Edit edit) {
         changed.put(key, keys.holding(keys.stamped(edit)));
     }
@@ -241,6 +253,7 @@ public final class Draft {
         Sibling fresh = keys.stamped(edit);
         KvObject after = keys.holding(fresh);
         KvObject former = changed.put(key, after);
+        onChange(key);
         effort.keep(after.aboutBytes() - (former == null ? 0L : former.aboutBytes()));
         Version context = after.contextAfterWrite(Version.EMPTY, fresh.dot());
         Result result = WriteRules.result(write, edit, before, nowMs);

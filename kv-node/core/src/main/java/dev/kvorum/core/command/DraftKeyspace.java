@@ -2,6 +2,7 @@ package dev.kvorum.core.command;
 
 import dev.kvorum.core.redis.AnswerList;
 import dev.kvorum.core.redis.Hash;
+import dev.kvorum.core.redis.KeyListing;
 import dev.kvorum.core.redis.KeyShape;
 import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.NotLoaded;
@@ -455,6 +456,12 @@ final class DraftKeyspace implements Keyspace {
     @Override
     public boolean hasOneSlot() {
         return cells.bucket.oneSlot();
+    }
+
+    @Override
+    public KeyListing listing(String command) {
+        require(Feature.EXTENDED_COMMANDS, command);
+        return new DraftListing(cells, grant, command);
     }
 
     @Override

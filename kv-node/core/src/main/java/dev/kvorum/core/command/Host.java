@@ -36,6 +36,11 @@ public interface Host {
         return null;
     }
 
+    /** Null unless the run is on a worker thread that reads the store. */
+    default @Nullable StoredKeys storedKeys() {
+        return null;
+    }
+
     /** See {@link Audience#patternSteps}. */
     default long patternSteps(int bucket) {
         return 0;

@@ -2,6 +2,7 @@ package dev.kvorum.core.feed;
 
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.lane.WatchMessage.Answer;
 import dev.kvorum.core.lane.WatchMessage.Changes;
 import dev.kvorum.core.lane.WatchMessage.Flush;
@@ -48,6 +49,7 @@ final class Polls {
                         shard,
                         time -> door.accept(time.isEmpty() ? Unanswered.UNAVAILABLE : new Flushed(time.getAsLong())));
             case Poll poll -> onPoll(shard, poll, door);
+            case WatchMessage.CountReplicas _ -> throw new IllegalArgumentException("that needs no leader");
         }
     }
 

@@ -3,6 +3,8 @@ package dev.kvorum.core.feed;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.lane.WatchMessage.Answer;
+import dev.kvorum.core.lane.WatchMessage.CountReplicas;
+import dev.kvorum.core.lane.WatchMessage.Flush;
 import dev.kvorum.core.lane.WatchMessage.Lag;
 import dev.kvorum.core.lane.WatchMessage.Poll;
 import dev.kvorum.core.lane.WatchMessage.Question;
@@ -45,7 +47,9 @@ final class Questions {
         Open same = shared.get(question);
         if (home == null) {
             here.emit(new ReplicationEffect.LeaderAnswered(requestId, Unanswered.UNAVAILABLE));
-        } else if (waiting >= MAX_WAITING && question instanceof Poll) {
+        } else if (question instanceof CountReplicas count && mayHaveWrittenElsewhere(count)) {
+            here.emit(new ReplicationEffect.LeaderAnswered(requestId, Unanswered.FORGOTTEN));
+        } else if (waiting >= MAX_WAITING && !(question instanceof Flush)) {
             here.emit(new ReplicationEffect.LeaderAnswered(requestId, Unanswered.OVERLOADED));
         } else if (same != null) {
             waiting++;
@@ -54,6 +58,12 @@ final class Questions {
             waiting++;
             begin(requestId, question, home);
         }
+    }
+
+    /** While nodes are cut off there may be two homes, so the home's own word is not enough. */
+    private boolean mayHaveWrittenElsewhere(CountReplicas question) {
+        long sinceMs = here.homes.sinceMs(Watching.shardOf(here, question.slots()));
+        return ReplicaCounts.isAfterWeakWrite(sinceMs, question, here.nowMs());
     }
 
     private void begin(long requestId, Question question, NodeId home) {

@@ -1,9 +1,13 @@
 package dev.kvorum.core.feed;
 
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.lane.WatchMessage.Answer;
+import dev.kvorum.core.lane.WatchMessage.Compare;
+import dev.kvorum.core.lane.WatchMessage.Compared;
+import dev.kvorum.core.lane.WatchMessage.CountReplicas;
 import dev.kvorum.core.lane.WatchMessage.FromLeader;
 import dev.kvorum.core.lane.WatchMessage.NoStates;
 import dev.kvorum.core.lane.WatchMessage.Question;
@@ -14,7 +18,7 @@ import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 
-/** Serves watches, scans and expiry events in one lane: as the door's node, as a leader, and as a replica. */
+/** Serves watches, scans, expiry events and {@code WAIT} in one lane: as the door's node, as a leader, and as a replica. */
 public final class Watching {
     private static final int LOOK_EVERY_MS = 100;
 
@@ -28,6 +32,7 @@ public final class Watching {
     private final Feeds feeds;
     private final Polls polls;
     private final DueKeys dueKeys;
+    private final ReplicaCounts counts;
     private long nextLookMs = Long.MIN_VALUE;
 
     public Watching(LaneState here, Leading leading) {
@@ -38,6 +43,7 @@ public final class Watching {
         feeds = new Feeds(here, leading);
         polls = new Polls(here, leading, feeds, scans);
         dueKeys = new DueKeys(here, leading, scans);
+        counts = new ReplicaCounts(here, leading, this::send);
         leading.listen(feeds);
         leading.listen(dueKeys);
     }
@@ -54,11 +60,15 @@ public final class Watching {
 
     public void onMessage(NodeId from, WatchMessage message) {
         switch (message) {
+            case ToLeader(long id, CountReplicas question) ->
+                counts.onQuestion(question, answer -> send(from, new FromLeader(id, answer)));
             case ToLeader(long id, Question question) ->
                 polls.onQuestion(question, answer -> send(from, new FromLeader(id, answer)));
             case FromLeader(long id, Answer answer) -> questions.end(id, answer);
             case ReadStates read -> reads.onRead(from, read);
             case States states -> scans.onStates(from, states);
+            case Compare compare -> counts.onCompare(from, compare);
+            case Compared answer -> counts.onCompared(from, answer);
             case NoStates(long id) -> scans.onRefused(from, id);
         }
     }
@@ -71,6 +81,15 @@ public final class Watching {
         reads.end(scanId, null);
     }
 
+    /** Returns whether the answer was for this class. */
+    public boolean onNotes(OfNotes answer) {
+        return counts.onNotes(answer);
+    }
+
+    public void onStoreFailed() {
+        counts.onStoreFailed();
+    }
+
     public void onViewChanged() {
         questions.look();
     }
@@ -80,6 +99,7 @@ public final class Watching {
             nextLookMs = here.nowMs() + LOOK_EVERY_MS;
             questions.look();
             scans.look();
+            counts.look();
             feeds.look();
             dueKeys.look(SLOW_EXPIRIES_PER_SECOND * LOOK_EVERY_MS / 1_000);
         }

@@ -301,7 +301,7 @@ public sealed interface ReplicationMessage {
         }
     }
 
-    /** The sender has dropped hints for the receiver, which should run anti-entropy on this shard at once. */
+    /** The receiver should run anti-entropy on this shard at once, usually because the sender has dropped hints. */
     record HintsDropped(long id, int shard) implements Handing {}
 
     /**

@@ -1,6 +1,10 @@
 package dev.kvorum.core.lane;
 
 import dev.kvorum.core.lane.WatchMessage.Changes;
+import dev.kvorum.core.lane.WatchMessage.Compare;
+import dev.kvorum.core.lane.WatchMessage.Compared;
+import dev.kvorum.core.lane.WatchMessage.CountReplicas;
+import dev.kvorum.core.lane.WatchMessage.Counted;
 import dev.kvorum.core.lane.WatchMessage.Flush;
 import dev.kvorum.core.lane.WatchMessage.Flushed;
 import dev.kvorum.core.lane.WatchMessage.FromLeader;
@@ -14,6 +18,7 @@ import dev.kvorum.core.lane.WatchMessage.ToLeader;
 import dev.kvorum.core.lane.WatchMessage.Unanswered;
 import dev.kvorum.core.lane.watch.Bookmark;
 import dev.kvorum.core.lane.watch.Selection;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.MalformedException;
@@ -32,6 +37,10 @@ final class WatchCodec {
     private static final int READ_STATES = 5;
     private static final int STATES = 6;
     private static final int NO_STATES = 7;
+    private static final int COUNT_REPLICAS = 8;
+    private static final int COUNTED = 9;
+    private static final int COMPARE = 10;
+    private static final int COMPARED = 11;
 
     private WatchCodec() {}
 
@@ -51,6 +60,16 @@ final class WatchCodec {
                 writePoll(read.poll(), out.putByte(READ_STATES).putVar(read.epoch()));
             case States states -> writeStates(states, out.putByte(STATES));
             case NoStates _ -> out.putByte(NO_STATES);
+            case ToLeader(long _, CountReplicas count) -> {
+                count.slots().write(out.putByte(COUNT_REPLICAS));
+                out.putVar(count.wanted()).putEnum(count.durability()).putVar(count.weakAgeMs());
+            }
+            case FromLeader(long _, Counted counted) -> out.putByte(COUNTED).putVar(counted.replicas());
+            case Compare compare -> {
+                compare.slots().write(out.putByte(COMPARE).putVar(compare.epoch()));
+                out.putLong(compare.hash()).putEnum(compare.durability());
+            }
+            case Compared compared -> out.putByte(COMPARED).putByte(compared.isSame() ? 1 : 0);
         }
     }
 
@@ -72,6 +91,15 @@ final class WatchCodec {
                         RepairCodec.readKey(in),
                         in.getVar());
             case NO_STATES -> new NoStates(id);
+            case COUNT_REPLICAS ->
+                new ToLeader(
+                        id,
+                        new CountReplicas(
+                                SlotRange.read(in), (int) in.getVar(), in.getEnum(Durability.values()), in.getVar()));
+            case COUNTED -> new FromLeader(id, new Counted((int) in.getVar()));
+            case COMPARE ->
+                new Compare(id, in.getVar(), SlotRange.read(in), in.getLong(), in.getEnum(Durability.values()));
+            case COMPARED -> new Compared(id, in.getByte() == 1);
             default -> throw new MalformedException("unknown kind of watch message " + kind);
         };
     }

@@ -3,6 +3,7 @@ package dev.kvorum.core.lane;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.watch.Bookmark;
 import dev.kvorum.core.lane.watch.Selection;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
@@ -10,7 +11,7 @@ import dev.kvorum.core.version.Sibling;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The messages by which watches and scans reach a shard's leader, and by which it scans the shard's replicas. */
+/** The messages by which watches, scans and {@code WAIT} reach a shard's home, and by which it asks the replicas. */
 public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
     /** What a door asks of the leader of a shard. Asking twice does no harm. */
     sealed interface Question {
@@ -34,6 +35,15 @@ public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
         }
     }
 
+    /**
+     * Asks how many replicas hold the writes to these slots that were acknowledged before. Needs feature level 15.
+     *
+     * @param wanted the home answers as soon as it has counted so many, itself included
+     * @param durability with {@code FSYNC}, only replicas that have synced the writes count
+     * @param weakAgeMs 0 if a majority has synced each write; otherwise at least the age of the oldest other one
+     */
+    record CountReplicas(SlotRange slots, int wanted, Durability durability, long weakAgeMs) implements Question {}
+
     /** Whether the leader may have further changes already. */
     enum Lag {
         NONE,
@@ -49,13 +59,16 @@ public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
     /** The newest objects of some changed keys, tombstones included. */
     record Changes(List<StoredObject> objects, Bookmark next, Lag lag) implements Answer {}
 
+    /** So many replicas hold the writes, and the home is one of them; 0 if that is not known. */
+    record Counted(int replicas) implements Answer {}
+
     /** Why a question has no result. */
     enum Unanswered implements Answer {
         /** No leader has answered. The door may ask again. */
         UNAVAILABLE,
         /** A lane has no room for further watches. */
         OVERLOADED,
-        /** The changes since the bookmark are not known any more. */
+        /** The changes since the bookmark are not known any more, or the home may lack the writes to be counted. */
         FORGOTTEN
     }
 
@@ -73,6 +86,11 @@ public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
      * @param horizonMs the replica's horizon after the read
      */
     record States(long id, List<KeyState> keys, @Nullable Key reached, long horizonMs) implements WatchMessage {}
+
+    /** Asks a replica whether it has this hash of the slots, and so the same objects as the home. */
+    record Compare(long id, long epoch, SlotRange slots, long hash, Durability durability) implements WatchMessage {}
+
+    record Compared(long id, boolean isSame) implements WatchMessage {}
 
     /** The replica cannot answer a {@link ReadStates}. */
     record NoStates(long id) implements WatchMessage {}

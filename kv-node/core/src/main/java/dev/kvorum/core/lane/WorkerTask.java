@@ -4,6 +4,7 @@ import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** A program that takes too long for an event loop. It touches no state of its lane. */
@@ -17,6 +18,12 @@ public interface WorkerTask {
          */
         @Nullable
         KvObject read(Key key);
+
+        /**
+         * Shows the stored objects with the slot and {@link Key#bucket} of {@code from}, in order and from that key on,
+         * until the visitor returns false. They are as new as those of {@link #read}. Returns false if that fails.
+         */
+        boolean list(Key from, BiPredicate<Key, KvObject> visitor);
 
         /** The script engine of this thread. From the first call on, {@code SCRIPT KILL} applies to the task. */
         Scripts scripts(int bucket);

@@ -79,7 +79,12 @@ final class KeyLoad implements LocalObjects.Task {
             return;
         }
         held.noteStored(object, here.hashes);
-        needed = leader.keys.isCaughtUp(key().slot()) ? 0 : othersToRead();
+        boolean isCaughtUp = leader.keys.isCaughtUp(key().slot());
+        needed = isCaughtUp ? 0 : othersToRead();
+        if (!isCaughtUp && needed == 0) {
+            // Every majority includes this node, as on a standalone one.
+            leader.keys.onCaughtUp(id, leader.slots);
+        }
         if (needed == 0) {
             finish();
         } else {

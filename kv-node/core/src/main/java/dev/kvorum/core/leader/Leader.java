@@ -54,6 +54,7 @@ final class Leader {
     final Publishing publishing;
     final Confirms confirms;
     final LongRuns longRuns;
+    final Listings listings;
     final Completions completions;
 
     /** The requests that wait for the term to start, or for room in the journal. */
@@ -93,6 +94,7 @@ final class Leader {
         publishing = new Publishing(this);
         confirms = new Confirms(this);
         longRuns = new LongRuns(this);
+        listings = new Listings(this);
         completions = new Completions(this);
     }
 
@@ -362,6 +364,7 @@ final class Leader {
         publishing.onTick();
         confirms.onTick();
         longRuns.onTick();
+        listings.onTick();
         // A request that has timed out still owes the events of the expired values that it deletes.
         undecided.removeIf(job -> job.isAnswered() && job.expired.isEmpty());
         if (!queued.isEmpty()) {
@@ -382,6 +385,7 @@ final class Leader {
         }
         confirms.end();
         longRuns.end();
+        listings.end();
         queued.forEach(job -> job.call.routeAnew());
         deferred.forEach(job -> job.call.routeAnew());
         deferred.clear();

@@ -42,6 +42,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,9 +62,10 @@ public final class Leaders implements Leading {
     private final ByShard<Leader> byShard = new ByShard<>();
     private long highestNumber;
 
-    public Leaders(LaneState here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged) {
+    public Leaders(
+            LaneState here, LocalObjects objects, Replica replica, Unacknowledged unacknowledged, IntConsumer catchUp) {
         this.here = here;
-        this.shared = new Shared(here, objects, replica, unacknowledged);
+        this.shared = new Shared(here, objects, replica, unacknowledged, catchUp);
         this.promises = shared.promises;
     }
 

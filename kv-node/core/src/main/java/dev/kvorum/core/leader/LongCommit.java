@@ -83,6 +83,9 @@ final class LongCommit {
             leader.shared.answers.keep(spilled);
         }
         leader.onRunEnded(run.effort);
+        if (run.listed != null) {
+            leader.listings.onListed(job, run.listed);
+        }
         if (needsRound) {
             job.expired = run.expired;
             leader.rounds.reach(run.highestRevision);

@@ -7,8 +7,10 @@ import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Shrinking;
 import dev.kvorum.core.command.Spill;
+import dev.kvorum.core.command.StoredKeys;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.WorkerTask;
+import dev.kvorum.core.redis.CursorKeys;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientReply.Failed;
@@ -78,6 +80,15 @@ final class LongRun implements WorkerTask, Host {
     /** Closed by the lane, once the run has ended and its changes are staged. */
     final Spill spill;
 
+    private final CursorKeys cursors;
+
+    /** Null unless the run has listed keys. */
+    @Nullable
+    StoredKeys listed;
+
+    /** Whether the run has ended because it lists keys, and the leader had not caught up. */
+    boolean lacksStore;
+
     Programs.@Nullable Run result;
     List<Notice> expired = List.of();
     boolean shrinks;
@@ -94,6 +105,7 @@ final class LongRun implements WorkerTask, Host {
         this.needs = needs;
         this.times = leader.nextTimes();
         this.bucket = leader.here.settings(request.key());
+        this.cursors = leader.listings.cursors;
         this.audience = leader.here.audience;
         this.features = leader.here.table().features();
         this.memoryBytes = bounds.memoryBytes();
@@ -189,6 +201,15 @@ final class LongRun implements WorkerTask, Host {
     @Override
     public @Nullable Spill spill() {
         return has(Need.SPILL) ? spill : null;
+    }
+
+    @Override
+    public @Nullable StoredKeys storedKeys() {
+        lacksStore = !has(Need.READ_STORE);
+        if (listed == null && !lacksStore) {
+            listed = new StoredKeys(objects, Objects.requireNonNull(worker)::list, cursors.copy());
+        }
+        return listed;
     }
 
     private boolean fits(long bytes, long expectedBytes) {

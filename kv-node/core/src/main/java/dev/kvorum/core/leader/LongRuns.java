@@ -234,6 +234,8 @@ final class LongRuns {
         if (run.isKilled) {
             // It may have ended for lack of a key or of memory just then, and must not run again.
             job.call.answer(LongRun.KILLED);
+        } else if (run.lacksStore && !job.isAnswered()) {
+            leader.listings.awaitCatchUp(job.asLong());
         } else if (run.result instanceof Programs.Missing(List<Key> missing)) {
             lock.run = null;
             job.effort = run.effort;

@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,10 @@ final class Shared {
     final LocalObjects objects;
     final Promises promises;
     final Leaders.Unacknowledged unacknowledged;
+
+    /** Starts anti-entropy on a shard at once. */
+    final IntConsumer catchUp;
+
     final List<Leading.Listener> listeners = new ArrayList<>();
     final LongMap<KeyLoad> loads = new LongMap<>();
     final LongMap<Runnable> tasks = new LongMap<>();
@@ -40,7 +45,13 @@ final class Shared {
     long publishingBytes;
     long completionBytes;
 
-    Shared(LaneState here, LocalObjects objects, Replica replica, Leaders.Unacknowledged unacknowledged) {
+    Shared(
+            LaneState here,
+            LocalObjects objects,
+            Replica replica,
+            Leaders.Unacknowledged unacknowledged,
+            IntConsumer catchUp) {
+        this.catchUp = catchUp;
         this.here = here;
         this.objects = objects;
         this.room = new JournalRoom(here, null);

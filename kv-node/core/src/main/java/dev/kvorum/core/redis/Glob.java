@@ -1,5 +1,6 @@
 package dev.kvorum.core.redis;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 
@@ -48,6 +49,21 @@ public final class Glob {
     /** The most work that a pattern of this length takes for each byte of a text. */
     public static int stepsPerByte(int patternBytes) {
         return 1 + patternBytes / Long.SIZE;
+    }
+
+    /** The most work of a match with this text. */
+    public long stepsFor(byte[] text) {
+        return (long) text.length * stepsPerByte(last);
+    }
+
+    /** Up to so many of the bytes with which every matching text begins. */
+    public static byte[] prefixOf(byte[] pattern, int maxBytes) {
+        ByteArrayOutputStream prefix = new ByteArrayOutputStream();
+        for (int at = 0; at < pattern.length && prefix.size() < maxBytes && "*?[".indexOf(pattern[at]) < 0; at++) {
+            at += pattern[at] == '\\' && at + 1 < pattern.length ? 1 : 0;
+            prefix.write(pattern[at]);
+        }
+        return prefix.toByteArray();
     }
 
     public boolean matches(String text) {

@@ -146,6 +146,9 @@ public interface Keyspace {
 
     boolean hasOneSlot();
 
+    /** The bucket's keys, for the command with this name. Fails unless the bucket has one slot. */
+    KeyListing listing(String command);
+
     /** Fails unless all nodes know the feature. For an option that is newer than its command. */
     void require(Feature feature, String option);
 

@@ -65,7 +65,7 @@ public enum Feature {
     CHUNKED_STRINGS(14),
     /** Nodes ask each other about their Redis clients, for {@code CLIENT LIST}, {@code INFO} and {@code MONITOR}. */
     INQUIRIES(15),
-    /** Consumer groups, expiries of hash fields, HyperLogLogs, geo commands, and scans in scripts. */
+    /** Consumer groups, expiries of hash fields, HyperLogLogs, geo commands, scans in scripts, and WAIT. */
     EXTENDED_COMMANDS(15),
     /** Redis buckets, which have 16 databases. */
     DATABASES(15);

@@ -64,6 +64,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -88,12 +89,25 @@ final class ThreeLanes {
         boolean refusesObjects;
         boolean refusesNotes;
         boolean refusesScratch;
+        boolean refusesListing;
+        int listed;
         int writes;
         long noteBytes;
 
         @Override
         public KvObject read(Key key) {
             return objects.getOrDefault(key, KvObject.ABSENT);
+        }
+
+        @Override
+        public boolean list(Key from, BiPredicate<Key, KvObject> visitor) {
+            for (Key key : new TreeSet<>(objects.keySet()).tailSet(from)) {
+                listed++;
+                if (key.bucket() != from.bucket() || !visitor.test(key, read(key))) {
+                    break;
+                }
+            }
+            return !refusesListing;
         }
 
         @Override
@@ -184,6 +198,7 @@ final class ThreeLanes {
                         Feature.PARTIAL_ROUNDS,
                         Feature.LONG_PROGRAMS,
                         Feature.SPILLING,
+                        Feature.DATABASES,
                         Feature.EXTENDED_COMMANDS));
     }
 
@@ -210,6 +225,10 @@ final class ThreeLanes {
         running.remove(node);
         running.keySet().forEach(peer -> tell(peer, new ReplicationInput.LinkClosed(id(node))));
         run(0);
+    }
+
+    long nowMs() {
+        return nowMs;
     }
 
     LaneMachine machine(int node) {

@@ -117,7 +117,8 @@ final class Samples {
         Selection selection = random.nextBoolean() ? Selection.ofKey(key()) : Selection.ofPrefix(3, new byte[0]);
         var poll = new WatchMessage.Poll(selection, bookmark, random.nextInt(99_999), one(WatchMessage.Lag.values()));
         var state = new WatchMessage.KeyState(key(), random.nextLong(), 5, random.nextBoolean() ? object() : null);
-        return switch (random.nextInt(8)) {
+        var count = new WatchMessage.CountReplicas(selection.slots(), 2, one(Durability.values()), random.nextInt(999));
+        return switch (random.nextInt(12)) {
             case 0 -> new WatchMessage.ToLeader(id, new WatchMessage.Flush(selection.slots()));
             case 1 -> new WatchMessage.ToLeader(id, poll);
             case 2 -> new WatchMessage.FromLeader(id, new WatchMessage.Flushed(random.nextLong()));
@@ -125,6 +126,10 @@ final class Samples {
             case 4 -> new WatchMessage.FromLeader(id, one(WatchMessage.Unanswered.values()));
             case 5 -> new WatchMessage.ReadStates(id, random.nextInt(999), poll);
             case 6 -> new WatchMessage.States(id, List.of(state), scan.reached(), random.nextInt(999));
+            case 7 -> new WatchMessage.ToLeader(id, count);
+            case 8 -> new WatchMessage.FromLeader(id, new WatchMessage.Counted(random.nextInt(7)));
+            case 9 -> new WatchMessage.Compare(id, 7, count.slots(), random.nextLong(), count.durability());
+            case 10 -> new WatchMessage.Compared(id, random.nextBoolean());
             default -> new WatchMessage.NoStates(id);
         };
     }

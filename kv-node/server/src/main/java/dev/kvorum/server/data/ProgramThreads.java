@@ -16,6 +16,8 @@ import dev.kvorum.storage.StoreNotes;
 import dev.kvorum.storage.commit.CommitListener;
 import dev.kvorum.storage.commit.Submitted;
 import dev.kvorum.storage.commit.WriteOp;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,6 +134,26 @@ final class ProgramThreads implements CommitListener {
             } catch (MalformedException _) {
                 return null;
             }
+        }
+
+        @Override
+        public boolean list(Key from, BiPredicate<Key, KvObject> visitor) {
+            if (!mayRead) {
+                return false;
+            }
+            List<byte[]> damaged = new ArrayList<>(0);
+            try {
+                storage.eachObject(from.slot(), from.bucket(), from.bytes(), (name, value) -> {
+                    if (!KvObject.isIntact(value)) {
+                        damaged.add(name);
+                    }
+                    return damaged.isEmpty() && visitor.test(from.beside(name), KvObject.decode(value));
+                });
+            } catch (IOException | MalformedException _) {
+                return false;
+            }
+            damaged.forEach(name -> storage.damaged(from.slot(), from.bucket(), name));
+            return damaged.isEmpty();
         }
 
         @Override

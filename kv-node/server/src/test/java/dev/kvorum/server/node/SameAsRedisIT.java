@@ -95,8 +95,9 @@ class SameAsRedisIT {
         start("redis-server");
         try (LoopbackNodes nodes = new LoopbackNodes(directory, Map.of(), 1)) {
             List<String> differences = ofRounds(nodes, 20, FamilyCommands::next);
-            differences.addAll(ofFunctions(nodes, "led", "2"));
-            differences.addAll(ofFunctions(nodes, "quorum", "3"));
+            differences.addAll(ofFile("functions.txt", nodes, "led", "2"));
+            differences.addAll(ofFile("functions.txt", nodes, "quorum", "3"));
+            differences.addAll(ofFile("listings.txt", nodes, "led", "3"));
             assertThat(String.join("\n", differences)).isEmpty();
         }
     }
@@ -139,8 +140,8 @@ class SameAsRedisIT {
     }
 
     /** In the file, a bar separates words, and a tilde stands for a line break. */
-    private List<String> ofFunctions(LoopbackNodes nodes, String bucket, String protocol) throws IOException {
-        List<List<String>> sent = Files.readAllLines(Path.of("src/test/resources/functions.txt")).stream()
+    private List<String> ofFile(String name, LoopbackNodes nodes, String bucket, String protocol) throws IOException {
+        List<List<String>> sent = Files.readAllLines(Path.of("src/test/resources", name)).stream()
                 .map(line -> List.of(line.replace('~', '\n').split("[|]", -1)))
                 .toList();
         try (RedisTalk ours = new RedisTalk(node(nodes, 0));
@@ -152,13 +153,24 @@ class SameAsRedisIT {
         }
     }
 
+    /** Listings have no defined order, so {@code listings.txt} sorts them in scripts. It has {@code WAIT} too. */
     @Test
     void everyCommandWithAComparableAnswerIsDrawn() {
         assertThat(Specs.all().stream()
                         .filter(spec -> spec.group() != Spec.Group.SCRIPTING)
                         .map(Spec::name))
                 .filteredOn(name -> !FamilyCommands.draws(name))
-                .containsOnly("TIME", "PFSELFTEST");
+                .containsOnly(
+                        "TIME",
+                        "PFSELFTEST",
+                        "DBSIZE",
+                        "KEYS",
+                        "RANDOMKEY",
+                        "SCAN",
+                        "WAIT",
+                        "WAITAOF",
+                        "MOVE",
+                        "SELECT");
     }
 
     /**

@@ -39,6 +39,7 @@ class ScriptsIT extends OnRealNodes {
         aQuorumBucketAllowsOneKey();
         List.of("redis", "locks", "slots").forEach(this::aLibraryBelongsToItsBucketAtEveryNode);
         someThingsNeedOneSlot();
+        aScriptListsKeysAndWaitCountsTheirReplicas();
         librariesOutlastARestartOfAllNodes();
     }
 
@@ -65,6 +66,19 @@ class ScriptsIT extends OnRealNodes {
         assertThat(ask(0, "slots", "MULTI", "FCALL|add|1|g", "FCALL|add|1|h", "EXEC"))
                 .isEqualTo("*2 :1 :1");
         assertThat(ask(0, "slots", "EVAL|#!lua flags=no-cluster\nreturn 1|0")).contains("oneSlot");
+    }
+
+    private void aScriptListsKeysAndWaitCountsTheirReplicas() {
+        String flush = "EVAL|return redis.call('del', unpack(redis.call('keys', 'site:*')))|0";
+        for (int node = 0; node < 3; node++) {
+            assertThat(ask(node, "redis", "MSET|site:1|a|site:2|b", flush)).isEqualTo(":2");
+            assertThat(ask(node, "redis", "SET|w|1", "RPUSH|q|x", "INCR|w", "WAITAOF|1|2|9000"))
+                    .isEqualTo("*2 :1 :2");
+            assertThat(ask(node, "locks", "MSET|a|1|b|2", "WAIT|2|9000")).isEqualTo(":2");
+        }
+        assertThat(ask(0, "redis", "SET|w|1", "WAIT|3|20", "ROLE")).isEqualTo("*3 $6 master :0 *0");
+        assertThat(ask(0, "slots", flush)).contains("oneSlot");
+        assertThat(ask(0, "slots", "MULTI", "DBSIZE", "EXEC")).startsWith("-EXECABORT");
     }
 
     private void librariesOutlastARestartOfAllNodes() throws Exception {

@@ -44,12 +44,19 @@ final class Exchanges {
     private static final String TAG = "{q}";
 
     private final World world;
+    private final Key first;
     private final ToLongFunction<Key> excusedUntilUs;
     private final Dice dice;
     private int asked;
     private int answered;
 
     Exchanges(World world, ToLongFunction<Key> excusedUntilUs, Dice dice) {
+        this(world, new Key(world.leaderBucket(), TAG.getBytes(UTF_8)), excusedUntilUs, dice);
+    }
+
+    /** For requests in the bucket and slot of this key. */
+    Exchanges(World world, Key first, ToLongFunction<Key> excusedUntilUs, Dice dice) {
+        this.first = first;
         this.world = world;
         this.excusedUntilUs = excusedUntilUs;
         this.dice = dice;
@@ -64,7 +71,7 @@ final class Exchanges {
     }
 
     Key key() {
-        return new Key(world.leaderBucket(), TAG.getBytes(UTF_8));
+        return first;
     }
 
     /** Nothing is promised across an accepted loss. */
@@ -125,7 +132,8 @@ final class Exchanges {
     private Step step(Words words) {
         Spec spec = Objects.requireNonNull(Specs.named(words.name()));
         List<Key> keys = spec.keys(words).stream().map(key()::beside).toList();
-        return new Step(keys.getFirst(), new Operation.Call(words, keys, spec.onlyReads(), Grant.ALL));
+        return new Step(
+                keys.isEmpty() ? first : keys.getFirst(), new Operation.Call(words, keys, spec.onlyReads(), Grant.ALL));
     }
 
     private List<Answer> answers(ClientReply reply) {

@@ -33,6 +33,7 @@ public final class LeaderRun {
     private final @Nullable Ambushes ambushes;
     private final @Nullable Failovers failovers;
     private final @Nullable QueueClients queue;
+    private final @Nullable ListingClients listings;
     private final Histories histories;
     private final ExpirySubscriber subscriber;
     private final List<Watcher> watchers = new ArrayList<>();
@@ -54,6 +55,7 @@ public final class LeaderRun {
         queue = scenario == Scenario.QUEUE ? new QueueClients(world, excusedUntilUs, dice.split()) : null;
         ambushes = scenario == Scenario.LEADER || queue != null ? new Ambushes(world, dice.split()) : null;
         failovers = scenario == Scenario.FAILOVER ? new Failovers(world, dice.split()) : null;
+        listings = scenario == Scenario.CACHE ? new ListingClients(world, excusedUntilUs, dice.split()) : null;
     }
 
     public void begin() {
@@ -68,6 +70,9 @@ public final class LeaderRun {
         }
         if (hasBegun) {
             beginSubscriber();
+        }
+        if (listings != null) {
+            listings.begin();
         }
     }
 
@@ -108,6 +113,9 @@ public final class LeaderRun {
         if (queue != null) {
             queue.stop();
         }
+        if (listings != null) {
+            listings.stop();
+        }
         clients.stop();
         watchers.forEach(Watcher::calmDown);
     }
@@ -116,6 +124,9 @@ public final class LeaderRun {
     public void finish(Decided newest) {
         if (queue != null) {
             queue.finish(newest);
+        }
+        if (listings != null) {
+            listings.finish(newest);
         }
         if (hasBegun) {
             new Aftermath(world, newest, ledgers, clients, dice).run(watchers, subscriber);

@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +134,13 @@ public final class Disk {
             newest = write.key().equals(key) ? write.object() : newest;
         }
         return newest == null ? KvObject.ABSENT : KvObject.decode(newest);
+    }
+
+    /** The keys for which {@link #newest} may have an object. */
+    SortedSet<Key> newestKeys() {
+        SortedSet<Key> keys = new TreeSet<>(visible.objects.keySet());
+        unwritten().forEach(write -> keys.add(write.key()));
+        return keys;
     }
 
     /** The hash that these slots will have when all queued writes are done. */

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The worker threads of one event loop, its object cache, and its memory for patched pages. Both are often scarce. */
@@ -56,6 +57,18 @@ final class Workers implements WorkerTask.Worker, NodeMemory {
     @Override
     public @Nullable KvObject read(Key key) {
         return node.disk().failsRead() ? null : node.disk().newest(key);
+    }
+
+    @Override
+    public boolean list(Key from, BiPredicate<Key, KvObject> visitor) {
+        for (Key key : node.disk().newestKeys().tailSet(from)) {
+            if (key.slot() != from.slot()
+                    || key.bucket() != from.bucket()
+                    || !visitor.test(key, node.disk().newest(key))) {
+                break;
+            }
+        }
+        return !node.disk().failsRead();
     }
 
     @Override

@@ -159,7 +159,9 @@ public final class World extends SimulatedWorld {
                                 .with(BucketTraits.REDIS.limitedTo(new CacheLimit(30_000, EvictionPolicy.ALLKEYS_LRU))),
                         cache(BucketSettings.led("led-volatile"), 4_000, EvictionPolicy.VOLATILE_LRU),
                         cache(BucketSettings.named("quorum-any"), 4_000, EvictionPolicy.ALLKEYS_LRU),
-                        cache(BucketSettings.named("quorum-volatile"), 4_000, EvictionPolicy.VOLATILE_LRU));
+                        cache(BucketSettings.named("quorum-volatile"), 4_000, EvictionPolicy.VOLATILE_LRU),
+                        BucketSettings.led("listed")
+                                .with(new BucketTraits(true, false, BucketTraits.PAIR_STANDARD_BYTES, false)));
         };
     }
 

@@ -26,7 +26,7 @@ public final class Claim {
 
     final long id;
     final int shard;
-    final long sinceMs;
+    public final long sinceMs;
 
     /**
      * This node's previous claim to the shard. Kept because acknowledgements of writes from that period may still

@@ -12,6 +12,7 @@ public final class Homes {
     private final NodeId self;
     private final Lane lane;
     private @Nullable NodeId[] homes = new @Nullable NodeId[0];
+    private long[] sinceMs = new long[0];
     private long[] takeOvers = new long[0];
     private @Nullable Claim[] claims = new @Nullable Claim[0];
     private long[] requests = new long[0];
@@ -27,6 +28,7 @@ public final class Homes {
         int former = claims.length;
         if (former < shards) {
             homes = Arrays.copyOf(homes, shards);
+            sinceMs = Arrays.copyOf(sinceMs, shards);
             takeOvers = Arrays.copyOf(takeOvers, shards);
             requests = Arrays.copyOf(requests, shards);
             claims = Arrays.copyOf(claims, shards);
@@ -49,9 +51,15 @@ public final class Homes {
         return self.equals(homes[shard]);
     }
 
-    void become(int shard, @Nullable NodeId home) {
+    /** Since when this node has considered the same replica the shard's home. */
+    public long sinceMs(int shard) {
+        return sinceMs[shard];
+    }
+
+    void become(int shard, @Nullable NodeId home, long nowMs) {
         if (!Objects.equals(home, homes[shard])) {
             homes[shard] = home;
+            sinceMs[shard] = nowMs;
             endTenure(shard);
         }
     }

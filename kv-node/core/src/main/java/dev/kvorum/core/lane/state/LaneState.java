@@ -458,7 +458,7 @@ public final class LaneState implements ShardOutlook, Host {
         }
         for (int shard = lane.number(); shard < table.ring().shards(); shard += lane.lanes()) {
             Row row = table.row(shard);
-            homes.become(shard, firstOf(shard, row.voters()));
+            homes.become(shard, firstOf(shard, row.voters()), nowMs());
         }
     }
 

@@ -116,7 +116,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         claims = new Claims(here, links, replica);
         agreement = new Agreement(here, objects, claims);
         hints = new Hints(here, objects, lane);
-        leaders = new Leaders(here, objects, replica, hints::onAnswered);
+        leaders = new Leaders(here, objects, replica, hints::onAnswered, this::catchUp);
         coordinator = new Coordinator(here, objects, replica, hints::onAnswered, leaders);
         strays = new Strays(here, lane, this::replay);
         repair = new Repair(here, objects, replica, leaders, strays::has);
@@ -134,6 +134,10 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
 
     private boolean replay(int shard) {
         return repair.staging().replay(shard);
+    }
+
+    private void catchUp(int shard) {
+        repair.onHintsDropped(shard);
     }
 
     private boolean hasEarlierWork(Settling.Round round, long lastId) {
@@ -303,6 +307,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     private void onStoreFailed(long storeId) {
         leaders.onStoreFailed();
         eviction.onStoreFailed();
+        watching.onStoreFailed();
         objects.onStoreFailed(storeId);
     }
 
@@ -334,7 +339,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     }
 
     private void onNotes(OfNotes answer) {
-        if (leaders.onNotes(answer)) {
+        if (leaders.onNotes(answer) || watching.onNotes(answer)) {
             return;
         }
         here.hashes.resume(answer.id());

@@ -22,6 +22,16 @@ final class KeylessCommands {
                         Group.CONNECTION.read(
                                 "ECHO", 2, "Answers the message.", (_, words) -> Answer.bulk(words.get(1))),
                         Group.SERVER.read("TIME", 1, "Returns the time.", (keyspace, _) -> time(keyspace.nowMs())),
+                        Group.CONNECTION.read(
+                                "WAIT",
+                                3,
+                                "Waits until replicas hold the connection's writes.",
+                                (_, words) -> waitInScript(words)),
+                        Group.CONNECTION.read(
+                                "WAITAOF",
+                                4,
+                                "Waits until replicas have synced the connection's writes.",
+                                (_, words) -> waitInScript(words)),
                         Group.PUBSUB.write("PUBLISH", 3, "Sends a message to a channel.", KeylessCommands::publish))
                 .map(spec -> spec.on(KeyPlaces.NONE))
                 .toList();
@@ -32,6 +42,11 @@ final class KeylessCommands {
             throw CommandError.arity("ping");
         }
         return words.size() == 2 ? Answer.bulk(words.get(1)) : new Answer.Status("PONG");
+    }
+
+    /** No replica has a script's writes before it ends, and the home knows nothing of the connection's earlier ones. */
+    private static Answer waitInScript(Words words) {
+        return WaitOptions.of(words).answer(false, 0);
     }
 
     private static Answer time(long nowMs) {

@@ -6,6 +6,7 @@ import dev.kvorum.core.redis.hashes.FieldExpiryCommands;
 import dev.kvorum.core.redis.hashes.HashCommands;
 import dev.kvorum.core.redis.hashes.SetCommands;
 import dev.kvorum.core.redis.hyperloglog.HyperLogLogCommands;
+import dev.kvorum.core.redis.keys.ListingCommands;
 import dev.kvorum.core.redis.ordered.ListCommands;
 import dev.kvorum.core.redis.ordered.SortedSetCommands;
 import dev.kvorum.core.redis.ordered.Sorting;
@@ -25,9 +26,9 @@ public final class Specs {
 
     /** The other commands of a node, which only its door carries out. */
     public static final List<String> OF_THE_DOOR = List.of("""
-            ACL AUTH CLIENT CLUSTER COMMAND CONFIG DBSIZE DISCARD EXEC FLUSHALL FLUSHDB HELLO INFO KEYS KV.BUCKET KV.DEL
+            ACL AUTH CLIENT CLUSTER COMMAND CONFIG DISCARD EXEC FLUSHALL FLUSHDB HELLO INFO KV.BUCKET KV.DEL
             KV.EXPLAIN KV.GET KV.LEVEL KV.ONCE KV.PUT LASTSAVE LATENCY MONITOR MULTI PSUBSCRIBE PUBSUB PUNSUBSCRIBE QUIT
-            RANDOMKEY READONLY READWRITE RESET SCAN SLOWLOG SPUBLISH SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE
+            READONLY READWRITE RESET ROLE SLOWLOG SPUBLISH SSUBSCRIBE SUBSCRIBE SUNSUBSCRIBE
             UNSUBSCRIBE UNWATCH WATCH""".split("\\s", -1));
 
     private static final Map<String, Spec> BY_NAME = new LinkedHashMap<>();
@@ -37,6 +38,7 @@ public final class Specs {
         add(BitCommands.specs());
         add(GenericCommands.specs());
         add(DatabaseCommands.specs());
+        add(ListingCommands.specs());
         add(HashCommands.specs());
         add(FieldExpiryCommands.specs());
         add(SetCommands.specs());

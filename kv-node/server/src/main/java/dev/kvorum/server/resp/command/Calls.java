@@ -1,7 +1,9 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.keys.ListingCommands;
 import dev.kvorum.core.redis.strings.PlainCommand;
+import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.CurrentRing;
@@ -11,6 +13,7 @@ import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.pubsub.BlockedCall;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
+import java.util.Objects;
 
 /** Sends commands of the home's table to the home as they are, unless they are plain operations. */
 final class Calls {
@@ -27,6 +30,20 @@ final class Calls {
         return spec.body() instanceof PlainCommand plain
                 ? keys.handler(spec, plain)
                 : (connection, arguments) -> run(connection, spec, arguments.words(connection));
+    }
+
+    /** For a command that lists keys. After {@code MULTI} it is a step of the program, which needs them in one slot. */
+    Command.Handler listing(String name, Command.Handler alone) {
+        Spec spec = Objects.requireNonNull(Specs.named(name)).needing(Feature.EXTENDED_COMMANDS);
+        return (connection, arguments) -> {
+            if (!connection.session().isQueueing()) {
+                alone.run(connection, arguments);
+            } else if (keys.bucket(connection).oneSlot()) {
+                run(connection, spec, arguments.words(connection));
+            } else {
+                connection.refuse(ListingCommands.needsOneSlot(name));
+            }
+        };
     }
 
     /** Submits the command, or queues it after {@code MULTI}. */

@@ -77,6 +77,12 @@ public final class Commands implements Interpreter {
         all.addAll(ofKeyspace(keyspace));
         Map<String, Handler> handlers =
                 new HashMap<>(Map.of("ping", connection::ping, "echo", connection::echo, "time", server::time));
+        handlers.put("dbsize", calls.listing("DBSIZE", keyspace::dbsize));
+        handlers.put("scan", calls.listing("SCAN", keyspace::scan));
+        handlers.put("keys", calls.listing("KEYS", keyspace::keys));
+        handlers.put("randomkey", calls.listing("RANDOMKEY", keyspace::randomKey));
+        handlers.put("wait", WaitCall.handler(node, keys));
+        handlers.put("waitaof", WaitCall.handler(node, keys));
         handlers.put("publish", channels::publish);
         BucketCommands buckets = new BucketCommands(keys);
         handlers.put("select", buckets::select);
@@ -155,6 +161,7 @@ public final class Commands implements Interpreter {
                         ServerCommands.COMMAND,
                         "Describes the commands of this server.",
                         server::command),
+                of("role", 1, "Answers master, as every node takes writes.", server::role),
                 keyless("config", -2, Settings.CONFIG, "Shows the settings that clients ask for.", settings::config),
                 keyless(
                         "cluster",
@@ -166,10 +173,6 @@ public final class Commands implements Interpreter {
 
     private static List<Command> ofKeyspace(KeyspaceCommands keyspace) {
         return List.of(
-                walk("dbsize", 1, "Counts the keys of the slots that this node shows as its own.", keyspace::dbsize),
-                walk("scan", -2, "Iterates over the keys of the whole cluster.", keyspace::scan),
-                walk("keys", 2, "Lists the keys of the bucket that match a pattern.", keyspace::keys),
-                walk("randomkey", 1, "Names some key of the bucket.", keyspace::randomKey),
                 clear("flushdb", "Deletes the keys of the database or bucket.", keyspace::flush),
                 clear(
                         "flushall",
@@ -181,12 +184,13 @@ public final class Commands implements Interpreter {
         String name = spec.name().toLowerCase(Locale.ROOT);
         boolean isKeyless = spec.places().equals(KeyPlaces.NONE);
         boolean isFree = isKeyless && (spec.group() == Spec.Group.CONNECTION || spec.group() == Spec.Group.SERVER);
+        boolean isWalk = isKeyless && spec.group() == Spec.Group.GENERIC;
         Need need = switch (spec.use()) {
             case READ -> isFree ? Need.LOGIN : isKeyless ? Need.LIST : Need.READ;
             case WRITE -> Need.WRITE;
             case BOTH -> Need.READ_AND_WRITE;
         };
-        List<String> flags = new ArrayList<>(isFree ? ANYTIME : spec.onlyReads() ? READ : WRITE);
+        List<String> flags = new ArrayList<>(isFree ? ANYTIME : isWalk ? WALK : spec.onlyReads() ? READ : WRITE);
         if (spec.blocking() != null) {
             flags.add("blocking");
         }
@@ -371,10 +375,6 @@ public final class Commands implements Interpreter {
 
     private static Command keyless(String name, int arity, Needs needs, String summary, Handler handler) {
         return new Command(name, arity, ANYTIME, KeyPlaces.NONE, needs, "connection", summary, handler);
-    }
-
-    private static Command walk(String name, int arity, String summary, Handler handler) {
-        return new Command(name, arity, WALK, KeyPlaces.NONE, Needs.of(Need.LIST), "generic", summary, handler);
     }
 
     private static Command clear(String name, String summary, Handler handler) {

@@ -4,6 +4,8 @@ import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.link.ScanPosition;
+import dev.kvorum.core.redis.keys.ScanCursor;
+import dev.kvorum.core.redis.keys.ScanOptions;
 import dev.kvorum.core.redis.strings.Translation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -18,8 +20,6 @@ import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.scan.ByVisibleKeys;
 import dev.kvorum.server.resp.scan.ClusterWalk;
 import dev.kvorum.server.resp.scan.HomeWalkers;
-import dev.kvorum.server.resp.scan.ScanCursor;
-import dev.kvorum.server.resp.scan.ScanOptions;
 import dev.kvorum.server.resp.scan.ScanPages;
 import dev.kvorum.server.resp.scan.VisibleKeys;
 import dev.kvorum.server.resp.wire.ErrorLines;
@@ -139,7 +139,7 @@ final class KeyspaceCommands {
     void scan(RespConnection connection, Arguments arguments) {
         RespClient client = connection.client();
         long cursor = cursor(arguments.text(1), client);
-        ScanOptions options = ScanOptions.of(arguments);
+        ScanOptions options = ScanOptions.of(arguments.words(connection));
         boolean isOfNode = connection.loop().config().scansOnlyNode()
                 && !client.isAtEndpoint()
                 && !ScanCursor.isOne(cursor)
@@ -166,16 +166,12 @@ final class KeyspaceCommands {
     }
 
     private static long cursor(String text, RespClient client) {
-        try {
-            long cursor = Long.parseUnsignedLong(text);
-            boolean isOfHome = cursor > 0 && (cursor <= HomeKeys.MAX_CURSOR || HomeWalkers.isTrial(cursor));
-            if (cursor == 0 || ScanCursor.isOne(cursor) || (isOfHome && !client.isAtEndpoint())) {
-                return cursor;
-            }
-        } catch (NumberFormatException noNumber) {
-            // A cursor that is no number is refused below, like a number that SCAN never returns.
+        long cursor = ScanCursor.parse(text);
+        boolean isOfHome = cursor > 0 && (cursor <= HomeKeys.MAX_CURSOR || HomeWalkers.isTrial(cursor));
+        if (cursor == 0 || ScanCursor.isOne(cursor) || (isOfHome && !client.isAtEndpoint())) {
+            return cursor;
         }
-        throw new Refusal("ERR invalid cursor; begin with 0 and go on with what the last SCAN answered");
+        throw ScanCursor.invalid();
     }
 
     private void scanHome(RespConnection connection, long cursor, ScanOptions options) {
@@ -207,7 +203,7 @@ final class KeyspaceCommands {
         int firstSlot = walk.visible().bucket().settings().slots().first();
         ScanCursor from = cursor.slot() < firstSlot ? ScanCursor.before(firstSlot) : cursor;
         Supplier<Future<Reply>> scan = () -> pages.of(walk.visible())
-                .page(walk, from, options.listed())
+                .page(walk, from, ScanPages.limitFor(options))
                 .compose(page -> chosen(page, options, walk));
         answer(
                 connection,

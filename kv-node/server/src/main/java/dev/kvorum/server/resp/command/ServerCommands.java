@@ -26,6 +26,11 @@ final class ServerCommands {
         this.table = table;
     }
 
+    /** Like {@code INFO replication}, it names no replicas: clients would take them for copies of this whole node. */
+    void role(RespConnection connection, Arguments arguments) {
+        connection.session().reply(Reply.array(List.of(Reply.bulk("master"), Reply.number(0), Reply.array(List.of()))));
+    }
+
     void command(RespConnection connection, Arguments arguments) {
         String subcommand = arguments.count() == 1 ? "" : arguments.word(1);
         CommandTable all = table.get();

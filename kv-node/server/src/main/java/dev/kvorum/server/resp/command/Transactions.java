@@ -15,8 +15,26 @@ final class Transactions {
 
     /** The commands without keys that may follow MULTI. The others would take effect before EXEC, or without it. */
     private static final Set<String> KEYLESS = Set.of(
-            "ping", "echo", "time", "publish", "info", "command", "config", "unwatch", "multi", "exec", "discard",
-            "quit", "reset");
+            "ping",
+            "echo",
+            "time",
+            "publish",
+            "info",
+            "command",
+            "config",
+            "unwatch",
+            "multi",
+            "exec",
+            "discard",
+            "quit",
+            "reset",
+            "keys",
+            "scan",
+            "dbsize",
+            "randomkey",
+            "wait",
+            "waitaof",
+            "role");
 
     private final KeyCommands keys;
 

@@ -1,13 +1,16 @@
 package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.node.wait.OwnWrites;
 import dev.kvorum.core.overload.Caller;
 import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
@@ -20,6 +23,7 @@ import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +43,7 @@ public final class Pipeline {
     private final RespConnection connection;
     private final Caller caller;
     private final KeyOrder order = new KeyOrder();
+    private final OwnWrites writes = new OwnWrites();
 
     /**
      * The multi-key command that still has keys to submit, or null. While there is one, the connection begins no
@@ -198,13 +203,14 @@ public final class Pipeline {
         Set<Key> lines = KeyOrder.hasOneLine(first) ? Set.of(first) : keys;
         order.awaitAll(lines, turn(request, store, reply -> {
             try {
+                noteIfWrite(request.key(), request.operation(), reply, startNs);
                 sink.reply(reply);
                 lines.stream().filter(key -> !key.equals(first)).forEach(key -> order.pass(key, endOf(reply)));
             } catch (Throwable bug) {
                 connection.fail(bug);
             }
             open -= keys.size() - 1;
-            answered(request.key(), request.operation(), reply, startNs);
+            end(request.key(), request.operation(), reply, startNs);
         }));
     }
 
@@ -246,6 +252,31 @@ public final class Pipeline {
 
     /** A request of this connection was answered, so the next one on the same key may begin. Returns the time. */
     long answered(Key key, Operation operation, ClientReply reply, long startNs) {
+        noteIfWrite(key, operation, reply, startNs);
+        return end(key, operation, reply, startNs);
+    }
+
+    public OwnWrites writes() {
+        return writes;
+    }
+
+    /** Lets a later {@code WAIT} cover the request. */
+    public void noteIfWrite(Key key, Operation operation, ClientReply reply, long startNs) {
+        CurrentRing founded =
+                operation.onlyReads() ? null : loop.commands().node().founded();
+        if (founded != null) {
+            writes.onReply(key.slot(), reply, founded.ring().factor(), startNs / 1_000_000);
+        }
+    }
+
+    /** The same for writes that were submitted on this connection's behalf. */
+    public void noteWrites(SlotRange slots, Achieved achieved, long startNs) {
+        int factor =
+                Objects.requireNonNull(loop.commands().node().founded()).ring().factor();
+        writes.onWritten(slots.first(), slots.end() - 1, achieved, factor, startNs / 1_000_000);
+    }
+
+    private long end(Key key, Operation operation, ClientReply reply, long startNs) {
         open--;
         if (hotRead != null && key.equals(hotKey)) {
             hotRead = null;

@@ -192,6 +192,7 @@ public final class BlockedCall {
             long endNs = System.nanoTime();
             workedNs += endNs - startNs;
             connection.loop().meter().finished(request.operation(), reply, startNs, endNs);
+            connection.pipeline().noteIfWrite(request.key(), request.operation(), reply, startNs);
             if (id != null && BlockedCommand.leavesReceipt(reply)) {
                 release(Programs.release(request), RELEASE_ATTEMPTS);
             }

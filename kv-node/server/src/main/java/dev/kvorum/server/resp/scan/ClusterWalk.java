@@ -6,14 +6,17 @@ import dev.kvorum.core.node.scan.Listing;
 import dev.kvorum.core.node.scan.Listing.Found;
 import dev.kvorum.core.node.scan.Recheck;
 import dev.kvorum.core.redis.Glob;
+import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.KeyLimit;
+import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.ClusterKeys;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.RecheckShell;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.connection.RespConnection;
@@ -26,7 +29,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -109,12 +111,9 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
 
     /** What all visible keys that match begin with, as far as older nodes can read it. */
     private byte[] prefixOf(byte[] pattern) {
-        int plain = 0;
-        while (plain < Math.min(pattern.length, KeyLimit.NARROW.maxBytes()) && "*?[\\".indexOf(pattern[plain]) < 0) {
-            plain++;
-        }
+        byte[] plain = Glob.prefixOf(pattern, KeyLimit.NARROW.maxBytes());
         byte[] common = visible.commonPrefix();
-        return plain > common.length ? Arrays.copyOf(pattern, plain) : common;
+        return plain.length > common.length ? plain : common;
     }
 
     private static void keep(byte[] name, List<byte[]> names, Holding holding) {
@@ -143,6 +142,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
      */
     public Future<Void> clear() {
         var begun = new AtomicLong();
+        long startNs = System.nanoTime();
         Function<Found, Future<Boolean>> deleting = found -> {
             begun.addAndGet(found.keys().size());
             return delete(found.keys()).map(true);
@@ -154,7 +154,23 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
                         List.of(visible, connection.session().options().chosen()),
                         walk -> each(walk, START, visible.commonPrefix(), deleting)
                                 .mapEmpty())
+                .onSuccess(_ -> {
+                    if (begun.get() == 0) {
+                        noteSharedDeletions(startNs);
+                    }
+                })
                 .recover(failure -> begun.get() > 0 ? afterDeletions(failure) : Future.failedFuture(failure));
+    }
+
+    /** Another connection's walk may have deleted the keys, and a {@code WAIT} on this one must cover that too. */
+    private void noteSharedDeletions(long startNs) {
+        CurrentRing.Bucket bucket = visible.bucket();
+        Levels levels = deletion(bucket.key(new byte[0])).levels();
+        int replicas = bucket.settings().sloppy()
+                ? 1
+                : Math.min(levels.write(), bucket.levels().write());
+        var achieved = new Achieved(replicas, 1, levels.durability(), 0, Achieved.Repair.NONE_NEEDED);
+        connection.pipeline().noteWrites(Key.slotsOf(bucket.keyNumber()), achieved, startNs);
     }
 
     /** The failure of a command that may have deleted keys. {@code BUSY} would promise that nothing was applied. */
@@ -174,14 +190,17 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
                 .compose(deleted -> delete(keys.subList(now, keys.size())));
     }
 
-    private Future<Void> delete(Key key) {
+    private ClientRequest deletion(Key key) {
         int timeoutMs = connection.loop().config().requestTimeoutMs();
-        ClientRequest request = Options.NONE
+        return Options.NONE
                 .with(connection.session().options().chosen())
                 .request(visible.bucket(), key, new Operation.Delete(Condition.NONE), timeoutMs);
+    }
+
+    private Future<Void> delete(Key key) {
         return connection
                 .pipeline()
-                .ask(request)
+                .ask(deletion(key))
                 .compose(reply -> reply instanceof ClientReply.Failed failed
                         ? Future.failedFuture(new Refusal(ErrorLines.of(failed)))
                         : Future.succeededFuture());

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.scan;
 
+import dev.kvorum.core.redis.keys.ScanOptions;
 import dev.kvorum.server.resp.wire.RespClient;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 

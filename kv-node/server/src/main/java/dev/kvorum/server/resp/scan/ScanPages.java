@@ -3,6 +3,8 @@ package dev.kvorum.server.resp.scan;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.node.scan.Listing.Found;
+import dev.kvorum.core.redis.keys.ScanCursor;
+import dev.kvorum.core.redis.keys.ScanOptions;
 import dev.kvorum.core.ring.Key;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScanPages {
 
+    private static final int LEAST_LISTED = 100;
     private static final int MAX_REMEMBERED = 256;
     private static final int MAX_REMEMBERED_BYTES = 256 << 10;
 
@@ -51,6 +54,13 @@ public final class ScanPages {
         FROM_NEARBY,
         FROM_START,
         FOUND
+    }
+
+    /** How many keys one page looks at. Each page asks other nodes, so very small ones are not worth their cost. */
+    public static int limitFor(ScanOptions options) {
+        return options.pattern() == null
+                ? Math.clamp(options.count(), LEAST_LISTED, ScanMessage.MAX_KEYS)
+                : ScanMessage.MAX_KEYS;
     }
 
     /**

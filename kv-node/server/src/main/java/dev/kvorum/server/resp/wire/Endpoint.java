@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp.wire;
 
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.wire.Sha256;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.server.config.ServerConfig;
 import io.netty.util.NetUtil;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.node.link.ScanPosition;
 import dev.kvorum.core.node.scan.Listing.Found;
+import dev.kvorum.core.redis.keys.ScanCursor;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Slots;
 import io.vertx.core.Future;

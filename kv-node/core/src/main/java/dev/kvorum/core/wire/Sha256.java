@@ -1,4 +1,4 @@
-package dev.kvorum.server.resp.wire;
+package dev.kvorum.core.wire;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

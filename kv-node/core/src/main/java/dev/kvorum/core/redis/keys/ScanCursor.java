@@ -1,7 +1,8 @@
-package dev.kvorum.server.resp.scan;
+package dev.kvorum.core.redis.keys;
 
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.server.resp.wire.Sha256;
+import dev.kvorum.core.wire.Sha256;
 import java.nio.ByteBuffer;
 
 /**
@@ -21,7 +22,7 @@ public record ScanCursor(int slot, long mark) {
         return new ScanCursor(slot, 0);
     }
 
-    static ScanCursor at(Key key) {
+    public static ScanCursor at(Key key) {
         long hash = ByteBuffer.wrap(Sha256.of(key.bytes())).getLong();
         return new ScanCursor(key.slot(), 1 + Long.remainderUnsigned(hash, MARKS - 1));
     }
@@ -33,6 +34,19 @@ public record ScanCursor(int slot, long mark) {
 
     public static ScanCursor of(long number) {
         return new ScanCursor((int) ((number - LEAST) >>> MARK_BITS), number & (MARKS - 1));
+    }
+
+    /** The number in a client's word; -1, which is no cursor, if it has none. */
+    public static long parse(String text) {
+        try {
+            return Long.parseUnsignedLong(text);
+        } catch (NumberFormatException _) {
+            return -1;
+        }
+    }
+
+    public static CommandError invalid() {
+        return new CommandError("ERR invalid cursor; begin with 0 and go on with what the last SCAN answered");
     }
 
     public long number() {

@@ -1,0 +1,5 @@
+/** Answers {@code WAIT} and {@code WAITAOF} at the client's node, from the acknowledgements and from what the homes count. */
+@NullMarked
+package dev.kvorum.core.node.wait;
+
+import org.jspecify.annotations.NullMarked;

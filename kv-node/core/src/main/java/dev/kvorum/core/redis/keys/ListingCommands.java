@@ -1,0 +1,145 @@
+package dev.kvorum.core.redis.keys;
+
+import dev.kvorum.core.redis.AnswerList;
+import dev.kvorum.core.redis.KeyListing;
+import dev.kvorum.core.redis.KeyPlaces;
+import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Numbers;
+import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Kind;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The commands that list or count keys, in a script or a transaction. A node answers them itself when they come alone. */
+public final class ListingCommands {
+
+    /** A call of {@code SCAN} that finds few matches ends after so many keys, unless its count is higher. */
+    private static final int MAX_PASSED = 1_000;
+
+    private static final int STEPS_OF_PATTERN_BYTE = 256;
+    private static final int HASH_STEPS = 256;
+    private static final byte[] NOTHING = {};
+
+    private ListingCommands() {}
+
+    public static List<Spec> specs() {
+        Spec.Group group = Spec.Group.GENERIC;
+        return Stream.of(
+                        group.read(
+                                "DBSIZE",
+                                1,
+                                "Counts the keys of the slots that this node shows as its own.",
+                                ListingCommands::dbsize),
+                        group.read("SCAN", -2, "Iterates over the keys of the whole cluster.", ListingCommands::scan),
+                        group.read(
+                                "KEYS", 2, "Lists the keys of the bucket that match a pattern.", ListingCommands::keys),
+                        group.read("RANDOMKEY", 1, "Names some key of the bucket.", ListingCommands::randomKey))
+                .map(spec -> spec.on(KeyPlaces.NONE))
+                .toList();
+    }
+
+    /** The error line for one of these commands in a bucket whose keys lie in many shards. */
+    public static String needsOneSlot(String command) {
+        return "ERR " + command + " in a script or transaction needs a bucket with oneSlot: true"
+                + BucketTraits.REDIS_REMEDY;
+    }
+
+    private static Answer dbsize(Keyspace keyspace, Words words) {
+        long[] count = {0};
+        keyspace.listing(words.name()).visit(NOTHING, NOTHING, (_, _) -> ++count[0] > 0);
+        return Answer.integer(count[0]);
+    }
+
+    /** The store cannot seek to a random key, so each key replaces the choice with a falling probability. */
+    private static Answer randomKey(Keyspace keyspace, Words words) {
+        long[] count = {0};
+        Answer[] chosen = {Answer.NIL};
+        keyspace.listing(words.name()).visit(NOTHING, NOTHING, (key, _) -> {
+            chosen[0] = keyspace.random(++count[0]) == 0 ? Answer.bulk(key.bytes()) : chosen[0];
+            return true;
+        });
+        return chosen[0];
+    }
+
+    private static Answer keys(Keyspace keyspace, Words words) {
+        KeyListing listing = keyspace.listing(words.name());
+        listing.spend(STEPS_OF_PATTERN_BYTE * words.sizeBytes());
+        var page = new Page(listing, ScanOptions.matching(words.get(1)), keyspace.answers());
+        listing.visit(page.options.prefix(), NOTHING, page::add);
+        return page.names.array();
+    }
+
+    private static Answer scan(Keyspace keyspace, Words words) {
+        long cursor = ScanCursor.parse(words.text(1));
+        if (cursor != 0 && !ScanCursor.isOne(cursor)) {
+            throw ScanCursor.invalid();
+        }
+        KeyListing listing = keyspace.listing(words.name());
+        listing.spend(STEPS_OF_PATTERN_BYTE * words.sizeBytes());
+        var page = new Page(listing, ScanOptions.of(words), keyspace.answers());
+        ScanCursor from = cursor == 0 ? ScanCursor.before(0) : ScanCursor.of(cursor);
+        if (from.slot() <= listing.slot()) {
+            listing.visit(page.options.prefix(), keyOf(from, listing, page.options.prefix()), page::addUnlessFull);
+        }
+        return Answer.array(Answer.bulk(Numbers.bytes(page.next)), page.names.array());
+    }
+
+    /** If the cursor's key is forgotten and gone, the scan begins again, so that keys repeat but none is missed. */
+    private static byte[] keyOf(ScanCursor cursor, KeyListing listing, byte[] prefix) {
+        if (cursor.mark() == 0 || cursor.slot() != listing.slot()) {
+            return NOTHING;
+        }
+        byte[] known = listing.cursors().get(cursor.number());
+        if (known != null) {
+            return known;
+        }
+        byte[][] found = {NOTHING};
+        listing.visit(prefix, NOTHING, (key, _) -> {
+            listing.spend(HASH_STEPS + key.bytes().length);
+            boolean isOther = !ScanCursor.at(key).equals(cursor);
+            found[0] = isOther ? NOTHING : key.bytes();
+            return isOther;
+        });
+        return found[0];
+    }
+
+    private static final class Page {
+
+        final KeyListing listing;
+        final ScanOptions options;
+        final AnswerList names;
+        long next;
+        private int passed;
+        private int matches;
+
+        Page(KeyListing listing, ScanOptions options, AnswerList names) {
+            this.listing = listing;
+            this.options = options;
+            this.names = names;
+        }
+
+        boolean add(Key key, Kind kind) {
+            listing.spend(options.stepsFor(key.bytes()));
+            passed++;
+            if (options.wants(kind) && options.wantsKey(key.bytes())) {
+                matches++;
+                names.add(Answer.bulk(key.bytes()));
+            }
+            return true;
+        }
+
+        /** The cursor names a key that the script has not got yet, because many scripts delete the keys that they get. */
+        boolean addUnlessFull(Key key, Kind kind) {
+            if (matches < options.count() && passed < Math.max(MAX_PASSED, options.count())) {
+                return add(key, kind);
+            }
+            next = ScanCursor.at(key).number();
+            listing.cursors().put(next, key.bytes());
+            return false;
+        }
+    }
+}
