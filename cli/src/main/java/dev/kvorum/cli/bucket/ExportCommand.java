@@ -1,10 +1,9 @@
 package dev.kvorum.cli.bucket;
 
 import dev.kvorum.cli.format.PairFormat;
+import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.transfer.Export;
-import dev.kvorum.cli.transfer.Session;
 import dev.kvorum.cli.transfer.Tally;
-import dev.kvorum.cli.transfer.Walk;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -58,8 +57,8 @@ public final class ExportCommand extends TransferCommand {
     private void write(OutputStream out, Tally tally) throws IOException {
         PairFormat byName = to.toLowerCase(Locale.ROOT).endsWith(".csv") ? PairFormat.CSV : PairFormat.JSONL;
         try (out;
-                Session session = session()) {
-            Walk.bucket(session, prefix, new Export(out, format == null ? byName : format, tally));
+                Bucket source = target()) {
+            new Export(out, format == null ? byName : format, tally).from(source, prefix);
         }
     }
 

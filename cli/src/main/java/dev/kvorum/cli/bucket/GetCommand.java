@@ -2,7 +2,7 @@ package dev.kvorum.cli.bucket;
 
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.kvorum.cli.connection.Answer;
-import dev.kvorum.cli.format.Pair;
+import dev.kvorum.cli.value.Pair;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

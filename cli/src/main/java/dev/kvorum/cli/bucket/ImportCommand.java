@@ -2,18 +2,21 @@ package dev.kvorum.cli.bucket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.cli.compare.Check;
+import dev.kvorum.cli.compare.Verify;
 import dev.kvorum.cli.connection.SecretFile;
 import dev.kvorum.cli.connection.Tls;
+import dev.kvorum.cli.follow.Follow;
 import dev.kvorum.cli.format.FileHints;
 import dev.kvorum.cli.format.PairFormat;
 import dev.kvorum.cli.format.PairReader;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.MisuseException;
+import dev.kvorum.cli.source.RedisAddress;
+import dev.kvorum.cli.source.RedisSource;
+import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.transfer.Export;
 import dev.kvorum.cli.transfer.Import;
-import dev.kvorum.cli.transfer.RedisAddress;
-import dev.kvorum.cli.transfer.RedisSource;
-import dev.kvorum.cli.transfer.Session;
 import dev.kvorum.cli.transfer.Tally;
 import java.io.File;
 import java.io.FilterInputStream;
@@ -24,6 +27,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,6 +54,25 @@ public final class ImportCommand extends TransferCommand {
 
     @Option(names = "--dry-run", description = "Store nothing; print what is read as JSON lines.")
     boolean isDry;
+
+    @Option(names = "--check", description = "Store nothing; report what of this Redis would not work.")
+    boolean checks;
+
+    @Option(names = "--follow", description = "Keep copying what changes in Redis, until the cut-over.")
+    boolean follows;
+
+    @Option(
+            names = "--cut-over",
+            paramLabel = "FILE",
+            description = "With --follow: finish once this file exists. Default: at Enter.")
+    @Nullable
+    Path cutOver;
+
+    @Option(names = "--prune", description = "With --follow: delete all keys of the bucket that Redis lacks.")
+    boolean prunes;
+
+    @Option(names = "--verify", description = "Store nothing; report how the bucket differs from Redis.")
+    boolean verifies;
 
     @Option(
             names = "--encoding",
@@ -88,6 +111,18 @@ public final class ImportCommand extends TransferCommand {
 
     @Override
     void transfer(Tally tally) throws IOException {
+        boolean migrates = checks || follows || verifies;
+        if (migrates
+                && Stream.of(checks, follows, verifies, isDry, progress != null)
+                                .filter(isGiven -> isGiven)
+                                .count()
+                        > 1) {
+            throw new MisuseException("give only one of --check, --follow, --verify, --dry-run and --resume");
+        } else if (!follows && (prunes || cutOver != null)) {
+            throw new MisuseException("--cut-over and --prune need --follow");
+        } else if (migrates && !from.contains("://")) {
+            throw new MisuseException("--check, --follow and --verify need --from " + ADDRESS);
+        }
         if (from.contains("://")) {
             if (!ignored.isEmpty()) {
                 throw new MisuseException("--ignore is for files");
@@ -109,8 +144,8 @@ public final class ImportCommand extends TransferCommand {
                 PairReader.read(in, hints, new Export(out, PairFormat.JSONL, tally));
                 return;
             }
-            try (Session session = session()) {
-                new Import(session, bucket(), progress, tally).from(in, hints);
+            try (Bucket target = target()) {
+                new Import(target, progress, tally).from(in, hints);
             }
         }
     }
@@ -124,9 +159,27 @@ public final class ImportCommand extends TransferCommand {
                 redis.read(new Export(out, PairFormat.JSONL, tally));
                 return;
             }
-            try (Session session = session()) {
-                new Import(session, bucket(), progress, tally).from(redis);
+            Following following = follows ? new Following(terminal(), cutOver) : null;
+            try (Bucket target = target()) {
+                if (checks) {
+                    new Check(redis, target, tally).run();
+                } else if (verifies) {
+                    new Verify(redis, target, tally).run();
+                } else if (following != null) {
+                    follow(new Follow(redis, target, tally, following::show), following);
+                } else {
+                    new Import(target, progress, tally).from(redis);
+                }
             }
+        }
+    }
+
+    private void follow(Follow follow, Following following) {
+        try (follow) {
+            if (prunes) {
+                follow.prune();
+            }
+            follow.until(following::isCutOverDue);
         }
     }
 
@@ -167,7 +220,7 @@ public final class ImportCommand extends TransferCommand {
 
     @Override
     String verb() {
-        return isDry ? "read" : "imported";
+        return isDry ? "read" : checks ? "checked" : verifies ? "compared" : "imported";
     }
 
     @Override

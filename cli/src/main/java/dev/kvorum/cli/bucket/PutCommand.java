@@ -3,9 +3,9 @@ package dev.kvorum.cli.bucket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.cli.connection.Request;
-import dev.kvorum.cli.format.Pair;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.MisuseException;
+import dev.kvorum.cli.value.Pair;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;

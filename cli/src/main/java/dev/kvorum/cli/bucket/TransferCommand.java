@@ -4,9 +4,10 @@ import dev.kvorum.cli.connection.Login;
 import dev.kvorum.cli.format.FormatException;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
-import dev.kvorum.cli.transfer.Session;
+import dev.kvorum.cli.resp.Session;
+import dev.kvorum.cli.resp.TransferException;
+import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.transfer.Tally;
-import dev.kvorum.cli.transfer.TransferException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,7 +16,7 @@ import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
-/** What import and export share: their session, their progress line and their summary. */
+/** What import and export share: their bucket, their progress line and their summary. */
 abstract class TransferCommand extends BucketCommand implements Callable<Integer> {
 
     /** Moves the keys, and counts them in the tally. */
@@ -93,12 +94,12 @@ abstract class TransferCommand extends BucketCommand implements Callable<Integer
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 
-    final Session session() {
+    final Bucket target() {
         Login login = connection().login();
-        return Session.inBucket(bucket(), this::dial, login.user(), login.password());
+        return new Bucket(bucket(), name -> Session.inBucket(name, this::dial, login.user(), login.password()));
     }
 
-    private Socket dial() throws IOException {
+    private synchronized Socket dial() throws IOException {
         try {
             return connection().dialResp();
         } catch (FailedException e) {

@@ -1,5 +1,6 @@
 package dev.kvorum.cli.format;
 
+import dev.kvorum.cli.value.PairSink;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

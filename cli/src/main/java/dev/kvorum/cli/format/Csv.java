@@ -1,5 +1,7 @@
 package dev.kvorum.cli.format;
 
+import dev.kvorum.cli.value.Pair;
+import dev.kvorum.cli.value.PairSink;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
@@ -50,12 +52,14 @@ final class Csv {
         return "\uFEFF" + cells(field -> GUARD + field);
     }
 
-    static String line(Pair pair) {
+    static String line(Pair pair, String piece) {
         if (FRAGILE.matcher(pair.contentType()).find()) {
             throw new FormatException("its content type would not stay text in a spreadsheet; export JSON lines");
         }
         Map<Field, String> row = Row.of(
-                pair, bytes -> Texts.of(bytes).filter(FRAGILE.asPredicate().negate()));
+                pair,
+                piece,
+                bytes -> Texts.of(bytes).filter(FRAGILE.asPredicate().negate()));
         return cells(field -> row.containsKey(field) ? GUARD + row.get(field) : "");
     }
 
@@ -104,13 +108,13 @@ final class Csv {
         }
     }
 
-    void read(Reader rest, SavedText text, PairSink sink) throws IOException {
+    void read(Reader rest, SavedText text, Assembly rows, PairSink sink) throws IOException {
         long line = headerLine;
         try (CSVParser parser = format.parse(rest)) {
             nameColumns();
             line++;
             for (CSVRecord record : parser) {
-                take(line, record.toList(), sink);
+                take(line, record.toList(), rows, sink);
                 line = headerLine + parser.getCurrentLineNumber() + 1;
                 text.beginRecord();
             }
@@ -156,12 +160,12 @@ final class Csv {
         return cell;
     }
 
-    private void take(long line, List<String> cells, PairSink sink) {
+    private void take(long line, List<String> cells, Assembly rows, PairSink sink) {
         try {
             if (isHeader(cells)) {
                 sink.note("line " + line + ": skipped as a repeated header");
             } else if (!cells.stream().allMatch(cell -> PairReader.bare(cell).isEmpty())) {
-                sink.pair(line, Row.read(row(cells)));
+                rows.take(line, row(cells));
             }
         } catch (FormatException e) {
             sink.problem(e.at(line));

@@ -12,7 +12,9 @@ enum Field {
     CONTENT_TYPE("contentType"),
     KIND("kind"),
     KEY_BASE64("keyBase64"),
-    VALUE_BASE64("valueBase64");
+    VALUE_BASE64("valueBase64"),
+    DATABASE("database"),
+    PIECE("piece");
 
     private static final Pattern FILLERS = Pattern.compile("[\\h_'\\uFEFF-]");
 

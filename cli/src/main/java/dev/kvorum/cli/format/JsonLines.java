@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import dev.kvorum.cli.value.Pair;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -18,23 +19,24 @@ final class JsonLines {
     static final JsonFactory FACTORY = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNameLength(Pair.MAX_BYTES)
+                    .maxNameLength(SavedText.MAX_RECORD_CHARACTERS)
                     .maxStringLength(SavedText.MAX_RECORD_CHARACTERS)
                     .build())
             .build();
 
     private JsonLines() {}
 
-    static String line(Pair pair) {
+    static String line(Pair pair, String piece) {
         // Joining copies a large value only once.
-        List<String> pieces = new ArrayList<>();
-        Row.of(pair, Texts::of).forEach((field, text) -> {
-            boolean isJson = field == Field.VALUE && pair.kind() != Kind.STRING;
-            pieces.add((pieces.isEmpty() ? "{\"" : ",\"") + field + "\":");
-            pieces.add(isJson ? text : Texts.json(text));
+        List<String> texts = new ArrayList<>();
+        Row.of(pair, piece, Texts::of).forEach((field, text) -> {
+            boolean isJson = field == Field.DATABASE
+                    || (field == Field.VALUE && pair.kind().isCollection());
+            texts.add((texts.isEmpty() ? "{\"" : ",\"") + field + "\":");
+            texts.add(isJson ? text : Texts.json(text));
         });
-        pieces.add("}\n");
-        return String.join("", pieces);
+        texts.add("}\n");
+        return String.join("", texts);
     }
 
     static Map<Field, String> row(String line, long number, Columns columns) {

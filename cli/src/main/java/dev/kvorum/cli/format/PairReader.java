@@ -1,5 +1,6 @@
 package dev.kvorum.cli.format;
 
+import dev.kvorum.cli.value.PairSink;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,7 @@ public final class PairReader {
     private final BufferedReader lines;
     private final PairSink sink;
     private final Columns columns;
+    private final Assembly rows;
     private long line;
 
     private PairReader(SavedText text, FileHints hints, PairSink sink) {
@@ -30,6 +32,7 @@ public final class PairReader {
         this.text = text;
         this.lines = new BufferedReader(text);
         this.sink = sink;
+        this.rows = new Assembly(sink);
     }
 
     /**
@@ -42,7 +45,11 @@ public final class PairReader {
     }
 
     static void read(SavedText text, FileHints hints, PairSink sink) throws IOException {
-        new PairReader(text, hints, sink).all();
+        PairReader reader = new PairReader(text, hints, sink);
+        try (Assembly rows = reader.rows) {
+            reader.all();
+            rows.end();
+        }
     }
 
     private void all() throws IOException {
@@ -65,7 +72,7 @@ public final class PairReader {
             if (csv.isPresent()) {
                 titles.values().removeIf(title -> title.matches("\\W*(sep=.\\W*)?"));
                 titles.forEach((at, title) -> sink.note("line " + at + ": skipped as a title: " + Texts.quoted(title)));
-                csv.get().read(lines, text, sink);
+                csv.get().read(lines, text, rows, sink);
                 return;
             }
             titles.put(line, next.substring(0, Math.min(next.length(), 100)));
@@ -116,7 +123,7 @@ public final class PairReader {
     }
 
     private void object(long at, String json) {
-        sink.pair(at, Row.read(JsonLines.row(json, at, columns)));
+        rows.take(at, JsonLines.row(json, at, columns));
     }
 
     /** The next line that is not blank. */

@@ -23,6 +23,7 @@ final class Resemblance {
             synonyms(Field.VALUE_BASE64, "\\bb ?64|base ?64|^encod(ing|ed)$"),
             synonyms(Field.CONTENT_TYPE, "\\bmime|(content|media) ?type"),
             synonyms(Field.KIND, "^(data|key|value|redis)? ?(type|kind)s?$"),
+            synonyms(Field.DATABASE, "^dbs?$"),
             synonyms(Field.KEY, "^(k|key ?names?|redis ?keys?)$"),
             synonyms(Field.VALUE, "^(v|vals?|data|payload|content|body)$"));
 
@@ -30,7 +31,7 @@ final class Resemblance {
     private static final Map<String, Field> MISTYPED =
             Map.of("expiry", Field.EXPIRES_AT, "expires", Field.EXPIRES_AT, "type", Field.KIND);
 
-    private static final Pattern PARTS = Pattern.compile("(field|member|score|db|database|bucket)s?");
+    private static final Pattern PARTS = Pattern.compile("(field|member|score|bucket)s?");
 
     private Resemblance() {}
 
@@ -50,7 +51,7 @@ final class Resemblance {
                         .findFirst());
     }
 
-    /** Whether the name suggests a file with a line for each element of a collection, or with several databases. */
+    /** Whether the name suggests a file with a line for each element of a collection, or with several buckets. */
     static boolean tellsLinesApart(String name) {
         return PARTS.matcher(words(name)).matches();
     }

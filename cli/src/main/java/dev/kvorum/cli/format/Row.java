@@ -2,9 +2,15 @@ package dev.kvorum.cli.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.cli.value.Element;
+import dev.kvorum.cli.value.Elements;
+import dev.kvorum.cli.value.Kind;
+import dev.kvorum.cli.value.Location;
+import dev.kvorum.cli.value.Pair;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -32,22 +38,33 @@ final class Row {
         byte[] value = bytes(row, Field.VALUE, Field.VALUE_BASE64);
         String word = text(row, Field.KIND, "string");
         Kind kind = Kind.named(word)
-                .orElseThrow(() ->
-                        new FormatException("kind " + Texts.quoted(word) + " is not string, list, set, hash or zset"));
-        List<byte[]> parts = kind == Kind.STRING ? List.of(value) : Elements.read(kind, value);
+                .orElseThrow(() -> new FormatException(
+                        "kind " + Texts.quoted(word) + " is not string, list, set, hash, zset, stream or library"));
+        List<Element> elements = kind.isCollection() ? ElementsJson.read(kind, value) : List.of(new Element(value));
         String type = text(row, Field.CONTENT_TYPE, Pair.OCTETS);
         if (type.chars().anyMatch(c -> c > 0xFF)) {
             throw new FormatException("contentType has a character that no HTTP header can carry");
         }
-        return new Pair(key, kind, parts, type, expiry(text(row, Field.EXPIRES_AT, "")));
+        String database = text(row, Field.DATABASE, "0");
+        if (!database.matches("\\d{1,9}")) {
+            throw new FormatException("database " + Texts.quoted(database) + " is not a number");
+        }
+        String expiry = text(row, Field.EXPIRES_AT, "");
+        return new Pair(
+                new Location(Integer.parseInt(database), key),
+                Elements.of(kind, elements),
+                type,
+                expiry.isEmpty() ? Pair.NEVER : time(Field.EXPIRES_AT.toString(), expiry));
     }
 
     /** The fields of a pair. A key or value for which {@code asText} has no text goes into Base64. */
-    static Map<Field, String> of(Pair pair, Function<byte[], Optional<String>> asText) {
+    static Map<Field, String> of(Pair pair, String piece, Function<byte[], Optional<String>> asText) {
         Map<Field, String> row = new EnumMap<>(Field.class);
-        byte[] value = pair.kind() == Kind.STRING
-                ? pair.parts().getFirst()
-                : Elements.json(pair).getBytes(UTF_8);
+        List<Element> elements = new ArrayList<>();
+        pair.elements().forEach(elements::add);
+        byte[] value = pair.kind().isCollection()
+                ? ElementsJson.write(pair.kind(), elements).getBytes(UTF_8)
+                : pair.elements().joined();
         if (pair.key().length == 0) {
             row.put(Field.KEY_BASE64, EMPTY_KEY);
         } else {
@@ -67,10 +84,16 @@ final class Row {
         if (pair.expiresAtMs() != Pair.NEVER) {
             row.put(Field.EXPIRES_AT, Instant.ofEpochMilli(pair.expiresAtMs()).toString());
         }
+        if (pair.location().database() != 0) {
+            row.put(Field.DATABASE, Integer.toString(pair.location().database()));
+        }
+        if (!piece.isEmpty()) {
+            row.put(Field.PIECE, piece);
+        }
         return row;
     }
 
-    private static String text(Map<Field, String> row, Field field, String otherwise) {
+    static String text(Map<Field, String> row, Field field, String otherwise) {
         String text = row.getOrDefault(field, "").replace('\u00A0', ' ').strip();
         return text.isEmpty() ? otherwise : text;
     }
@@ -88,16 +111,13 @@ final class Row {
     }
 
     /** Guesses neither a time zone nor the order of day and month, since a wrong guess would delete keys. */
-    private static long expiry(String text) {
-        if (text.isEmpty()) {
-            return Pair.NEVER;
-        }
+    static long time(String what, String text) {
         String iso =
                 OFFSET.matcher(text).replaceFirst("$1:$2").replace(" UTC", "Z").replace(' ', 'T');
         try {
             return Math.max(1, OffsetDateTime.parse(iso).toInstant().toEpochMilli());
         } catch (DateTimeException | ArithmeticException _) {
-            throw new FormatException("expiresAt " + Texts.quoted(text) + " is not a time with its zone, such as"
+            throw new FormatException(what + " " + Texts.quoted(text) + " is not a time with its zone, such as"
                     + " 2040-01-31T12:00:00Z; in a spreadsheet, format the column as text");
         }
     }

@@ -18,7 +18,7 @@ import java.util.HexFormat;
 /** The characters of a file, in the encoding that its first bytes show. It ends a record that grows without bound. */
 final class SavedText extends Reader {
 
-    /** Holds any exported pair, of which a byte takes at most three characters. */
+    /** Far more than an exported line has, for files in which a large value is not in pieces. */
     static final int MAX_RECORD_CHARACTERS = 800_000_000;
 
     private final Reader decoded;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.kvorum.cli.value.Location;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -72,6 +73,12 @@ public final class Texts {
         return '"'
                 + escaped(Arrays.copyOf(bytes, Math.min(bytes.length, MAX_SHOWN)))
                 + (bytes.length > MAX_SHOWN ? "...\"" : "\"");
+    }
+
+    /** A message about a key, on a line of a file or else 0. */
+    public static String about(long line, Location location, String cause) {
+        return (line > 0 ? "line " + line + ": " : "") + "key " + quoted(location.key())
+                + (location.database() > 0 ? " in database " + location.database() : "") + ": " + cause;
     }
 
     static String quoted(String text) {

@@ -3,6 +3,8 @@ package dev.kvorum.cli.transfer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.cli.resp.TransferException;
+import dev.kvorum.cli.source.Database;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,9 +25,9 @@ final class Bookmark {
     private final String task;
     private final Tally tally;
 
-    /** In a file, the number of pairs and their checksum. In Redis, the master's index and its cursor. */
+    /** In a file, the number of pairs and their checksum. In Redis, the index of a master's database, and the cursor. */
     record Place(long count, String mark) {
-        static final Place START = new Place(0, Walk.START);
+        static final Place START = new Place(0, Database.START);
     }
 
     /** Without a file, nothing is kept. The task names all that must be the same for a place to be valid. */

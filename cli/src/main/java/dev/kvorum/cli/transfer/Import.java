@@ -3,34 +3,46 @@ package dev.kvorum.cli.transfer;
 import dev.kvorum.cli.format.FileHints;
 import dev.kvorum.cli.format.FormatException;
 import dev.kvorum.cli.format.PairReader;
+import dev.kvorum.cli.format.Texts;
+import dev.kvorum.cli.resp.TransferException;
+import dev.kvorum.cli.source.RedisSource;
+import dev.kvorum.cli.target.Batches;
+import dev.kvorum.cli.target.Bucket;
+import dev.kvorum.cli.target.Outcome;
+import dev.kvorum.cli.value.Kind;
+import dev.kvorum.cli.value.Location;
+import dev.kvorum.cli.value.Pair;
+import dev.kvorum.cli.value.PairSink;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One run of an import into a bucket. It throws {@link TransferException} if it cannot reach its end. */
-public final class Import {
+public final class Import implements PairSink {
 
-    private static final long MAX_CLOCKS_APART_MS = 60_000;
-
-    private final Session session;
-    private final String bucket;
+    private final Bucket bucket;
     private final @Nullable Path progress;
     private final Tally tally;
     private final Batches batches;
+    private final long startMs;
+    private final long startNs = System.nanoTime();
+    private Consumer<String> missedLibrary = this::problem;
 
     /** With a file for its progress, the import begins where an earlier run has stopped. */
-    public Import(Session session, String bucket, @Nullable Path progress, Tally tally) {
-        this.session = session;
+    public Import(Bucket bucket, @Nullable Path progress, Tally tally) {
         this.bucket = bucket;
         this.progress = progress;
         this.tally = tally;
-        this.batches = new Batches(session, tally);
+        this.batches = new Batches(bucket);
+        this.startMs = bucket.nowMs();
     }
 
     public void from(InputStream file, FileHints hints) throws IOException {
         Bookmark bookmark = bookmark("file");
-        ResumedFile sink = new ResumedFile(batches, bookmark);
+        ResumedFile sink = new ResumedFile(this, bookmark);
         try {
             PairReader.read(file, hints, sink);
         } catch (FormatException e) {
@@ -43,21 +55,72 @@ public final class Import {
     }
 
     public void from(RedisSource redis) throws IOException {
+        redis.fitTo(bucket.databases());
         Bookmark bookmark = bookmark(redis.identity());
-        long apartMs = Math.abs(redis.nowMs() - session.ask("TIME").timeMs());
-        if (apartMs > MAX_CLOCKS_APART_MS) {
-            throw new TransferException("the clocks of Redis and the cluster are " + apartMs / 1_000
-                    + " s apart, so keys would expire at the wrong time; synchronize them");
-        }
-        redis.read(bookmark.open(), batches, place -> {
+        bucket.clockProblem(redis).ifPresent(problem -> {
+            throw new TransferException(problem);
+        });
+        missedLibrary = message -> redis.missed(this, message);
+        Bookmark.Place start = bookmark.open();
+        redis.read(new RedisSource.Place(start.count(), start.mark()), this, place -> {
             batches.flush();
-            bookmark.save(place);
+            bookmark.save(new Bookmark.Place(place.index(), place.cursor()));
         });
         bookmark.remove();
     }
 
+    /** Copies no keys, but the functions, and names the databases that are left out. */
+    public void besideKeys(RedisSource redis) {
+        missedLibrary = message -> redis.missed(this, message);
+        redis.readLibraries(this);
+        redis.tellWhatStays(this);
+    }
+
     private Bookmark bookmark(String source) {
-        String cluster = session.ask("CLUSTER", "INFO").line("cluster_id");
-        return new Bookmark(progress, String.join(" ", cluster, bucket, source), tally);
+        String cluster = bucket.session(0).ask("CLUSTER", "INFO").line("cluster_id");
+        return new Bookmark(progress, String.join(" ", cluster, bucket.name(), source), tally);
+    }
+
+    @Override
+    public void pair(long line, Pair pair) {
+        Location location = pair.location();
+        if (pair.kind() == Kind.LIBRARY) {
+            String name = "the library " + Texts.quoted(pair.key());
+            bucket.load(pair)
+                    .ifPresentOrElse(
+                            error -> missedLibrary.accept(name + " is not loaded: " + error),
+                            () -> note(name + " is loaded"));
+        } else if (location.database() > 0 && location.database() >= bucket.databases()) {
+            problem(Texts.about(line, location, bucket.name() + " has no such database; a Redis bucket has 0 to 15"));
+        } else {
+            if (batches.cannotCount(pair)) {
+                note(Texts.about(line, location, "it is a HyperLogLog, which only nodes of release 0.3.0 can count"));
+            }
+            long expiresAtMs = pair.expiresAtMs();
+            batches.put(pair, outcome -> count(line, location, expiresAtMs, outcome));
+        }
+    }
+
+    private void count(long line, Location location, long expiresAtMs, Outcome outcome) {
+        outcome.problem().ifPresent(cause -> problem(Texts.about(line, location, cause)));
+        if (outcome instanceof Outcome.Stored) {
+            long nowMs = startMs + Duration.ofNanos(System.nanoTime() - startNs).toMillis();
+            boolean hasExpired = expiresAtMs != Pair.NEVER && expiresAtMs <= nowMs;
+            tally.add(hasExpired ? 0 : 1, hasExpired ? 1 : 0, 0);
+        }
+    }
+
+    boolean isFlushed() {
+        return batches.isFlushed();
+    }
+
+    @Override
+    public void problem(String message) {
+        tally.problem(message);
+    }
+
+    @Override
+    public void note(String message) {
+        tally.note(message);
     }
 }

@@ -1,6 +1,5 @@
 package dev.kvorum.cli.transfer;
 
-import dev.kvorum.cli.format.Texts;
 import java.util.function.Consumer;
 
 /** Counts what an import or export has done, and passes its messages on at once. */
@@ -30,23 +29,19 @@ public final class Tally {
         return problems;
     }
 
-    void add(long moreKeys, long moreExpired, long moreProblems) {
+    public void add(long moreKeys, long moreExpired, long moreProblems) {
         keys += moreKeys;
         expired += moreExpired;
         problems += moreProblems;
         progress.accept(this);
     }
 
-    void problem(String message) {
+    public void problem(String message) {
         problems++;
         messages.accept(message);
     }
 
-    void note(String message) {
+    public void note(String message) {
         messages.accept(message);
-    }
-
-    static String about(long line, byte[] key, String cause) {
-        return (line > 0 ? "line " + line + ": " : "") + "key " + Texts.quoted(key) + ": " + cause;
     }
 }

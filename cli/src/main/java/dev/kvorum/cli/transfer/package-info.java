@@ -1,7 +1,4 @@
-/**
- * Moves pairs into and out of servers. It speaks RESP to Redis and Kvorum alike, because HTTP takes neither a moment of
- * expiry nor a large collection. Expiries never pass through this machine's clock.
- */
+/** One run of an import or export, with its counts and the place from which it can resume. */
 @NullMarked
 package dev.kvorum.cli.transfer;
 

@@ -9,6 +9,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import dev.kvorum.cli.value.Bytes;
+import dev.kvorum.cli.value.Element;
+import dev.kvorum.cli.value.Elements;
+import dev.kvorum.cli.value.Kind;
+import dev.kvorum.cli.value.Location;
+import dev.kvorum.cli.value.Pair;
+import dev.kvorum.cli.value.PairSink;
+import dev.kvorum.cli.value.StreamId;
+import dev.kvorum.cli.value.StreamPart;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -17,7 +26,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -77,7 +85,9 @@ class PairReaderTest {
     private record Read(List<Pair> pairs, List<String> problems, List<String> notes) implements PairSink {
         @Override
         public void pair(long line, Pair pair) {
-            pairs.add(pair);
+            List<Element> kept = new ArrayList<>();
+            pair.elements().forEach(kept::add);
+            pairs.add(pair.with(Elements.of(pair.kind(), kept)));
         }
 
         @Override
@@ -197,7 +207,7 @@ class PairReaderTest {
     @Test
     void aValueThatSpansLinesLosesItsIndentation() throws IOException {
         Read read = read(json("[{`key`:`k`,`value`: {\r\n  `a \\` b\\\\`: [1.10, ` `]\r\n}}]"));
-        assertThat(read.pairs().getFirst().parts().getFirst())
+        assertThat(read.pairs().getFirst().elements().joined())
                 .asString(UTF_8)
                 .isEqualTo(json("{`a \\` b\\\\`:[1.10,` `]}"));
     }
@@ -214,7 +224,7 @@ class PairReaderTest {
     void aStringMayBeLongerThanTheJsonParserAllowsByDefault() throws IOException {
         int length = StreamReadConstraints.DEFAULT_MAX_STRING_LEN + 1;
         Read read = read(json("{`key`:`k`,`value`:`") + "x".repeat(length) + json("`}"));
-        assertThat(read.pairs()).map(pair -> pair.parts().getFirst().length).containsExactly(length);
+        assertThat(read.pairs()).map(pair -> pair.elements().joined().length).containsExactly(length);
     }
 
     @Test
@@ -244,35 +254,94 @@ class PairReaderTest {
         assertThat(file).doesNotContain(";=", "\t");
     }
 
+    @Test
+    void aLargeValueGoesInPieces() throws IOException {
+        List<Element> slices = Stream.of("a", "b", "c", "d", "e", "f", "g", "h")
+                .map(letter -> new Element(letter.repeat(1 << 20).getBytes(UTF_8)))
+                .toList();
+        Pair large = pair(new byte[] {'k'}, Kind.STRING, slices);
+        String file = written(PairFormat.JSONL, List.of(large));
+        assertThat(file.lines().count()).isEqualTo(8);
+        assertThat(exactly(read(file).pairs().getFirst()).equals(exactly(large)))
+                .isTrue();
+    }
+
+    @Test
+    void aKeyThatLacksAPieceIsSkipped() throws IOException {
+        String head = "key,value,kind,piece\n";
+        List<String> rows = List.of("k,[1],list,1 of 3\n", "k,[2],list,2 of 3\n", "k,[3],list,3 of 3\n");
+        assertThat(read(head + String.join("", rows)).lines())
+                .isEqualTo(json("{`key`:`k`,`value`:[`1`,`2`,`3`],`kind`:`list`}\n"));
+        for (int missing = 1; missing <= 3; missing++) {
+            Read read = read(head + String.join("", rows).replace(rows.get(missing - 1), ""));
+            assertThat(read.pairs()).isEmpty();
+            assertThat(read.problems()).singleElement().asString().contains("piece " + missing + " of 3 is missing");
+        }
+    }
+
     private static List<Pair> awkward() {
+        byte[] none = {};
         List<Pair> pairs = new ArrayList<>();
-        pairs.add(new Pair(new byte[0], Kind.STRING, List.of(new byte[0]), Pair.OCTETS, Pair.NEVER));
+        Elements empty = Elements.of(Kind.STRING, List.of(new Element(none)));
+        pairs.add(new Pair(new Location(0, none), empty, Pair.OCTETS, Pair.NEVER));
         for (String text : AWKWARD) {
             byte[] bytes = text.getBytes(ISO_8859_1);
-            pairs.add(new Pair(bytes, Kind.STRING, List.of(bytes), "text/plain; charset=latin1", 1L << 47));
-            pairs.add(new Pair(bytes, Kind.STRING, List.of(new byte[0]), Pair.OCTETS, Pair.NEVER));
-            Stream.of(Kind.LIST, Kind.SET, Kind.HASH)
-                    .forEach(kind -> pairs.add(new Pair(bytes, kind, List.of(bytes, new byte[0]), Pair.OCTETS, 5)));
-            pairs.add(new Pair(
+            Elements string = Elements.of(Kind.STRING, List.of(new Element(bytes)));
+            pairs.add(new Pair(new Location(0, bytes), string, "text/plain; charset=latin1", 1L << 47));
+            pairs.add(new Pair(new Location(0, bytes), empty, Pair.OCTETS, Pair.NEVER));
+            Stream.of(Kind.LIST, Kind.SET)
+                    .forEach(kind -> pairs.add(pair(bytes, kind, List.of(new Element(bytes), new Element(none)))));
+            pairs.add(pair(bytes, Kind.LIBRARY, List.of(new Element(bytes))));
+            pairs.add(pair(bytes, Kind.HASH, List.of(new Element(bytes, none))));
+            pairs.add(pair(bytes, Kind.HASH, List.of(new Element(bytes, none), Element.field(none, bytes, 7))));
+            pairs.add(pair(
                     bytes,
                     Kind.ZSET,
-                    List.of("-inf".getBytes(UTF_8), bytes, "1e+30".getBytes(UTF_8), new byte[0]),
-                    Pair.OCTETS,
-                    5));
+                    List.of(new Element(bytes, "-inf".getBytes(UTF_8)), new Element(none, "1e+30".getBytes(UTF_8)))));
+            pairs.add(pair(bytes, Kind.STREAM, stream(new Bytes(bytes))));
         }
         return pairs;
     }
 
+    private static List<Element> stream(Bytes name) {
+        StreamId id = new StreamId(-1, 5);
+        return Stream.of(
+                        new StreamPart.Counters(id, 9, StreamId.LOWEST),
+                        new StreamPart.Group(name, id, StreamPart.UNKNOWN),
+                        new StreamPart.GroupConsumer(name, name),
+                        new StreamPart.Entry(new StreamId(1, 0), Collections.nCopies(2, name.array())),
+                        new StreamPart.Entry(id, Collections.nCopies(4, name.array())),
+                        new StreamPart.Pending(id, name, name, 1_234, 3))
+                .map(StreamPart::element)
+                .toList();
+    }
+
+    private static Pair pair(byte[] key, Kind kind, List<Element> elements) {
+        return new Pair(new Location(15, key), Elements.of(kind, elements), Pair.OCTETS, 5);
+    }
+
     private static String exactly(Pair pair) {
+        StringBuilder text = new StringBuilder();
+        pair.elements().forEach(element -> {
+            Arrays.stream(element.words()).forEach(word -> text.append(new String(word, ISO_8859_1) + "|"));
+            text.append('\n');
+        });
         return Arrays.toString(pair.key())
+                + pair.location().database()
                 + pair.kind()
-                + Arrays.deepToString(pair.parts().toArray())
+                + text
                 + pair.expiresAtMs()
                 + (pair.kind() == Kind.STRING ? pair.contentType() : "");
     }
 
     private static String written(PairFormat format, List<Pair> pairs) {
-        return format.head() + pairs.stream().map(format::line).collect(Collectors.joining());
+        return format.head() + String.join("", lines(format, pairs));
+    }
+
+    private static List<String> lines(PairFormat format, List<Pair> pairs) {
+        List<String> lines = new ArrayList<>();
+        pairs.forEach(pair -> format.write(pair, lines::add));
+        return lines;
     }
 
     private static String json(String text) {

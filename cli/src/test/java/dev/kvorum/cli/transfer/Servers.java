@@ -2,6 +2,9 @@ package dev.kvorum.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.cli.resp.Session;
+import dev.kvorum.cli.resp.Words;
+import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
@@ -64,7 +67,9 @@ final class Servers {
         var buckets = Stream.concat(
                         Stream.of("default", "first", "second", "resumed", "siblings")
                                 .map(BucketSettings::named),
-                        Stream.of("led", "led-copy", "staged").map(BucketSettings::led))
+                        Stream.of("led", "led-copy", "staged", "redis")
+                                .map(name ->
+                                        name.equals("redis") ? BucketSettings.redis(name) : BucketSettings.led(name)))
                 .toList();
         node.process()
                 .found(new Bootstrap(
@@ -95,6 +100,10 @@ final class Servers {
 
     static Session bucket(String name) {
         return Session.inBucket(name, () -> new Socket(HOST, 6379), "", "");
+    }
+
+    static Bucket target(String name) {
+        return new Bucket(name, Servers::bucket);
     }
 
     void stop() {

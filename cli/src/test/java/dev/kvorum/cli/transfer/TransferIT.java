@@ -9,9 +9,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.kvorum.cli.Main;
 import dev.kvorum.cli.Run;
 import dev.kvorum.cli.format.FileHints;
-import dev.kvorum.cli.format.Kind;
-import dev.kvorum.cli.format.Pair;
 import dev.kvorum.cli.format.PairFormat;
+import dev.kvorum.cli.resp.Reply;
+import dev.kvorum.cli.resp.Session;
+import dev.kvorum.cli.resp.Words;
+import dev.kvorum.cli.source.RedisAddress;
+import dev.kvorum.cli.source.RedisSource;
+import dev.kvorum.cli.target.Bucket;
+import dev.kvorum.cli.value.Pair;
 import dev.kvorum.testkit.Http;
 import dev.kvorum.testkit.Shell;
 import java.io.ByteArrayInputStream;
@@ -95,16 +100,17 @@ class TransferIT {
         try (Session redis = Servers.redis(1);
                 Session led = Servers.bucket("led");
                 Session copy = Servers.bucket("led-copy");
+                Bucket target = Servers.target("led");
                 RedisSource source =
                         new RedisSource(RedisAddress.parse(REDIS + "/1").orElseThrow(), Servers.PASSWORD, null, "")) {
             fillWithCollections(redis);
-            new Import(led, "led", null, tally()).from(source);
-            load("led-copy", exported(led, PairFormat.CSV));
+            new Import(target, null, tally()).from(source);
+            load("led-copy", exported("led", PairFormat.CSV));
             assertThat(collections(copy)).isEqualTo(collections(redis));
             assertThat(messages)
                     .filteredOn(message -> message.startsWith("key"))
                     .map(message -> message.split("\"", -1)[1])
-                    .containsExactlyInAnyOrder("stream", "large", "large-end");
+                    .containsExactlyInAnyOrder("large", "large-end");
             assertThat(led.ask("EXISTS", "large-end").number()).isZero();
         }
     }
@@ -129,9 +135,6 @@ class TransferIT {
             assertThat(bucket.ask("GET", "refused").text()).isEqualTo("old");
             assertThat(bucket.ask("KEYS", "*").items()).hasSize(keys.size() + 1);
             for (String key : keys) {
-                assertThat(new StagedCollection(bucket, new Pair(key.getBytes(UTF_8), Kind.LIST, List.of(), "", 0))
-                                .isPossible())
-                        .isTrue();
                 assertThat(bucket.ask("LLEN", key).number()).isEqualTo(1_100);
                 assertThat(bucket.ask("PTTL", key).number()).isEqualTo(Pair.NEVER);
             }
@@ -146,12 +149,9 @@ class TransferIT {
                 "default",
                 header + "a,1,,\na,2,text/html,2100-01-01T00:00:00.001Z\nb,1,,2001-01-01T00:00:00Z\n"
                         + "c,{,application/json,2100-01-01T00:00:00Z\n");
-        try (Session bucket = Servers.bucket("default")) {
-            assertThat(exported(bucket, PairFormat.JSONL).replace("\"", "").lines())
-                    .containsExactlyInAnyOrder(
-                            "{key:a,value:2,expiresAt:2100-01-01T00:00:00.001Z,contentType:text/html}",
-                            "{key:c,value:0}");
-        }
+        assertThat(exported("default", PairFormat.JSONL).replace("\"", "").lines())
+                .containsExactlyInAnyOrder(
+                        "{key:a,value:2,expiresAt:2100-01-01T00:00:00.001Z,contentType:text/html}", "{key:c,value:0}");
         assertThat(tally.expired()).isOne();
         assertThat(messages).singleElement().asString().startsWith("line 5: key \"c\"");
     }
@@ -219,7 +219,7 @@ class TransferIT {
                 }
             }
 
-            assertThat(exported(bucket, PairFormat.JSONL)).hasLineCount(5);
+            assertThat(exported("siblings", PairFormat.JSONL)).hasLineCount(5);
             assertThat(messages)
                     .map(message -> message.split("\"", -1)[1])
                     .containsExactlyInAnyOrderElementsOf(keys.subList(1, keys.size()));
@@ -256,6 +256,7 @@ class TransferIT {
                         "PEXPIRETIME list",
                         "ZRANGE zset 0 -1 WITHSCORES",
                         "HGETALL hash",
+                        "XLEN stream",
                         "SMEMBERS set")
                 .map(command -> session.ask((Object[]) command.split(" ", -1)))
                 .map(reply ->
@@ -287,16 +288,18 @@ class TransferIT {
 
     private Tally load(String bucket, String file) throws IOException {
         Tally tally = tally();
-        try (Session session = Servers.bucket(bucket)) {
-            new Import(session, bucket, directory.resolve("progress"), tally)
+        try (Bucket target = Servers.target(bucket)) {
+            new Import(target, directory.resolve("progress"), tally)
                     .from(new ByteArrayInputStream(file.getBytes(UTF_8)), new FileHints(UTF_8, List.of()));
         }
         return tally;
     }
 
-    private String exported(Session bucket, PairFormat format) throws IOException {
+    private String exported(String bucket, PairFormat format) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Walk.bucket(bucket, "", new Export(out, format, tally()));
+        try (Bucket source = Servers.target(bucket)) {
+            new Export(out, format, tally()).from(source, "");
+        }
         return out.toString(UTF_8);
     }
 

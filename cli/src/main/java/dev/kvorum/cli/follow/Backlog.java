@@ -1,0 +1,71 @@
+package dev.kvorum.cli.follow;
+
+import dev.kvorum.cli.value.Bytes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys that have changed and are not yet being copied, the oldest first and each once. When they exceed their
+ * memory, it forgets them and demands a new pass. Any thread may call.
+ */
+final class Backlog {
+
+    private static final int BYTES_OF_ENTRY = 120;
+
+    private final long maxBytes;
+    private final Map<Bytes, Long> sinceNs = new LinkedHashMap<>();
+    private long bytes;
+    private @Nullable String passReason;
+
+    Backlog(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    synchronized void add(byte[] key, long nowNs) {
+        if (passReason == null && sinceNs.putIfAbsent(new Bytes(key), nowNs) == null) {
+            bytes += key.length + BYTES_OF_ENTRY;
+            if (bytes > maxBytes) {
+                demandPass("keys change faster than they are copied");
+            }
+        }
+    }
+
+    synchronized void demandPass(String reason) {
+        passReason = passReason == null ? reason : passReason;
+        sinceNs.clear();
+        bytes = 0;
+    }
+
+    synchronized boolean needsPass() {
+        return passReason != null;
+    }
+
+    /** Why a pass is needed, if one is. From now on changes are kept again. */
+    synchronized Optional<String> beginPass() {
+        Optional<String> reason = Optional.ofNullable(passReason);
+        passReason = null;
+        return reason;
+    }
+
+    synchronized List<byte[]> take(int most) {
+        List<byte[]> keys = new ArrayList<>();
+        for (var next = sinceNs.keySet().iterator(); next.hasNext() && keys.size() < most; next.remove()) {
+            keys.add(next.next().array());
+            bytes -= keys.getLast().length + BYTES_OF_ENTRY;
+        }
+        return keys;
+    }
+
+    synchronized int size() {
+        return sinceNs.size();
+    }
+
+    /** When the oldest change was heard of, or else the given time. */
+    synchronized long oldestNs(long otherwiseNs) {
+        return sinceNs.isEmpty() ? otherwiseNs : sinceNs.values().iterator().next();
+    }
+}

@@ -1,0 +1,117 @@
+package dev.kvorum.cli.follow;
+
+import dev.kvorum.cli.source.Found;
+import dev.kvorum.cli.source.RedisSource;
+import dev.kvorum.cli.target.Batches;
+import dev.kvorum.cli.target.Bucket;
+import dev.kvorum.cli.value.Element;
+import dev.kvorum.cli.value.Kind;
+import dev.kvorum.cli.value.Location;
+import dev.kvorum.cli.value.Pair;
+import dev.kvorum.cli.value.StreamPart;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Makes keys of the bucket what they are in Redis now: the small ones at once, and the large ones through their jobs. */
+final class Copier implements Found {
+
+    private static final int MAX_WATCHED = 50_000;
+
+    private final RedisSource redis;
+    private final Batches batches;
+    private final LargeKeys largeKeys;
+    private final Failures failures;
+    private final List<Location> large = new ArrayList<>();
+    private final Set<Location> watched = new HashSet<>();
+    private ForeignKeys foreign = new ForeignKeys();
+
+    Copier(RedisSource redis, Bucket bucket, LargeKeys largeKeys, Failures failures) {
+        this.redis = redis;
+        this.batches = new Batches(bucket);
+        this.largeKeys = largeKeys;
+        this.failures = failures;
+    }
+
+    void spare(ForeignKeys keys) {
+        foreign = keys;
+    }
+
+    int spared() {
+        return foreign.size();
+    }
+
+    /** The time is that of the oldest change among the keys. */
+    void copy(int database, List<byte[]> keys, long sinceNs) {
+        List<byte[]> free = keys.stream()
+                .filter(key -> !largeKeys.repeat(new Location(database, key), sinceNs))
+                .toList();
+        redis.owners(database, free).forEach((owner, own) -> owner.read(own, this));
+        batches.flush();
+        large.forEach(location -> largeKeys.add(location, sinceNs));
+        large.clear();
+    }
+
+    /** The streams that have groups or are large; empty if they are too many to remember. */
+    Optional<List<Location>> streamsWithGroups() {
+        return watched.size() < MAX_WATCHED ? Optional.of(List.copyOf(watched)) : Optional.empty();
+    }
+
+    @Override
+    public void small(Pair pair) {
+        Location location = pair.location();
+        if (Batches.isLarge(pair)) {
+            large(location, pair.kind());
+            return;
+        }
+        watch(location, pair.kind() == Kind.STREAM && hasGroups(pair));
+        foreign.adopt(location);
+        largeKeys.forget(location);
+        batches.put(pair, outcome -> failures.record(location, outcome.problem()));
+    }
+
+    private static boolean hasGroups(Pair stream) {
+        for (Element element : stream.elements()) {
+            if (StreamPart.of(element) instanceof StreamPart.Group) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void large(Location location, Kind kind) {
+        watch(location, kind == Kind.STREAM);
+        foreign.adopt(location);
+        large.add(location);
+    }
+
+    @Override
+    public void absent(Location location) {
+        watch(location, false);
+        if (foreign.contains(location)) {
+            failures.record(location, Optional.empty());
+        } else {
+            largeKeys.forget(location);
+            batches.delete(location, outcome -> failures.record(location, outcome.problem()));
+        }
+    }
+
+    @Override
+    public void problem(Location location, String cause) {
+        failures.record(location, Optional.of(cause));
+    }
+
+    /** A full set stays full, because it has missed some. */
+    private void watch(Location location, boolean isWatched) {
+        if (watched.size() >= MAX_WATCHED) {
+            return;
+        } else if (isWatched) {
+            watched.add(location);
+        } else {
+            watched.remove(location);
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package dev.kvorum.cli.follow;
+
+import dev.kvorum.cli.resp.Reply;
+import dev.kvorum.cli.resp.Session;
+import dev.kvorum.cli.resp.TransferException;
+import dev.kvorum.cli.resp.Wire;
+import dev.kvorum.cli.resp.Words;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Hears which keys change on one master, on a thread of its own. It uses the tracking of client-side caches, which
+ * needs no configuration. Where that is refused, it uses keyspace notifications if they are enabled already.
+ */
+final class Feed implements AutoCloseable {
+
+    private static final int PING_EVERY_MS = 50;
+    private static final String EVENTS = "notify-keyspace-events";
+
+    private final Session master;
+    private final Wire wire;
+    private final Backlog backlog;
+    private final boolean isTracking;
+    private volatile long heardUntilNs = System.nanoTime();
+    private volatile boolean isClosed;
+
+    private Feed(Session master, Wire wire, Backlog backlog, boolean isTracking) {
+        this.master = master;
+        this.wire = wire;
+        this.backlog = backlog;
+        this.isTracking = isTracking;
+    }
+
+    /** Every change after the return reaches the backlog, or else a new pass is demanded there. */
+    static Feed open(Session master, Backlog backlog) throws IOException {
+        Wire wire = master.connect();
+        try {
+            Optional<String> refusal = ask(wire, "HELLO", 3).error();
+            if (refusal.isEmpty()) {
+                refusal = ask(wire, "CLIENT", "TRACKING", "ON", "BCAST").error();
+            }
+            if (refusal.isPresent()) {
+                subscribe(master, wire, refusal.get());
+            }
+            Feed feed = new Feed(master, wire, backlog, refusal.isEmpty());
+            Thread.ofPlatform().daemon().name("feed").start(feed::listen);
+            return feed;
+        } catch (IOException | TransferException e) {
+            wire.close();
+            throw e;
+        }
+    }
+
+    private static void subscribe(Session master, Wire wire, String refusal) throws IOException {
+        Optional<String> error = channels(master).isEmpty()
+                ? Optional.of("keyspace notifications are not enabled")
+                : ask(wire, "PSUBSCRIBE", channels(master).get()).error();
+        if (error.isPresent()) {
+            throw new TransferException("Redis does not tell which keys change: " + refusal + "; and " + error.get()
+                    + ". Allow the user HELLO and CLIENT TRACKING, or run CONFIG SET " + EVENTS + " EA there");
+        }
+    }
+
+    /** The channels of the notifications, if they cover all types. */
+    private static Optional<String> channels(Session master) {
+        String flags = master.attempt("CONFIG", "GET", EVENTS).field(EVENTS).text();
+        return Optional.of(flags.contains("E") ? "__keyevent@*" : "__keyspace@*")
+                .filter(_ -> flags.contains("A") && (flags.contains("E") || flags.contains("K")));
+    }
+
+    private static Reply ask(Wire wire, Object... words) throws IOException {
+        wire.send(List.of(Words.of(words)));
+        return wire.read();
+    }
+
+    /** Redis sends invalidations after the replies of the same turn, so only the next ping shows that all have come. */
+    private void listen() {
+        try {
+            for (long formerNs = heardUntilNs; !isClosed; Session.pause(PING_EVERY_MS)) {
+                long sentNs = System.nanoTime();
+                Reply next = ask(wire, "PING");
+                while (isChange(next)) {
+                    next = wire.read();
+                }
+                heardUntilNs = formerNs;
+                formerNs = sentNs;
+            }
+        } catch (IOException _) {
+            // It is reported below.
+        } finally {
+            demandPass("the connection to Redis was lost");
+            wire.close();
+        }
+    }
+
+    /** Notes the keys of a message. False for the reply to a ping. */
+    private boolean isChange(Reply reply) throws IOException {
+        if (reply.isTooLarge()) {
+            throw new IOException("too many keys have changed at once");
+        }
+        String type = reply.items().isEmpty() ? "" : reply.item(0).text();
+        long nowNs = System.nanoTime();
+        if (type.equals("invalidate") && reply.item(1).isNull()) {
+            demandPass("a database was flushed");
+        } else if (type.equals("invalidate")) {
+            reply.item(1).items().forEach(key -> backlog.add(key.bytes(), nowNs));
+        } else if (type.equals("pmessage")) {
+            Reply channel = reply.item(2);
+            int start = channel.text().indexOf(':') + 1;
+            backlog.add(
+                    channel.text().startsWith("__keyevent")
+                            ? reply.item(3).bytes()
+                            : Arrays.copyOfRange(channel.bytes(), start, channel.bytes().length),
+                    nowNs);
+        }
+        return type.equals("invalidate") || type.equals("pmessage");
+    }
+
+    private synchronized void demandPass(String reason) {
+        if (!isClosed) {
+            backlog.demandPass(reason);
+        }
+    }
+
+    /** The backlog knows all changes before this time. */
+    long heardUntilNs() {
+        return heardUntilNs;
+    }
+
+    /** Only for the thread that has opened it. */
+    void checkSettings() {
+        if (!isTracking && channels(master).isEmpty()) {
+            demandPass("keyspace notifications were disabled");
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        wire.close();
+    }
+}

@@ -1,0 +1,363 @@
+package dev.kvorum.cli.follow;
+
+import dev.kvorum.cli.resp.Session;
+import dev.kvorum.cli.resp.TransferException;
+import dev.kvorum.cli.source.Database;
+import dev.kvorum.cli.source.RedisSource;
+import dev.kvorum.cli.target.Bucket;
+import dev.kvorum.cli.transfer.Import;
+import dev.kvorum.cli.transfer.Tally;
+import dev.kvorum.cli.value.Location;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Copies all keys in a pass, and then each key that changes, until the cut-over. Redis tells only the names of changed
+ * keys, so each is read again, in every database. Whenever changes may have been missed, a new pass begins.
+ */
+public final class Follow implements AutoCloseable {
+
+    private static final int MAX_BACKLOG_BYTES = 32 << 20;
+    private static final int BATCH_KEYS = 1_000;
+    private static final int MAX_LARGE_JOBS = 1_000;
+    private static final int REST_MS = 50;
+    private static final int MAX_FEED_ATTEMPTS = 10;
+    private static final long SECOND_NS = Duration.ofSeconds(1).toNanos();
+
+    private final RedisSource redis;
+    private final Bucket bucket;
+    private final Tally tally;
+    private final Consumer<Status> watcher;
+    private final Backlog backlog = new Backlog(MAX_BACKLOG_BYTES);
+    private final Failures failures;
+    private final LargeKeys largeKeys;
+    private final Copier copier;
+    private final List<Feed> feeds = new ArrayList<>();
+    private final Set<Integer> databases = new TreeSet<>();
+    private SilentChanges silent = new SilentChanges("", "", "");
+    private String identity = "";
+    private Phase phase = Phase.COPYING;
+    private boolean knowsForeignKeys;
+    private boolean hasWarned;
+    private long passNs = System.nanoTime();
+    private long lookedNs;
+    private long nextLookNs;
+    private long copied;
+    private long total;
+
+    /** What it is doing. */
+    public enum Phase {
+        /** A pass is under way. */
+        COPYING,
+        FOLLOWING,
+        /** The cut-over was asked for. */
+        FINISHING
+    }
+
+    /**
+     * How far it has come.
+     *
+     * @param copied the keys that the pass has reached, of about {@code total}
+     * @param behind the age of the oldest change that may be missing in the bucket
+     * @param waiting the keys that have changed or are large, and are not yet copied
+     * @param failing the keys whose last copy has failed
+     */
+    public record Status(Phase phase, long copied, long total, Duration behind, long waiting, long failing) {}
+
+    /** The watcher is called often, on the thread that runs it. */
+    public Follow(RedisSource redis, Bucket bucket, Tally tally, Consumer<Status> watcher) {
+        this.redis = redis;
+        this.bucket = bucket;
+        this.tally = tally;
+        this.watcher = watcher;
+        this.failures = new Failures(tally::note);
+        this.largeKeys = new LargeKeys(failures);
+        this.copier = new Copier(redis, bucket, largeKeys, failures);
+    }
+
+    /** Also deletes the keys that the bucket had before and that Redis lacks. */
+    public void prune() {
+        knowsForeignKeys = true;
+    }
+
+    /** Returns when the cut-over is due, Redis no longer changes, and all that can be copied is. */
+    public void until(BooleanSupplier isCutOverDue) {
+        redis.fitTo(bucket.databases());
+        bucket.clockProblem(redis).ifPresent(problem -> {
+            throw new TransferException(problem);
+        });
+        // What will be missing at the end should be known long before the writers are stopped.
+        new Import(bucket, null, new Tally(tally::note, _ -> {})).besideKeys(redis);
+        largeKeys.start(redis, bucket);
+        pass();
+        boolean isDue = false;
+        boolean isDone = false;
+        while (!isDone) {
+            if (backlog.needsPass()) {
+                pass();
+                continue;
+            }
+            isDue = isDue || isCutOverDue.getAsBoolean();
+            if (isDue) {
+                isDone = finish();
+            } else {
+                keepUp();
+            }
+        }
+        conclude();
+    }
+
+    private void pass() {
+        phase = Phase.COPYING;
+        copied = 0;
+        listen();
+        passNs = System.nanoTime();
+        lookedNs = passNs;
+        silent = SilentChanges.of(redis);
+        total = keys();
+        sweep();
+        for (int number : databases()) {
+            for (Database part : redis.databases(number)) {
+                walk(part);
+            }
+        }
+    }
+
+    /** Opens the feeds again, which also finds the present masters. */
+    private void listen() {
+        for (int attempts = 1; ; attempts++) {
+            feeds.forEach(Feed::close);
+            feeds.clear();
+            backlog.beginPass().ifPresent(reason -> tally.note(reason + ", so all keys are copied again"));
+            String former = identity;
+            identity = redis.identity();
+            if (!former.isEmpty() && !former.equals(identity) && keys() < total / 2) {
+                // A pass would delete what may now be the only copy.
+                throw new TransferException("Redis has restarted with " + keys() + " of its " + total
+                        + " keys; the bucket keeps what was copied");
+            }
+            try {
+                for (Session master : redis.masters()) {
+                    feeds.add(Feed.open(master, backlog));
+                }
+                return;
+            } catch (IOException e) {
+                if (attempts == MAX_FEED_ATTEMPTS) {
+                    throw new TransferException("Redis is unavailable: " + e.getMessage());
+                }
+                Session.pause(attempts * 200L);
+            }
+        }
+    }
+
+    private long keys() {
+        return redis.sizes().values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** The first time, it notes the keys that only the bucket has. Later it deletes all others that Redis lacks. */
+    private void sweep() {
+        ForeignKeys foreign = new ForeignKeys();
+        for (int i = 0; i < redis.room(); i++) {
+            int number = i;
+            bucket.database(number).eachPage(keys -> {
+                List<byte[]> lacking = redis.lacking(number, keys);
+                if (!keys.isEmpty()) {
+                    databases.add(number);
+                }
+                if (knowsForeignKeys) {
+                    copier.copy(number, lacking, passNs);
+                    drainOld();
+                } else {
+                    lacking.forEach(key -> foreign.add(new Location(number, key)));
+                }
+                report();
+            });
+        }
+        if (!knowsForeignKeys) {
+            copier.spare(foreign);
+            knowsForeignKeys = true;
+        }
+    }
+
+    private void walk(Database part) {
+        String cursor = Database.START;
+        while (!backlog.needsPass()) {
+            Database.Page page = part.page(cursor);
+            copier.copy(part.number(), page.keys(), passNs);
+            copied += page.keys().size();
+            drainOld();
+            while (largeKeys.size() > MAX_LARGE_JOBS) {
+                drainOld();
+                Session.pause(REST_MS);
+            }
+            cursor = page.next();
+            if (cursor.equals(Database.START)) {
+                return;
+            }
+        }
+    }
+
+    /** During a pass, changes wait for a second, so that a busy key is not copied after every page. */
+    private void drainOld() {
+        long nowNs = System.nanoTime();
+        if (nowNs - backlog.oldestNs(nowNs) > SECOND_NS) {
+            drain();
+        }
+        report();
+    }
+
+    /** Copies the keys that have changed by now. */
+    private void drain() {
+        for (int left = backlog.size(); left > 0; left -= BATCH_KEYS) {
+            long sinceNs = backlog.oldestNs(System.nanoTime());
+            List<byte[]> keys = backlog.take(BATCH_KEYS);
+            // The list is made after the change, so it has the change's database.
+            for (int number : databases()) {
+                copier.copy(number, keys, sinceNs);
+            }
+        }
+    }
+
+    /** Each database that has had keys on either side. */
+    private List<Integer> databases() {
+        databases.addAll(redis.sizes().keySet());
+        return List.copyOf(databases);
+    }
+
+    private void keepUp() {
+        drain();
+        if (System.nanoTime() >= nextLookNs) {
+            look();
+        }
+        // The pass lasts until each large key has been copied once.
+        if (phase == Phase.COPYING && largeKeys.oldestNs(System.nanoTime()) > passNs) {
+            phase = Phase.FOLLOWING;
+        }
+        report();
+        Session.pause(REST_MS);
+    }
+
+    /** Looks for what the feeds do not hear of. */
+    private void look() {
+        long startNs = System.nanoTime();
+        SilentChanges now = SilentChanges.of(redis);
+        feeds.forEach(Feed::checkSettings);
+        long keys = keys();
+        if (!redis.identity().equals(identity)) {
+            backlog.demandPass("Redis has restarted or moved slots");
+            return;
+        }
+        total = keys;
+        if (!now.inDatabases().equals(silent.inDatabases())) {
+            backlog.demandPass("a database was flushed or swapped");
+        } else if (!now.inStreams().equals(silent.inStreams())) {
+            copyAllStreams();
+        } else if (!now.inGroups().equals(silent.inGroups())) {
+            copier.streamsWithGroups().ifPresentOrElse(this::copy, this::copyAllStreams);
+        }
+        silent = now;
+        lookedNs = startNs;
+        nextLookNs = System.nanoTime() + Math.max(SECOND_NS / 2, System.nanoTime() - startNs);
+    }
+
+    private void copyAllStreams() {
+        for (int number : databases()) {
+            for (Database part : redis.databases(number)) {
+                part.eachPage(
+                        keys -> {
+                            copier.copy(number, keys, lookedNs);
+                            drainOld();
+                        },
+                        "TYPE",
+                        "stream");
+            }
+        }
+    }
+
+    private void copy(List<Location> locations) {
+        locations.stream()
+                .collect(Collectors.groupingBy(
+                        Location::database, Collectors.mapping(Location::key, Collectors.toList())))
+                .forEach((number, keys) -> {
+                    for (int from = 0; from < keys.size(); from += BATCH_KEYS) {
+                        copier.copy(number, keys.subList(from, Math.min(keys.size(), from + BATCH_KEYS)), lookedNs);
+                    }
+                });
+    }
+
+    /** Copies all that has changed by now. True if nothing was written to Redis meanwhile, for at least a second. */
+    private boolean finish() {
+        phase = Phase.FINISHING;
+        String writes = writes();
+        long startNs = System.nanoTime();
+        largeKeys.hurry();
+        look();
+        copy(failures.keys());
+        drainUntil(() -> heardUntilNs() > startNs);
+        long heardNs = System.nanoTime();
+        drainUntil(() -> oldestNs() > heardNs && System.nanoTime() - startNs > SECOND_NS);
+        boolean isQuiet = writes().equals(writes);
+        if (!isQuiet && !hasWarned) {
+            hasWarned = true;
+            tally.note("Redis is still being written; the import ends when all writers have stopped");
+        }
+        return isQuiet && redis.identity().equals(identity) && !backlog.needsPass();
+    }
+
+    private void drainUntil(BooleanSupplier isReached) {
+        for (drain(); !isReached.getAsBoolean() && !backlog.needsPass(); drain()) {
+            report();
+            Session.pause(REST_MS);
+        }
+    }
+
+    /** Changes with every write, also a silent one, but not when a key expires. */
+    private String writes() {
+        return redis.masters().stream()
+                .map(master -> master.ask("INFO", "persistence"))
+                .map(info -> info.line("rdb_changes_since_last_save") + "@" + info.line("rdb_last_save_time"))
+                .collect(Collectors.joining(" "));
+    }
+
+    private void conclude() {
+        new Import(bucket, null, tally).besideKeys(redis);
+        failures.messages().forEach(tally::problem);
+        tally.add(Math.max(0, keys() - failures.size()), 0, 0);
+        if (copier.spared() > 0) {
+            tally.note(
+                    copier.spared() + " keys that the bucket had before are not in Redis; --prune deletes such keys");
+        }
+    }
+
+    private long heardUntilNs() {
+        return feeds.stream().mapToLong(Feed::heardUntilNs).min().orElse(passNs);
+    }
+
+    private long oldestNs() {
+        return largeKeys.oldestNs(backlog.oldestNs(System.nanoTime()));
+    }
+
+    private void report() {
+        long oldestNs = phase == Phase.COPYING ? passNs : Math.min(oldestNs(), Math.min(heardUntilNs(), lookedNs));
+        watcher.accept(new Status(
+                phase,
+                copied,
+                total,
+                Duration.ofNanos(System.nanoTime() - oldestNs),
+                (long) backlog.size() + largeKeys.size(),
+                failures.size()));
+    }
+
+    @Override
+    public void close() {
+        feeds.forEach(Feed::close);
+        largeKeys.close();
+    }
+}

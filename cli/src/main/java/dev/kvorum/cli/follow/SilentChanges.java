@@ -1,0 +1,44 @@
+package dev.kvorum.cli.follow;
+
+import dev.kvorum.cli.resp.Session;
+import dev.kvorum.cli.source.RedisSource;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the changes of which a {@link Feed} does not hear, by the counts of the commands that make them. Reading,
+ * acknowledging and claiming in a group change a stream without an invalidation or event, as do {@code XGROUP} and
+ * {@code XSETID} without an invalidation. {@code SWAPDB} sends neither, and a flush sends no event.
+ *
+ * @param inGroups the counts of the commands that change only streams that have groups
+ * @param inStreams those that can change any stream
+ * @param inDatabases those that change whole databases
+ */
+record SilentChanges(String inGroups, String inStreams, String inDatabases) {
+
+    static SilentChanges of(RedisSource redis) {
+        List<String> statistics =
+                redis.masters().stream().map(SilentChanges::statistics).toList();
+        // A server that shows no counts may have changed any stream at any time.
+        boolean isCounting = statistics.stream().allMatch(text -> text.contains("cmdstat_"));
+        return new SilentChanges(
+                counts(statistics, "xreadgroup|xack|xackdel|xdelex|xclaim|xautoclaim|xnack"),
+                isCounting ? counts(statistics, "xgroup[|\\w]*|xsetid") : Long.toString(System.nanoTime()),
+                counts(statistics, "swapdb|flushdb|flushall"));
+    }
+
+    private static String statistics(Session master) {
+        return master.ask("INFO", "commandstats").text();
+    }
+
+    private static String counts(List<String> statistics, String commands) {
+        Pattern line = Pattern.compile("cmdstat_(" + commands + "):calls=\\d+");
+        return statistics.stream()
+                .flatMap(text -> line.matcher(text).results())
+                .map(MatchResult::group)
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,293 @@
+package dev.kvorum.cli.source;
+
+import dev.kvorum.cli.format.Texts;
+import dev.kvorum.cli.resp.Reply;
+import dev.kvorum.cli.resp.Session;
+import dev.kvorum.cli.resp.Slots;
+import dev.kvorum.cli.resp.TransferException;
+import dev.kvorum.cli.resp.Words;
+import dev.kvorum.cli.value.PairSink;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A running Redis, or all masters of the Redis Cluster to which it belongs. It is only read. Its databases go by the
+ * numbers that they get in the bucket: their own if all are copied, and else 0 for the one. For one thread.
+ */
+public final class RedisSource implements AutoCloseable {
+
+    private static final Pattern KEYSPACE = Pattern.compile("(?m)^db(\\d{1,9}):keys=(\\d{1,18})");
+
+    private final RedisAddress seed;
+    private final String password;
+    private final @Nullable SSLContext trust;
+    private final String serverName;
+    private final Map<Choice, Session> sessions = new HashMap<>();
+    private final Map<Choice, Database> readers = new HashMap<>();
+    private NavigableMap<Long, RedisAddress> slots = new TreeMap<>();
+
+    /** How many databases the bucket takes. */
+    private int room = 1;
+
+    private record Choice(RedisAddress node, int number) {}
+
+    /** How far a read has come: the index of a database of a master, and the cursor in it. */
+    public record Place(long index, String cursor) {
+        public static final Place START = new Place(0, Database.START);
+    }
+
+    /**
+     * The password may be empty. Without {@code trust}, connections are plain.
+     *
+     * @param serverName what the certificates of all nodes must cover; empty for each node's own host
+     */
+    public RedisSource(RedisAddress seed, String password, @Nullable SSLContext trust, String serverName) {
+        this.seed = seed;
+        this.password = password;
+        this.trust = trust;
+        this.serverName = serverName;
+    }
+
+    /** Reads as many databases as the bucket has, unless the address names one. */
+    public void fitTo(int databasesOfBucket) {
+        room = seed.database() < 0 ? databasesOfBucket : 1;
+    }
+
+    /** How many of the bucket's databases it fills. */
+    public int room() {
+        return room;
+    }
+
+    /** The same source with connections of its own, for another thread. */
+    public RedisSource another() {
+        RedisSource other = new RedisSource(seed, password, trust, serverName);
+        other.room = room;
+        return other;
+    }
+
+    public boolean isCluster() {
+        return session(seed, 0).ask("INFO", "cluster").line("cluster_enabled").equals("1");
+    }
+
+    public void read(PairSink sink) {
+        read(Place.START, sink, _ -> {});
+    }
+
+    public void read(Place start, PairSink sink, Consumer<Place> reached) {
+        String before = identity();
+        int masters = nodes().size();
+        for (int number : sizes().keySet()) {
+            for (int master = 0; master < masters; master++) {
+                long index = (long) number * masters + master;
+                if (index >= start.index()) {
+                    new Walk(database(nodes().get(master), number), sink)
+                            .from(
+                                    index == start.index() ? start.cursor() : Database.START,
+                                    "",
+                                    cursor -> reached.accept(new Place(index, cursor)));
+                    reached.accept(new Place(index + 1, Database.START));
+                }
+            }
+        }
+        readLibraries(sink);
+        tellWhatStays(sink);
+        if (!identity().equals(before)) {
+            sink.problem("Redis has restarted or moved slots meanwhile, so keys may be missing; import again");
+        }
+    }
+
+    /** Every master of a cluster is meant to have the same. */
+    public void readLibraries(PairSink sink) {
+        RedisAddress master = nodes().getFirst();
+        if (session(master, 0).ask("INFO", "memory").line("number_of_libraries").matches("[1-9].*")) {
+            Reply listed = database(master, 0).libraries();
+            listed.error().ifPresent(error -> missed(sink, "Redis has functions, which cannot be read: " + error));
+            listed.items().forEach(library -> sink.pair(0, Database.library(library)));
+        }
+    }
+
+    /** Only a copy of the whole server fails for something that belongs to no database. */
+    public void missed(PairSink sink, String message) {
+        if (room > 1) {
+            sink.problem(message);
+        } else {
+            sink.note(message);
+        }
+    }
+
+    /** Whether keys stay behind although the address names no database. */
+    public boolean exceedsRoom() {
+        return seed.database() < 0 && keyspace().keySet().stream().anyMatch(own -> numberOf(own) < 0);
+    }
+
+    public void tellWhatStays(PairSink sink) {
+        keyspace().forEach((own, keys) -> {
+            if (numberOf(own) < 0) {
+                missed(
+                        sink,
+                        "Redis has more keys in another database; end the address with /" + own + " to import those"
+                                + (room > 1 ? " into another bucket, since this one has " + room + " databases" : "")
+                                + (room == 1 && seed.database() < 0 ? ", or import all into a Redis bucket" : ""));
+            }
+        });
+    }
+
+    /** The number of keys in each database that is copied. Beside database 0, it lists only those that have any. */
+    public SortedMap<Integer, Long> sizes() {
+        SortedMap<Integer, Long> sizes = new TreeMap<>(Map.of(0, 0L));
+        keyspace().forEach((own, keys) -> sizes.put(numberOf(own), keys));
+        return sizes.tailMap(0);
+    }
+
+    /** -1 for a database that is not copied. */
+    private int numberOf(int own) {
+        int number = own - Math.max(0, seed.database());
+        return number >= 0 && number < room ? number : -1;
+    }
+
+    private SortedMap<Integer, Long> keyspace() {
+        SortedMap<Integer, Long> keys = new TreeMap<>();
+        for (Session master : masters()) {
+            KEYSPACE.matcher(master.ask("INFO", "keyspace").text())
+                    .results()
+                    .forEach(
+                            line -> keys.merge(Integer.valueOf(line.group(1)), Long.valueOf(line.group(2)), Long::sum));
+        }
+        return keys;
+    }
+
+    /** Changes when cursors become invalid: each Redis process orders its keys in its own way. */
+    public String identity() {
+        findMasters();
+        // A progress file of release 0.2.0 holds this text, in which the database is never left out.
+        return slots.toString().replace("database=-1]", "database=0]")
+                + masters().stream()
+                        .map(master -> master.ask("INFO", "server").line("run_id"))
+                        .collect(Collectors.joining(" "));
+    }
+
+    public long nowMs() {
+        return session(seed, 0).ask("TIME").timeMs();
+    }
+
+    /** A session for commands about the server, with each master. */
+    public List<Session> masters() {
+        return nodes().stream().map(node -> session(node, 0)).toList();
+    }
+
+    /** A database's part on each master. */
+    public List<Database> databases(int number) {
+        return nodes().stream().map(node -> database(node, number)).toList();
+    }
+
+    /** The keys, by the master that has their slot. */
+    public Map<Database, List<byte[]>> owners(int number, List<byte[]> keys) {
+        Map<Database, List<byte[]>> owners = new LinkedHashMap<>();
+        keys.forEach(key -> owners.computeIfAbsent(owner(number, key), _ -> new ArrayList<>())
+                .add(key));
+        return owners;
+    }
+
+    public Database owner(int number, byte[] key) {
+        long slot = slots().size() == 1 ? 0 : Slots.of(key);
+        return database(
+                Objects.requireNonNullElse(slots.floorEntry(slot), slots.firstEntry())
+                        .getValue(),
+                number);
+    }
+
+    /** Those of the keys that certainly do not exist. */
+    public List<byte[]> lacking(int number, List<byte[]> keys) {
+        List<byte[]> lacking = new ArrayList<>();
+        owners(number, keys).forEach((owner, own) -> lacking.addAll(owner.lacking(own)));
+        return lacking;
+    }
+
+    /** How far two readings of one expiry can be apart. Redis before 7 tells only the time that is left. */
+    public long expiryErrorMs() {
+        return database(nodes().getFirst(), 0).dialect() == Database.Dialect.REDIS_BEFORE_7 ? 1_000 : 0;
+    }
+
+    /** Asks again which master has which slots. */
+    public void findMasters() {
+        NavigableMap<Long, RedisAddress> found = new TreeMap<>();
+        if (!isCluster()) {
+            found.put(0L, seed);
+        } else {
+            for (Reply range : session(seed, 0).ask("CLUSTER", "SLOTS").items()) {
+                Reply master = range.item(2);
+                found.put(
+                        range.item(0).number(),
+                        seed.node(Texts.escaped(master.item(0).bytes()), (int)
+                                master.item(1).number()));
+            }
+        }
+        if (found.isEmpty()) {
+            throw new TransferException("this node of a Redis Cluster knows no slots; name another");
+        }
+        slots = found;
+    }
+
+    /** The master of each range of slots, by its first slot. */
+    private NavigableMap<Long, RedisAddress> slots() {
+        if (slots.isEmpty()) {
+            findMasters();
+        }
+        return slots;
+    }
+
+    private List<RedisAddress> nodes() {
+        return slots().values().stream().distinct().toList();
+    }
+
+    private Database database(RedisAddress node, int number) {
+        return readers.computeIfAbsent(new Choice(node, number), _ -> {
+            Session session = session(node, number);
+            boolean isOld = session.attempt("PEXPIRETIME", "kvorum").failsWith("ERR unknown command");
+            return new Database(session, number, isOld ? Database.Dialect.REDIS_BEFORE_7 : Database.Dialect.REDIS);
+        });
+    }
+
+    private Session session(RedisAddress node, int number) {
+        int own = number + Math.max(0, seed.database());
+        return sessions.computeIfAbsent(
+                new Choice(node, number),
+                _ -> new Session(
+                        "Redis at " + node.host() + ":" + node.port(),
+                        () -> dial(node),
+                        Words.login(node.user(), password),
+                        own == 0 ? List.of() : List.of(Words.of("SELECT", own))));
+    }
+
+    /** Many clusters announce IP addresses, while their certificates hold only the name that clients are given. */
+    private Socket dial(RedisAddress node) throws IOException {
+        try {
+            return node.dial(trust, serverName.isEmpty() ? node.host() : serverName);
+        } catch (SSLHandshakeException refused) {
+            if (serverName.isEmpty() && node.isNumeric() && !seed.isNumeric()) {
+                return node.dial(trust, seed.host());
+            }
+            throw new IOException(refused.getMessage() + "; check --redis-ca and --redis-server-name", refused);
+        }
+    }
+
+    @Override
+    public void close() {
+        sessions.values().forEach(Session::close);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.kvorum.cli.source;
+
+import dev.kvorum.cli.format.Texts;
+import dev.kvorum.cli.value.Kind;
+import dev.kvorum.cli.value.Location;
+import dev.kvorum.cli.value.Pair;
+import dev.kvorum.cli.value.PairSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Gives a sink the keys of one database, page by page. */
+public final class Walk implements Found {
+
+    private final Database database;
+    private final PairSink sink;
+    private final List<Location> large = new ArrayList<>();
+
+    public Walk(Database database, PairSink sink) {
+        this.database = database;
+        this.sink = sink;
+    }
+
+    /** Reads the keys with this prefix. Tells {@code reached} the next cursor after each page but the last. */
+    public void from(String cursor, String prefix, Consumer<String> reached) {
+        String pattern = prefix.replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + "*";
+        for (String next = page(cursor, pattern); !next.equals(Database.START); next = page(next, pattern)) {
+            reached.accept(next);
+        }
+    }
+
+    private String page(String cursor, String pattern) {
+        Database.Page page = database.page(cursor, "MATCH", pattern);
+        database.read(page.keys(), this);
+        for (Location location : large) {
+            Database.Whole whole = database.readWhole(location.key());
+            whole.problem().ifPresent(cause -> problem(location, cause));
+            whole.pair().ifPresent(pair -> {
+                try (pair) {
+                    sink.pair(0, pair);
+                }
+            });
+        }
+        large.clear();
+        return page.next();
+    }
+
+    @Override
+    public void small(Pair pair) {
+        sink.pair(0, pair);
+    }
+
+    @Override
+    public void large(Location location, Kind kind) {
+        large.add(location);
+    }
+
+    @Override
+    public void absent(Location location) {
+        // It has gone since it was listed.
+    }
+
+    @Override
+    public void problem(Location location, String cause) {
+        sink.problem(Texts.about(0, location, cause));
+    }
+}

@@ -1,0 +1,41 @@
+package dev.kvorum.cli.value;
+
+/**
+ * A key with its value, on its way into or out of a bucket. Closing it releases the temporary file of a large value.
+ *
+ * @param expiresAtMs since 1970, or {@link #NEVER}
+ */
+public record Pair(Location location, Elements elements, String contentType, long expiresAtMs)
+        implements AutoCloseable {
+
+    public static final long NEVER = -1;
+    public static final String OCTETS = "application/octet-stream";
+
+    /** The highest {@code maxPairBytes} of a bucket. */
+    public static final int MAX_STRING_BYTES = 67_117_056;
+
+    public byte[] key() {
+        return location.key();
+    }
+
+    public Kind kind() {
+        return elements.kind();
+    }
+
+    public Pair with(Elements others) {
+        return new Pair(location, others, contentType, expiresAtMs);
+    }
+
+    public boolean isExpiredAt(long nowMs) {
+        return expiresAtMs != NEVER && expiresAtMs <= nowMs;
+    }
+
+    public static String tooLong(long stringBytes) {
+        return "it has " + stringBytes + " bytes, and no bucket takes more than " + MAX_STRING_BYTES;
+    }
+
+    @Override
+    public void close() {
+        elements.close();
+    }
+}

@@ -1,0 +1,253 @@
+package dev.kvorum.cli.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.kvorum.cli.Run;
+import dev.kvorum.cli.resp.Reply;
+import dev.kvorum.cli.resp.Session;
+import dev.kvorum.cli.resp.Words;
+import dev.kvorum.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks, follows and verifies a real Redis with a Redis bucket of a real node. */
+class MigrationIT {
+
+    private static final String REDIS = "redis://" + Servers.HOST + ":" + Servers.REDIS_PORT;
+    private static final String LIBRARY = "#!lua name=shop\nredis.register_function('one', function() return 1 end)";
+
+    /** The first pending entry is trimmed, the second deleted, and the last deleted at the stream's end. */
+    private static final String STREAMS = """
+            XADD s 1-0 a 1; XADD s 2-0 a 2 a 3; XADD s 3-0 a 4; XADD s 4-0 a 5; XADD s 5-0 a 6; XGROUP CREATE s g 0;
+            XGROUP CREATE s late $; XGROUP CREATECONSUMER s late idle; XREADGROUP GROUP g ada STREAMS s >;
+            XCLAIM s g bob 0 4-0; XTRIM s MINID 2; XDEL s 3-0 5-0; XADD trimmed 1-0 a 1; XGROUP CREATE trimmed g 0;
+            XREADGROUP GROUP g ada STREAMS trimmed >; XTRIM trimmed MAXLEN 0; XADD empty MAXLEN 0 7-7 a 1""";
+
+    /** Each {@code #} becomes a random number. */
+    private static final List<String> CHANGES = List.of(
+            "SET k# #",
+            "DEL k#",
+            "PEXPIRE k# 9000000",
+            "MOVE k# 3",
+            "ZADD scores # m#",
+            "ZREM scores m#",
+            "HSET fields f# #",
+            "HDEL fields f#",
+            "LPOP queue; RPUSH queue #",
+            "LPUSH queue #; LSET queue # x",
+            "XADD log MAXLEN 1300 * a #",
+            "XREADGROUP GROUP g c# COUNT 2 STREAMS log >",
+            "XAUTOCLAIM log g other 0 0-# COUNT 1",
+            "XACK log g 0-#",
+            "XDEL log 0-#");
+
+    private static @Nullable Servers servers;
+
+    @TempDir
+    Path directory;
+
+    private final Session redis = Servers.redis(0);
+    private final Session bucket = Servers.bucket("redis");
+
+    @BeforeAll
+    static void start(@TempDir Path home) throws IOException {
+        assumeTrue(Shell.has("redis-server"), "there is no redis-server on the PATH");
+        servers = new Servers(home);
+        servers.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (servers != null) {
+            servers.stop();
+        }
+    }
+
+    @BeforeEach
+    void clear() {
+        send(redis, "FLUSHALL; FUNCTION FLUSH; CONFIG RESETSTAT; CONFIG SET maxmemory 0; ACL SETUSER default +@all");
+        redis.ask("CONFIG", "SET", "notify-keyspace-events", "");
+        send(bucket, "FLUSHALL; FUNCTION FLUSH");
+    }
+
+    @AfterEach
+    void close() {
+        redis.close();
+        bucket.close();
+    }
+
+    @Test
+    void everythingGoesThroughABucketAndAFileAndVerifyFindsEachDifference() {
+        fill();
+        redis.ask("SET", "long", "x".repeat(1_500_000));
+        redis.ask("FUNCTION", "LOAD", LIBRARY);
+        String file = directory.resolve("all.csv").toString();
+        assertThat(fromRedis().out()).isEqualTo("10 keys imported\n");
+        assertThat(run("export", "-b", "redis", "--to", file).out()).isEqualTo("10 keys exported\n");
+        send(bucket, "FLUSHALL; FUNCTION FLUSH");
+        assertThat(run("import", "-b", "redis", "--from", file).out()).isEqualTo("10 keys imported\n");
+
+        assertThat(fromRedis("--verify")).isEqualTo(new Run(0, "10 keys compared\n", ""));
+        for (String stream : List.of("s", "trimmed", "empty")) {
+            assertThat(full(bucket, stream)).isEqualTo(full(redis, stream));
+        }
+        assertThat(bucket.ask("FCALL", "one", 0).number()).isOne();
+        assertThat(bucket.ask("KV.BUCKET", "redis:3", "GET", "k1").text()).isEqualTo("third");
+
+        send(bucket, "ZINCRBY scores 1 m7; XACK s g 3-0; SETRANGE long 1400000 y; DEL queue; SET more 1");
+        send(bucket, "PEXPIRE empty 90000; HPEXPIRE fields 90000 FIELDS 1 f1; SET expiring 1 PX 500");
+        Run verified = fromRedis("--verify");
+        assertThat(verified.code()).isOne();
+        assertThat(verified.err().lines().map(line -> line.replaceAll("\"|at 2\\S+ ", "")))
+                .containsExactlyInAnyOrder(
+                        "key scores: the member m7 differs",
+                        "key s: the pending entry 3-0 of the group g is missing in the bucket",
+                        "key long: its value differs",
+                        "key queue: it is missing in the bucket",
+                        "key more: it is only in the bucket",
+                        "key empty: it expires never in Redis, and in the bucket",
+                        "key fields: the field f1 differs");
+    }
+
+    @Test
+    void followingEndsWithAllChangesAlsoTheSilentAndTheMissedOnes() throws Exception {
+        fill();
+        send(bucket, "SET before 1; SET shared 1");
+        CompletableFuture<Run> following = follow();
+        Random random = new Random(1);
+        for (int round = 0; round < 3; round++) {
+            for (int i = 0; i < 300; i++) {
+                String change = CHANGES.get(random.nextInt(CHANGES.size()));
+                send(redis, Pattern.compile("#").matcher(change).replaceAll(_ -> "" + random.nextInt(1_000)));
+            }
+            arrives("round" + round);
+        }
+        arrives("shared");
+        // The deletion is missed, because its connection closes before the invalidation is sent.
+        send(redis, "MULTI; CLIENT KILL TYPE normal; DEL shared; EXEC");
+        Servers.await(() -> bucket.ask("EXISTS", "shared").number() == 0);
+        arrives("again");
+        send(redis, "XACK s g 2-0; XGROUP CREATE empty new $; XSETID empty 9-9");
+
+        Run run = cutOver(following);
+        assertThat(run.err()).contains("the connection to Redis was lost", "1 keys that the bucket had before");
+        assertThat(fromRedis("--verify").err()).isEqualTo("key \"before\": it is only in the bucket\n");
+        for (String read : List.of("LRANGE queue 0 -1", "ZRANGE scores 0 -1", "XRANGE log - +")) {
+            assertThat(flat(send(bucket, read))).isEqualTo(flat(send(redis, read)));
+        }
+    }
+
+    @Test
+    void notificationsServeWhereTrackingIsForbidden() throws Exception {
+        send(redis, "ACL SETUSER default -client|tracking; SET a 1");
+        assertThat(follow().get(60, TimeUnit.SECONDS).err()).contains("CONFIG SET notify-keyspace-events EA");
+
+        send(redis, "CONFIG SET notify-keyspace-events KA");
+        send(bucket, "SET before 1");
+        CompletableFuture<Run> following = follow("--prune");
+        arrives("b");
+        arrives("c:d");
+        send(redis, "SWAPDB 0 5");
+        assertThat(cutOver(following).out()).isEqualTo("3 keys imported\n");
+        assertThat(fromRedis("--verify").code()).isZero();
+        assertThat(bucket.ask("KV.BUCKET", "redis:5", "DBSIZE").number()).isEqualTo(3);
+    }
+
+    @Test
+    void aCheckNamesWhatWouldNotWorkAndCopiesNothing() {
+        send(redis, "SET a 1; LPUSH b 1; XGROUP CREATE c g $ MKSTREAM");
+        assertThat(fromRedis("--check")).returns(0, Run::code).returns("3 keys checked\n", Run::out);
+
+        send(redis, "DUMP a; CONFIG SET maxmemory 1gb maxmemory-policy allkeys-lru notify-keyspace-events Ex");
+        send(redis, "SET " + "k".repeat(9_000) + " 1; SETRANGE wide 20000 x; SELECT 2; SET c 1; SELECT 0");
+        Run checked = fromRedis("--check");
+        assertThat(checked.out()).isEqualTo("6 keys checked, 4 problems\n");
+        assertThat(checked.err()).contains("DUMP was called 1 times", "maxBytes", "events xE", "9000 bytes");
+        assertThat(run("import", "--from", REDIS, "--check", "-b", "led").err())
+                .contains("key \"wide\": it has 20005 bytes", "several databases");
+        assertThat(bucket.ask("DBSIZE").number()).isZero();
+    }
+
+    private void fill() {
+        send(redis, STREAMS + "; SELECT 3; SET k1 third; SELECT 0; SET k1 first PXAT 4102444800001");
+        redis.attempt(IntStream.rangeClosed(1, 1_200)
+                .boxed()
+                .flatMap(i -> Stream.of(
+                        Words.of("ZADD", "scores", i / 10.0, "m" + i),
+                        Words.of("HSET", "fields", "f" + i, i),
+                        Words.of("RPUSH", "queue", i),
+                        Words.of("XADD", "log", "0-" + i, "a", i)))
+                .toList());
+        send(redis, "XGROUP CREATE log g 0; XREADGROUP GROUP g ada COUNT 200 STREAMS log >; XDEL log 0-50");
+    }
+
+    private void arrives(String key) {
+        redis.ask("SET", key, "new");
+        Servers.await(() -> bucket.ask("GET", key).text().equals("new"));
+    }
+
+    private CompletableFuture<Run> follow(String... options) {
+        String[] all = Stream.concat(
+                        Stream.of(
+                                "--follow",
+                                "--cut-over",
+                                directory.resolve("now").toString()),
+                        Stream.of(options))
+                .toArray(String[]::new);
+        return CompletableFuture.supplyAsync(() -> fromRedis(all), Thread::startVirtualThread);
+    }
+
+    private Run cutOver(CompletableFuture<Run> following) throws Exception {
+        Files.createFile(directory.resolve("now"));
+        Run run = following.get(60, TimeUnit.SECONDS);
+        assertThat(run.code()).as(run.err()).isZero();
+        return run;
+    }
+
+    /** All that a server tells of a stream, but for its memory and when its consumers were seen. */
+    private static String full(Session server, String stream) {
+        return flat(server.ask("XINFO", "STREAM", stream, "FULL"))
+                .replaceAll("(radix-tree-\\w+|seen-time|active-time|recorded-first-entry-id) \\S+ ", "");
+    }
+
+    private static String flat(Reply reply) {
+        return reply.text()
+                + String.join(" ", reply.items().stream().map(MigrationIT::flat).toList());
+    }
+
+    private static Reply send(Session server, String commands) {
+        return server.attempt(Stream.of(commands.split(";\\s", -1))
+                .map(command -> Words.of((Object[]) command.split(" ", -1)))
+                .toList());
+    }
+
+    private static Run fromRedis(String... options) {
+        return run(Stream.concat(Stream.of("import", "--from", REDIS, "-b", "redis"), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    private static Run run(String... arguments) {
+        return Run.of(
+                Map.of("REDISCLI_AUTH", Servers.PASSWORD),
+                "",
+                Stream.concat(Stream.of("--server", "http://" + Servers.HOST + ":8080"), Stream.of(arguments))
+                        .toArray(String[]::new));
+    }
+}
