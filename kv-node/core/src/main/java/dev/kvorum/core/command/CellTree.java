@@ -59,8 +59,7 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
         boolean existed = cell.exists();
         byte[] former = changing(() -> tree.put(name, value));
         if (cell.kind() == Kind.MAP || !Arrays.equals(former, value)) {
-            // A new record of a stream may be a pending entry, for which nobody waits.
-            cell.onChange(existed, former == null && cell.kind() != Kind.STREAM ? 1 : 0);
+            cell.onChange(existed, awaited(former == null ? 1 : 0));
         }
         return former;
     }
@@ -149,6 +148,18 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
         admit(value.length);
         cell.onChange(size() > 0, 1);
         tree.insertAt(rank, value);
+    }
+
+    @Override
+    public void insertAllAt(long rank, List<Entry> entries) {
+        entries.forEach(entry -> admit(entry.name().length + entry.value().length));
+        cell.onChange(size() > 0, awaited(entries.size()));
+        tree.insertAllAt(rank, entries);
+    }
+
+    /** A new record of a stream may be a pending entry, for which nobody waits. */
+    private long awaited(long newEntries) {
+        return cell.kind() == Kind.STREAM ? 0 : newEntries;
     }
 
     @Override

@@ -77,5 +77,8 @@ public interface Tree {
     /** Adds an entry with an empty name, which then has this rank. */
     void insertAt(long rank, byte[] value);
 
+    /** Adds entries whose names are sorted, and all belong at this rank. That costs far less than a put for each. */
+    void insertAllAt(long rank, List<Entry> entries);
+
     void setAt(long rank, byte[] value);
 }

@@ -97,9 +97,9 @@ final class GroupRead {
         long entriesRead = group.entriesRead();
         for (StreamId id : ids) {
             entriesRead = lag.afterReading(id, entriesRead);
-            if (options.needsAck()) {
-                group.pending.put(new Pending(id, consumer, nowMs, 1));
-            }
+        }
+        if (options.needsAck()) {
+            group.pending.putAll(ids, consumer, nowMs);
         }
         group.moveTo(ids.getLast(), entriesRead);
         group.put(options.needsAck() ? consumer.activeAt(nowMs) : consumer.seenAt(nowMs));

@@ -8,6 +8,7 @@ import dev.kvorum.core.wire.WireWriter;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,8 @@ final class PendingList {
     /** Beyond this share of the group's entries, one pass over all of them is cheaper than a search for each. */
     private static final int SHARE_FOR_ONE_PASS = 8;
 
-    private static final int BATCH = 1_024;
+    /** So many entries are in memory at once, each with a name of up to 8 KiB. */
+    private static final int BATCH = 256;
 
     private final Section byId;
     private final Section byConsumer;
@@ -84,8 +86,7 @@ final class PendingList {
     /** Adds or replaces the entry. If another consumer had it, that one loses it. */
     void put(Pending pending) {
         byte[] id = pending.id().bytes();
-        WireWriter whole = delivery(pending).putVar(pending.consumerNumber()).putBytes(pending.consumerName());
-        byte[] former = byId.put(id, whole);
+        byte[] former = byId.put(id, whole(pending));
         long formerNumber = former == null
                 ? pending.consumerNumber()
                 : read(pending.id(), former).consumerNumber();
@@ -93,6 +94,31 @@ final class PendingList {
             byConsumer.part(formerNumber).remove(id);
         }
         byConsumer.part(pending.consumerNumber()).put(id, delivery(pending));
+    }
+
+    /** Makes entries pending that a consumer has just got for the first time. The ids are ascending. */
+    void putAll(List<StreamId> ids, GroupConsumer consumer, long nowMs) {
+        Section own = byConsumer.part(consumer.number());
+        for (int from = 0; from < ids.size(); from += BATCH) {
+            List<Pending> batch = ids.subList(from, Math.min(ids.size(), from + BATCH)).stream()
+                    .map(id -> new Pending(id, consumer, nowMs, 1))
+                    .toList();
+            if (between(batch.getFirst().id(), batch.getLast().id()).size() > 0) {
+                // The group was moved back, or an entry was claimed by force.
+                batch.forEach(this::put);
+            } else {
+                insert(byId, batch, PendingList::whole);
+                insert(own, batch, PendingList::delivery);
+            }
+        }
+    }
+
+    private static void insert(Section section, List<Pending> batch, Function<Pending, WireWriter> value) {
+        section.tree.insertAllAt(
+                section.rank(batch.getFirst().id().bytes()),
+                batch.stream()
+                        .map(each -> section.record(each.id().bytes(), value.apply(each)))
+                        .toList());
     }
 
     /** Returns whether the entry was pending. */
@@ -120,6 +146,10 @@ final class PendingList {
         }
         own.ranks().removeFrom(byId.tree);
         return count;
+    }
+
+    private static WireWriter whole(Pending pending) {
+        return delivery(pending).putVar(pending.consumerNumber()).putBytes(pending.consumerName());
     }
 
     private static WireWriter delivery(Pending pending) {

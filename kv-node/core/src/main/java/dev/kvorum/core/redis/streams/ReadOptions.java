@@ -22,6 +22,9 @@ record ReadOptions(
     /** The door reads the options again for each stream, so they must not be repeated without end. */
     private static final int MAX_OPTION_WORDS = 16;
 
+    /** Without a bound, a backlog could exceed the limits of a command, and a consumer would then never get an entry. */
+    private static final long DEFAULT_GROUP_COUNT = 100_000;
+
     static ReadOptions of(Words words) {
         boolean isOfGroup = words.is(0, "XREADGROUP");
         long timeoutMs = Blocking.NO_WAIT;
@@ -59,7 +62,7 @@ record ReadOptions(
         } else if (isOfGroup && groupAt == 0) {
             throw new CommandError("ERR Missing GROUP option for XREADGROUP");
         }
-        long most = count > 0 ? count : Long.MAX_VALUE;
+        long most = count > 0 ? count : isOfGroup ? DEFAULT_GROUP_COUNT : Long.MAX_VALUE;
         return new ReadOptions(timeoutMs, most, groupAt, needsAck, isRetry, at + 1, (words.size() - at) / 2);
     }
 

@@ -38,6 +38,10 @@ final class Section {
         return tree.put(named(name), value.toBytes());
     }
 
+    Tree.Entry record(byte[] name, WireWriter value) {
+        return new Tree.Entry(named(name), value.toBytes());
+    }
+
     byte @Nullable [] remove(byte[] name) {
         return tree.remove(named(name));
     }

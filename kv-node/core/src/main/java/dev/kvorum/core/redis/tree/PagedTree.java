@@ -332,6 +332,22 @@ public final class PagedTree implements Tree {
         place(rank, rank, Page.NO_NAME, value);
     }
 
+    /** Adds about a leaf at a time, so the pages above it change once for all its entries. */
+    @Override
+    public void insertAllAt(long rank, List<Entry> entries) {
+        int from = 0;
+        long bytes = 0;
+        for (int to = 1; to <= entries.size(); to++) {
+            bytes += entries.get(to - 1).name().length + entries.get(to - 1).value().length;
+            if (bytes >= 3 * QUARTER_BYTES || to == entries.size()) {
+                pages.makeRoom();
+                place(rank + from, rank + from, Page.parse(valueOf(entries.subList(from, to)), Page.LEAF));
+                from = to;
+                bytes = 0;
+            }
+        }
+    }
+
     @Override
     public void setAt(long rank, byte[] value) {
         place(rank, rank + 1, Page.NO_NAME, value);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Tree.Entry;
 import dev.kvorum.core.resp.CommandError;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -17,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +116,26 @@ class PagedTreePropertyTest {
             }
         });
         return queue;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 3_000})
+    void runsOfEntriesAreInsertedAnywhere(int mostBytes) {
+        Random random = new Random(mostBytes);
+        var all = new TreeMap<byte[], byte[]>(Arrays::compareUnsigned);
+        for (int run = 0; run < 100; run++) {
+            long start = random.nextLong();
+            List<Entry> entries = IntStream.range(0, random.nextInt(1, 100))
+                    .mapToObj(at -> new Entry(
+                            ByteBuffer.allocate(12).putLong(start).putInt(at).array(), bytes(random, mostBytes)))
+                    .toList();
+            store.run(tree -> tree.insertAllAt(tree.rank(entries.getFirst().name()), entries));
+            entries.forEach(entry -> all.put(entry.name(), entry.value()));
+        }
+        store.run(tree -> {
+            requireValues(tree.range(0, tree.size()), all.values());
+            assertThat(all.keySet()).allMatch(name -> tree.get(name) != null);
+        });
     }
 
     @ParameterizedTest
