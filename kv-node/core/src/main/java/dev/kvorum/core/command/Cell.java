@@ -83,6 +83,7 @@ final class Cell {
 
     /** Frees the memory of an unchanged cell that is dropped. */
     void release() {
+        cells.draft.effort.keep(tree == null ? 0 : -value.length);
         clear();
     }
 

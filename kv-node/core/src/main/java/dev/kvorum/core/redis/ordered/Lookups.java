@@ -85,8 +85,7 @@ final class Lookups {
 
     void add(Pattern pattern, byte[] element) {
         int bytes = pattern.word.length + element.length;
-        // Many patterns can show one element, and each counts as if it were a copy.
-        keyspace.spendInPassing(STEPS_OF_LOOKUP + bytes / 2L);
+        keyspace.spendInPassing(STEPS_OF_LOOKUP + bytes / 8L);
         Lookup lookup = new Lookup(pattern, element, pattern.key(element));
         if (lookup.key == null && batch.isEmpty()) {
             answer(lookup);

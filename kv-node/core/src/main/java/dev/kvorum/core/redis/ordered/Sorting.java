@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** One call of {@code SORT} or {@code SORT_RO}. Elements of equal weight are in the order of their bytes. */
 public final class Sorting {
 
-    private static final int STEPS_OF_ELEMENT = 384;
+    private static final int STEPS_OF_ELEMENT = 256;
     private static final byte[] NOTHING = {};
 
     private final Words words;
