@@ -49,7 +49,7 @@ final class HyperLogLog {
         return new HyperLogLog(keyspace, string);
     }
 
-    /** A copy of the key's HyperLogLog, which is empty if the key is absent. As in Redis, only the header is checked. */
+    /** A copy of the key's value; empty if the key is absent. As in Redis, damaged runs are found only later. */
     static HyperLogLog of(Keyspace keyspace, byte[] key) {
         byte[] string = keyspace.getForUpdate(key);
         if (string == null) {

@@ -73,6 +73,7 @@ class CommandRightsIT {
             blmpop 1 2 eu:1 eu:2 left, zmpop 2 eu:1 eu:2 min, bzmpop 1 2 eu:1 eu:2 min, sort eu:1 store eu:2,
             xread streams eu:1 eu:2 0 0, blmove eu:1 eu:2 left left 1, eval x 2 eu:1 eu:2, eval_ro x 2 eu:1 eu:2,
             evalsha x 2 eu:1 eu:2, evalsha_ro x 2 eu:1 eu:2, fcall x 2 eu:1 eu:2, fcall_ro x 2 eu:1 eu:2,
+            georadius eu:1 0 0 1 m store eu:2, georadiusbymember eu:1 a 1 m storedist eu:2,
             xreadgroup group g c streams eu:1 eu:2 > >""";
 
     /** Commands that name no key, and yet reach into the bucket. */
@@ -80,7 +81,7 @@ class CommandRightsIT {
             publish c m, spublish c m, subscribe c, psubscribe *, ssubscribe c, pubsub channels, pubsub numsub c,
             pubsub numpat, pubsub shardchannels, pubsub shardnumsub c, script load x, script flush, eval x 0,
             xgroup help, xinfo help, fcall x 0, function load x, function delete x,
-            function flush, function list, function kill""";
+            function flush, function list, function kill, pfselftest, object help""";
 
     private static final String LOGIN = "AUTH PASSWORD\r\n";
 
