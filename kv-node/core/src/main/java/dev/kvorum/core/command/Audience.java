@@ -7,8 +7,8 @@ import dev.kvorum.core.request.Notice;
 import java.util.List;
 
 /**
- * The subscribers and blocked clients of the cluster, as a home sees them. Called within a step, but {@link #receivers},
- * {@link #patternSteps} and {@link #maxSparseBytes} also by worker threads. Never throws.
+ * The subscribers and blocked clients of the cluster, as a home sees them. Called within a step, but
+ * {@link #receivers}, {@link #patternSteps} and {@link #maxSparseBytes} also by worker threads. Never throws.
  */
 public interface Audience {
     /** For a lane without clients that listen. */

@@ -129,7 +129,7 @@ public interface Keyspace {
     /** Notes a keyspace event. The group is its letter in {@code notify-keyspace-events}. */
     void notify(char group, String event, byte[] key);
 
-    /** Lets the clients that are blocked on a stream try again. New elements of other collections do that themselves. */
+    /** Lets the clients that are blocked on a stream try again. For other collections, new elements do that. */
     void wake(byte[] key);
 
     /** Sends a message once the program's changes are acknowledged, and returns the number of known receivers. */
