@@ -386,6 +386,11 @@ spec:
                           \ the factor'"
                         rule: "type(self) == int ? int(self) >= 1 && int(self) <=\
                           \ 7 : self in {'one': 0, 'quorum': 0, 'all': 0}"
+                    redis:
+                      description: "Makes the bucket a Redis: 16 databases with scripts\
+                        \ and values of 64 MiB. It implies mode: leader and oneSlot.\
+                        \ Immutable."
+                      type: "boolean"
                     scripts:
                       description: "Allows Lua scripts, which run in native code inside\
                         \ the nodes."
@@ -434,17 +439,40 @@ spec:
                       \ || !self.sloppy) && (!has(self.conflict) || self.conflict\
                       \ != 'lww') && (!has(self.read) || self.read == 'quorum') &&\
                       \ (!has(self.write) || self.write == 'quorum'))"
+                  - fieldPath: ".redis"
+                    messageExpression: "'spec.buckets has redis: true for bucket '\
+                      \ + self.name + ', which needs a leader and so excludes conflict:\
+                      \ lww, sloppy: true and levels other than quorum; remove them'"
+                    rule: "!has(self.redis) || !self.redis || ((!has(self.sloppy)\
+                      \ || !self.sloppy) && (!has(self.conflict) || self.conflict\
+                      \ != 'lww') && (!has(self.read) || self.read == 'quorum') &&\
+                      \ (!has(self.write) || self.write == 'quorum'))"
+                  - fieldPath: ".redis"
+                    messageExpression: "'spec.buckets has redis: true for bucket '\
+                      \ + self.name + ', which implies mode: leader, oneSlot: true,\
+                      \ scripts: true and maxPairBytes: 67117056; remove these fields'"
+                    rule: "!has(self.redis) || !self.redis || ((!has(self.mode) ||\
+                      \ self.mode == 'leader') && (!has(self.oneSlot) || self.oneSlot)\
+                      \ && (!has(self.scripts) || self.scripts) && (!has(self.maxPairBytes)\
+                      \ || self.maxPairBytes == 67117056))"
+                  - fieldPath: ".database"
+                    messageExpression: "'spec.buckets has redis: true for bucket '\
+                      \ + self.name + ', which has 16 databases of its own; set database\
+                      \ to 0, or remove it'"
+                    rule: "!has(self.redis) || !self.redis || !has(self.database)\
+                      \ || self.database == 0"
                   - fieldPath: ".oneSlot"
                     messageExpression: "'spec.buckets has oneSlot: true for bucket\
                       \ ' + self.name + '; add mode: leader'"
                     rule: "!has(self.oneSlot) || !self.oneSlot || (has(self.mode)\
-                      \ && self.mode == 'leader')"
+                      \ && self.mode == 'leader') || (has(self.redis) && self.redis)"
                   - fieldPath: ".maxPairBytes"
                     messageExpression: "'spec.buckets has maxPairBytes above 131072\
                       \ for bucket ' + self.name + '; lower it, or use a bucket with\
                       \ mode: leader'"
                     rule: "!has(self.maxPairBytes) || self.maxPairBytes <= 131072\
-                      \ || (has(self.mode) && self.mode == 'leader')"
+                      \ || (has(self.mode) && self.mode == 'leader') || (has(self.redis)\
+                      \ && self.redis)"
                   - fieldPath: ".evictionPolicy"
                     messageExpression: "'spec.buckets has an evictionPolicy for bucket\
                       \ ' + self.name + '; add maxBytes'"
@@ -1245,6 +1273,11 @@ spec:
                     minimum: 1
                     type: "integer"
                 type: "object"
+              redis:
+                description: "Gives the cluster a Redis: the bucket redis, with 16\
+                  \ databases, which anonymous Redis clients use. An entry {name:\
+                  \ redis, redis: true} in buckets can add maxBytes."
+                type: "boolean"
               replaceAfter:
                 anyOf:
                 - type: "integer"
@@ -1614,10 +1647,17 @@ spec:
                           minLength: 1
                           pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
                           type: "string"
+                        redis:
+                          description: "Whether each of its KVUsers may have its own\
+                            \ Redis."
+                          type: "boolean"
                       required:
-                      - "buckets"
                       - "name"
                       type: "object"
+                      x-kubernetes-validations:
+                      - message: "spec.security.userNamespaces has an entry that grants\
+                          \ nothing; list its buckets, or add redis: true"
+                        rule: "has(self.buckets) || (has(self.redis) && self.redis)"
                     maxItems: 256
                     type: "array"
                 required:
@@ -2041,6 +2081,19 @@ spec:
                 \ a number of its own, or none"
               rule: "self.buckets.all(b, !has(b.database) || self.buckets.exists_one(o,\
                 \ has(o.database) && o.database == b.database))"
+            - fieldPath: ".redis"
+              message: "spec.redis declares the bucket redis, but spec.buckets has\
+                \ one of that name without redis: true; add that to the entry, or\
+                \ remove spec.redis"
+              rule: "!has(self.redis) || !self.redis || self.buckets.all(b, b.name\
+                \ != 'redis' || (has(b.redis) && b.redis))"
+            - fieldPath: ".redis"
+              message: "spec.redis gives anonymous clients the databases 0 to 15,\
+                \ but another bucket in spec.buckets has a database number; remove\
+                \ the number, or replace spec.redis with an entry {name: redis, redis:\
+                \ true}"
+              rule: "!has(self.redis) || !self.redis || self.buckets.all(b, b.name\
+                \ == 'redis' || !has(b.database))"
             - fieldPath: ".buckets"
               message: "spec.buckets has no bucket named default, which RESP and /api/v1\
                 \ use; add {name: default}"
@@ -2179,7 +2232,7 @@ spec:
                 type: "object"
               buckets:
                 description: "The existing buckets, including those removed from the\
-                  \ spec."
+                  \ spec. Those of KVUsers come last, and are left out beyond 128."
                 items:
                   properties:
                     conflict:
@@ -2192,8 +2245,8 @@ spec:
                       maxLength: 72
                       type: "string"
                     listed:
-                      description: "False if it was removed from the spec. It keeps\
-                        \ its data until it is deleted."
+                      description: "False if neither the spec nor a KVUser asks for\
+                        \ it. It keeps its data until it is deleted."
                       type: "boolean"
                     maxPairBytes:
                       description: "The current limit, which the spec cannot lower."
@@ -2208,6 +2261,9 @@ spec:
                       type: "string"
                     oneSlot:
                       description: "Whether its keys share one slot."
+                      type: "boolean"
+                    redis:
+                      description: "True for a Redis bucket."
                       type: "boolean"
                   required:
                   - "conflict"
@@ -2448,21 +2504,32 @@ spec:
           rule: "oldSelf.spec.autoscaling.mode != 'Auto' || self.spec.autoscaling.mode\
             \ == 'Auto' || !has(oldSelf.status) || !has(oldSelf.status.replicas) ||\
             \ self.spec.replicas == oldSelf.status.replicas"
-        - message: "spec.buckets changes the mode, conflict or oneSlot of a bucket,\
-            \ or lowers its maxPairBytes; keep the values in status.buckets, or add\
-            \ another bucket and copy the keys"
+        - message: "spec.buckets changes the mode, conflict, oneSlot or redis of a\
+            \ bucket, or lowers its maxPairBytes; keep the values in status.buckets,\
+            \ or add another bucket and copy the keys"
           rule: "!has(oldSelf.status) || !has(oldSelf.status.buckets) || self.spec.buckets.all(b,\
-            \ oldSelf.status.buckets.all(o, o.name != b.name || ((has(b.mode) && b.mode\
-            \ == 'leader') == (has(o.mode) && o.mode == 'leader') && (has(b.conflict)\
+            \ oldSelf.status.buckets.all(o, o.name != b.name || ((has(b.redis) &&\
+            \ b.redis ? has(o.redis) && o.redis : !(has(o.redis) && o.redis) && (has(b.mode)\
+            \ && b.mode == 'leader') == (has(o.mode) && o.mode == 'leader') && (has(b.conflict)\
             \ && b.conflict == 'lww') == (has(o.conflict) && o.conflict == 'lww')\
             \ && (has(b.oneSlot) && b.oneSlot) == (has(o.oneSlot) && o.oneSlot) &&\
             \ (has(b.maxPairBytes) ? b.maxPairBytes : 10240) >= (has(o.maxPairBytes)\
-            \ ? o.maxPairBytes : 10240))) || oldSelf.spec.buckets.exists(o, o.name\
-            \ == b.name && (has(b.mode) && b.mode == 'leader') == (has(o.mode) &&\
+            \ ? o.maxPairBytes : 10240)))) || oldSelf.spec.buckets.exists(o, o.name\
+            \ == b.name && (has(b.redis) && b.redis ? has(o.redis) && o.redis : !(has(o.redis)\
+            \ && o.redis) && (has(b.mode) && b.mode == 'leader') == (has(o.mode) &&\
             \ o.mode == 'leader') && (has(b.conflict) && b.conflict == 'lww') == (has(o.conflict)\
             \ && o.conflict == 'lww') && (has(b.oneSlot) && b.oneSlot) == (has(o.oneSlot)\
             \ && o.oneSlot) && (has(b.maxPairBytes) ? b.maxPairBytes : 10240) >= (has(o.maxPairBytes)\
-            \ ? o.maxPairBytes : 10240)))"
+            \ ? o.maxPairBytes : 10240))))"
+        - message: "spec.redis declares the bucket redis, but the cluster has another\
+            \ kind of bucket with that name; keep your former manifest, which still\
+            \ works, or add {name: NEW, redis: true} to its spec.buckets and copy\
+            \ the keys"
+          rule: "!has(self.spec.redis) || !self.spec.redis || (has(oldSelf.spec.redis)\
+            \ && oldSelf.spec.redis) || (has(oldSelf.status) && has(oldSelf.status.buckets)\
+            \ ? oldSelf.status.buckets.all(o, o.name != 'redis' || (has(o.redis) &&\
+            \ o.redis)) : oldSelf.spec.buckets.all(o, o.name != 'redis' || (has(o.redis)\
+            \ && o.redis)))"
         description: "A sharded, replicated key-value store managed by the Kvorum\
           \ operator."
     served: true

@@ -38,6 +38,10 @@ spec:
       name: "Age"
       priority: 0
       type: "date"
+    - jsonPath: ".status.redisBucket"
+      name: "Redis"
+      priority: 1
+      type: "string"
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
@@ -86,7 +90,8 @@ spec:
                   rule: "self == oldSelf"
               defaultBucket:
                 description: "The bucket for requests that name none, as in RESP and\
-                  \ /api/v1."
+                  \ /api/v1. Required unless redis is true, or rights names the bucket\
+                  \ redis, which is then the default."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
@@ -115,6 +120,11 @@ spec:
                     pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                     type: "string"
                 type: "object"
+              redis:
+                description: "Gives the user its own Redis with 16 databases, as its\
+                  \ default bucket. It may read and write there in addition to its\
+                  \ rights. The bucket outlives the KVUser."
+                type: "boolean"
               requestsPerSecondPerNode:
                 description: "Rate limit for the user on each node. If unset, unlimited."
                 maximum: 10000000
@@ -154,8 +164,17 @@ spec:
                 type: "array"
             required:
             - "cluster"
-            - "defaultBucket"
             type: "object"
+            x-kubernetes-validations:
+            - fieldPath: ".redis"
+              message: "spec.redis gives the user a default bucket of its own; remove\
+                \ it or spec.defaultBucket"
+              rule: "!has(self.redis) || !self.redis || !has(self.defaultBucket)"
+            - fieldPath: ".defaultBucket"
+              message: "spec has no default bucket; set defaultBucket, such as redis\
+                \ for the cluster's Redis, or set redis: true for a Redis of its own"
+              rule: "has(self.defaultBucket) || (has(self.redis) && self.redis) ||\
+                \ (has(self.rights) && self.rights.exists(r, r.bucket == 'redis'))"
           status:
             description: "The observed state, written by the operator."
             properties:
@@ -214,6 +233,11 @@ spec:
               observedGeneration:
                 description: "The generation of the spec that this status describes."
                 type: "integer"
+              redisBucket:
+                description: "The Redis bucket that is the user's default, if the\
+                  \ spec has no defaultBucket."
+                maxLength: 63
+                type: "string"
             type: "object"
         required:
         - "spec"

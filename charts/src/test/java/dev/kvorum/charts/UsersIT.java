@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.charts.stand.Stand;
 import dev.kvorum.charts.stand.StandCluster;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,12 +51,28 @@ class UsersIT {
             app.set("/metadata/annotations", "kvorum.dev/rotate", "1");
             await().atMost(PATIENCE).until(() -> !app.bound("password").equals(first));
 
+            aUsersRedisIsUnlistedOnlyAfterItsDeletion(stand);
+
             stand.demo().delete();
             awaitReason(app, "ClusterMissing");
             app.delete();
             assertThat(app.live()).isEmpty();
             await().atMost(PATIENCE).until(() -> app.bound("password").isEmpty());
         }
+    }
+
+    private static void aUsersRedisIsUnlistedOnlyAfterItsDeletion(Stand stand) {
+        StandUser shop = new StandUser(stand.demo(), "shop").createWithOwnRedis();
+        awaitReason(shop, "Active");
+        String bucket = shop.live().orElseThrow().at("/status/redisBucket").asText();
+        Callable<JsonNode> reported = () -> stand.demo().live().orElseThrow().at("/status/buckets/1");
+        JsonNode first = await().atMost(PATIENCE).until(reported, JsonNode::isObject);
+        assertThat(first.path("name").asText()).isEqualTo(bucket);
+        assertThat(first.path("listed").asBoolean()).isTrue();
+
+        shop.delete();
+        await().atMost(PATIENCE)
+                .until(reported, now -> now.isObject() && !now.path("listed").asBoolean());
     }
 
     @Test

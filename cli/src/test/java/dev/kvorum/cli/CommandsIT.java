@@ -59,6 +59,28 @@ final class CommandsIT {
     }
 
     @Test
+    void aRedisIsListedAsSuchAndNotDeletedWhileTheClusterOrAKvUserAsksForIt() throws Exception {
+        String own = "user-shop-0123456789abcdef";
+        kube.has("kvclusters_demo", "{'spec':{'security':{'tls':'Required'},'redis':true}}");
+        kube.answers.put(
+                "GET /admin/v1/node",
+                "200 {'state':'ready','buckets':[{'name':'redis','redis':true}],'bucketIds':['redis.0000000a','" + own
+                        + ".0000000b']}");
+        kube.answers.put(
+                "GET /admin/v1/users",
+                "200 {'users':[{'name':'shop','owner':'kvuser/1','defaultBucket':'" + own + "'}]}");
+
+        assertThat(kube.run("bucket list").out()).contains("16 databases");
+        assertThat(kube.run("bucket delete redis --yes").err()).contains("spec.redis of the KVCluster");
+        assertThat(kube.run("bucket delete " + own + " --yes").err()).contains("the Redis of the KVUser shop");
+        assertThat(kube.run("user create u --redis --dry-run").out())
+                .containsIgnoringWhitespaces("\"redis\":true")
+                .doesNotContain("defaultBucket");
+        assertThat(kube.run("user create u --redis -b a").err()).contains("give either");
+        assertThat(kube.run("user create u").err()).contains("give either");
+    }
+
+    @Test
     void spreadingReportsEachNodeAndFailsIfOneHasNotDoneIt() throws Exception {
         kube.answers.put(
                 "POST /admin/v1/connections/close", "200 {'connections':9,'clusterClients':2,'closed':6,'busy':1}");

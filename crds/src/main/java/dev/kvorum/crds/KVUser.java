@@ -41,6 +41,7 @@ import org.jspecify.annotations.NullUnmarked;
         name = "Age",
         jsonPath = ".metadata.creationTimestamp",
         type = AdditionalPrinterColumn.Type.DATE)
+@AdditionalPrinterColumn(name = "Redis", jsonPath = ".status.redisBucket", priority = 1)
 @NullUnmarked
 public class KVUser extends CustomResource<KVUserSpec, KVUserStatus> implements Namespaced {
 

@@ -22,7 +22,7 @@ record SmallKind(
                 new SmallKind(
                         KVUser.class,
                         "A user of a KVCluster, for which the operator writes a Secret with credentials.",
-                        List.of("Ready", "Reason", "Cluster", "Bucket", "Secret", "Age"),
+                        List.of("Ready", "Reason", "Cluster", "Bucket", "Secret", "Age", "Redis"),
                         "[Bindings](bindings.md) describes the user's Secret, its password and the condition `Ready`.",
                         "{\"cluster\":{\"name\":\"demo\"},\"defaultBucket\":\"shop\"}"),
                 new SmallKind(

@@ -30,7 +30,9 @@ final class StandAuthority {
         if (number != session) {
             throw new NodeAdminException("session " + number + " is over", 409, "session_superseded");
         }
-        buckets.add(bucket);
+        if (!buckets.contains(bucket)) {
+            buckets.add(bucket);
+        }
     }
 
     synchronized void alter(long number, Bucket bucket) {

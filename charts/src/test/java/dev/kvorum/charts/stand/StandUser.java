@@ -12,9 +12,17 @@ public record StandUser(StandCluster cluster, String name) {
 
     /** Creates the KVUser on the bucket {@code default}, with these further fields in its spec. */
     public StandUser create(String fields) {
+        return createWith("defaultBucket: default\n" + fields);
+    }
+
+    public StandUser createWithOwnRedis() {
+        return createWith("redis: true");
+    }
+
+    private StandUser createWith(String fields) {
         ObjectNode user = Json.object();
         user.putObject("metadata").put("namespace", cluster.namespace()).put("name", name);
-        String spec = "cluster: {name: " + cluster.name() + "}\ndefaultBucket: default\n" + fields;
+        String spec = "cluster: {name: " + cluster.name() + "}\n" + fields;
         user.set("spec", Json.parseDocuments(spec).getFirst());
         cluster.user().create(USERS, user);
         return this;

@@ -100,7 +100,8 @@ public final class Connection implements AutoCloseable {
                 : resources().stream()
                         .flatMap(all -> all.list(Kind.KVUSERS).stream())
                         .filter(user -> Resources.nameOf(user).equals(login().user()))
-                        .map(user -> Json.text(user, "spec", "defaultBucket"))
+                        .map(user -> user.at("/spec/defaultBucket")
+                                .asText(user.at("/status/redisBucket").asText("default")))
                         .findFirst()
                         .orElse("default");
     }

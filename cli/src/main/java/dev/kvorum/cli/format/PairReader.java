@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a file of pairs. Its first lines show whether it is JSON lines, a JSON array or CSV; its name does not matter. */
+/** Reads a file of pairs. Its first lines, not its name, show whether it is JSON lines, a JSON array or CSV. */
 public final class PairReader {
 
     private static final int MAX_TITLE_LINES = 20;
@@ -93,7 +93,8 @@ public final class PairReader {
             }
         });
         throw new FormatException("line " + Collections.min(unknown.keySet())
-                + ": the file begins with neither JSON objects nor a CSV header that names the columns key and value");
+                + ": the file begins with neither JSON objects nor a CSV header"
+                + " that names the columns key and value");
     }
 
     private void jsonFrom(String first) throws IOException {

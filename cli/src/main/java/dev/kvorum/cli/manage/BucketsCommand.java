@@ -17,10 +17,13 @@ import picocli.CommandLine.Parameters;
 @Command(name = "bucket", description = "List buckets, and delete one with all its keys.")
 public final class BucketsCommand extends Subcommand {
 
+    /** How the operator names the Redis of a KVUser. */
+    private static final String OF_A_KVUSER = "user-.+-[0-9a-f]{16}";
+
     @Command(description = "List the buckets.")
     void list() {
         ObjectNode node = connection().admin("node").deepCopy();
-        List<String> titles = List.of("NAME", "MODE", "DATABASE", "ID");
+        List<String> titles = List.of("NAME", "MODE", "DATABASE", "ID", "REDIS");
         terminal()
                 .show(
                         node.retain("buckets", "bucketIds"),
@@ -33,7 +36,8 @@ public final class BucketsCommand extends Subcommand {
                 name,
                 bucket.path("redis").asBoolean() ? "leader (redis)" : Json.text(bucket, "mode"),
                 Json.text(bucket, "database"),
-                idOf(node, name).orElse(""));
+                idOf(node, name).orElse(""),
+                bucket.path("redis").asBoolean() ? "16 databases" : "");
     }
 
     @Command(description = "Delete a bucket and all its keys permanently.")
@@ -48,19 +52,38 @@ public final class BucketsCommand extends Subcommand {
                 .orElseThrow(() -> new FailedException(
                         "there is no bucket " + bucket + "; kvorum bucket list shows the existing ones"));
         String name = id.substring(0, id.indexOf('.'));
-        if (connection().resources().isPresent()
-                && resources()
-                        .cluster()
-                        .at("/spec/buckets")
-                        .findValuesAsText("name")
-                        .contains(name)) {
-            throw new FailedException("bucket " + name + " is in spec.buckets of the KVCluster; remove it there first");
-        } else if (!isAgreed) {
+        if (connection().resources().isPresent()) {
+            requireUnlisted(name);
+        }
+        if (name.matches(OF_A_KVUSER)) {
+            requireNoKvUser(name);
+        }
+        if (!isAgreed) {
             throw new FailedException("nothing was done; --yes deletes bucket " + name + " and all its keys");
         }
         JsonNode done =
                 connection().send(Request.admin("DELETE", "buckets/" + id)).json();
         terminal().show(done, _ -> "The bucket " + name + " is deleted. The nodes free its space in the background.");
+    }
+
+    private void requireUnlisted(String name) {
+        JsonNode spec = resources().cluster().path("spec");
+        if (spec.path("buckets").findValuesAsText("name").contains(name)) {
+            throw new FailedException("bucket " + name + " is in spec.buckets of the KVCluster; remove it there first");
+        } else if (name.equals("redis") && spec.path("redis").asBoolean()) {
+            throw new FailedException("spec.redis of the KVCluster declares bucket redis; remove it there first");
+        }
+    }
+
+    /** The nodes know the KVUsers of all namespaces. The operator would create the bucket again, empty. */
+    private void requireNoKvUser(String name) {
+        for (JsonNode user : Json.items(connection().admin("users"), "users")) {
+            if (Json.text(user, "owner").startsWith("kvuser/")
+                    && Json.text(user, "defaultBucket").equals(name)) {
+                throw new FailedException("bucket " + name + " is the Redis of the KVUser " + Json.text(user, "name")
+                        + "; delete the KVUser or remove its spec.redis first");
+            }
+        }
     }
 
     private static Optional<String> idOf(JsonNode node, String bucket) {

@@ -55,6 +55,7 @@ public final class UserCommand extends Subcommand {
             @Parameters(paramLabel = "NAME") String name,
             @Mixin UserFields fields,
             @Option(names = "--dry-run", description = "Only print the KVUser manifest.") boolean isDry) {
+        fields.check();
         ObjectNode user = fields.document();
         if (isDry || connection().resources().isPresent()) {
             user.putObject("cluster").put("name", resources().name());
@@ -68,9 +69,25 @@ public final class UserCommand extends Subcommand {
             terminal().show(awaitReady(name), _ -> text);
         } else if (known(name).isPresent()) {
             throw new FailedException("the user " + name + " exists already");
+        } else if (fields.hasOwnRedis) {
+            declareRedis(name);
+            putWithNewPassword(name, fields.documentWith(name));
         } else {
             putWithNewPassword(name, user);
         }
+    }
+
+    /** An existing bucket may hold another application's keys, so the user does not get it unasked. */
+    private void declareRedis(String name) {
+        if (connection().admin("node").path("buckets").findValuesAsText("name").contains(name)) {
+            throw new FailedException("the bucket " + name + " exists already; to give it to the user, replace --redis"
+                    + " with --bucket " + name);
+        }
+        connection()
+                .send(Request.admin("POST", "buckets")
+                        .body(Json.object().put("name", name).put("redis", true)))
+                .json();
+        terminal().note("The Redis bucket " + name + " is created.");
     }
 
     private JsonNode awaitReady(String name) {

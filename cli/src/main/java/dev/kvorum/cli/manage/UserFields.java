@@ -3,21 +3,24 @@ package dev.kvorum.cli.manage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.cli.output.Json;
+import dev.kvorum.cli.output.MisuseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The options of a new user. A KVUser's spec and the admin API spell them alike. */
+/** The options of a new user. A KVUser's spec and the admin API spell them alike, except {@code --redis}. */
 final class UserFields {
 
     @Option(
             names = {"-b", "--bucket"},
-            required = true,
             paramLabel = "BUCKET",
             description = "The user's default bucket, which it may read and write unless you give --read or --write.")
     String bucket = "";
+
+    @Option(names = "--redis", description = "Give the user its own Redis with 16 databases, in place of --bucket.")
+    boolean hasOwnRedis;
 
     @Option(names = "--read", paramLabel = "BUCKET[/PREFIX]", description = "Grant read permission. Repeatable.")
     List<String> reads = new ArrayList<>();
@@ -34,8 +37,28 @@ final class UserFields {
         FULL
     }
 
+    void check() {
+        if (bucket.isEmpty() != hasOwnRedis) {
+            throw new MisuseException("give either --bucket BUCKET, or --redis for a Redis of the user's own");
+        }
+    }
+
+    /** For the admin API, which has no field {@code redis}: the user whose own Redis is this bucket. */
+    ObjectNode documentWith(String redis) {
+        ObjectNode user = document().put("defaultBucket", redis);
+        user.remove("redis");
+        user.withArrayProperty("rights")
+                .insertObject(0)
+                .put("bucket", redis)
+                .putArray("allow")
+                .add("read")
+                .add("write");
+        return user;
+    }
+
     ObjectNode document() {
-        ObjectNode user = Json.object().put("defaultBucket", bucket);
+        ObjectNode user =
+                hasOwnRedis ? Json.object().put("redis", true) : Json.object().put("defaultBucket", bucket);
         user.put("admin", role.name().charAt(0) + role.name().substring(1).toLowerCase(Locale.ROOT));
         Stream.concat(reads.stream(), writes.stream())
                 .distinct()

@@ -27,18 +27,32 @@ import org.jspecify.annotations.Nullable;
         messageExpression = "'spec.buckets has sloppy: true for bucket ' + self.name + ', which has conflict: lww;"
                 + " set sloppy to false, or use a bucket with conflict: siblings'")
 @ValidationRule(
-        value = "!has(self.mode) || self.mode != 'leader' || ((!has(self.sloppy) || !self.sloppy)"
-                + " && (!has(self.conflict) || self.conflict != 'lww')"
-                + " && (!has(self.read) || self.read == 'quorum') && (!has(self.write) || self.write == 'quorum'))",
+        value = "!has(self.mode) || self.mode != 'leader' || (" + Bucket.FITS_A_LEADER + ")",
         fieldPath = ".mode",
         messageExpression = "'spec.buckets has mode: leader for bucket ' + self.name + ', which excludes conflict: lww,"
                 + " sloppy: true and levels other than quorum; remove them'")
 @ValidationRule(
-        value = "!has(self.oneSlot) || !self.oneSlot || (has(self.mode) && self.mode == 'leader')",
+        value = "!has(self.redis) || !self.redis || (" + Bucket.FITS_A_LEADER + ")",
+        fieldPath = ".redis",
+        messageExpression = "'spec.buckets has redis: true for bucket ' + self.name + ', which needs a leader and so"
+                + " excludes conflict: lww, sloppy: true and levels other than quorum; remove them'")
+@ValidationRule(
+        value = "!has(self.redis) || !self.redis || ((!has(self.mode) || self.mode == 'leader')"
+                + " && (!has(self.oneSlot) || self.oneSlot) && (!has(self.scripts) || self.scripts)"
+                + " && (!has(self.maxPairBytes) || self.maxPairBytes == " + Bucket.MAX_PAIR_BYTES + "))",
+        fieldPath = ".redis",
+        messageExpression =
+                "'spec.buckets has redis: true for bucket ' + self.name + '" + RedisRules.CONTRADICTED + "'")
+@ValidationRule(
+        value = "!has(self.redis) || !self.redis || !has(self.database) || self.database == 0",
+        fieldPath = ".database",
+        messageExpression = "'spec.buckets has redis: true for bucket ' + self.name + '" + RedisRules.NUMBERED + "'")
+@ValidationRule(
+        value = "!has(self.oneSlot) || !self.oneSlot || " + Bucket.HAS_A_LEADER,
         fieldPath = ".oneSlot",
         messageExpression = "'spec.buckets has oneSlot: true for bucket ' + self.name + '; add mode: leader'")
 @ValidationRule(
-        value = "!has(self.maxPairBytes) || self.maxPairBytes <= 131072 || (has(self.mode) && self.mode == 'leader')",
+        value = "!has(self.maxPairBytes) || self.maxPairBytes <= 131072 || " + Bucket.HAS_A_LEADER,
         fieldPath = ".maxPairBytes",
         messageExpression = "'spec.buckets has maxPairBytes above 131072 for bucket ' + self.name + '; lower it, or"
                 + " use a bucket with mode: leader'")
@@ -98,7 +112,7 @@ public record Bucket(
         @JsonPropertyDescription("Maximum size of a key plus its value, in bytes. Defaults to 10240."
                 + " More than 131072 requires mode: leader. Raising it cannot be undone.")
         @Min(Bucket.PAIR_STANDARD_BYTES)
-        @Max(67_117_056)
+        @Max(Bucket.MAX_PAIR_BYTES)
         @Nullable
         Integer maxPairBytes,
 
@@ -119,51 +133,77 @@ public record Bucket(
         @JsonPropertyDescription("Which keys maxBytes evicts, the least recently used first: allkeys-lru (the default)"
                 + " takes any, volatile-lru only those with an expiry.")
         @Nullable
-        EvictionPolicy evictionPolicy) {
+        EvictionPolicy evictionPolicy,
+
+        @JsonPropertyDescription("Makes the bucket a Redis: 16 databases with scripts and values of 64 MiB."
+                + " It implies mode: leader and oneSlot. Immutable.")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        Boolean redis) {
+
+    /** The name of the bucket that {@code spec.redis} declares. */
+    public static final String CLUSTER_REDIS = "redis";
 
     public static final int PAIR_STANDARD_BYTES = 10_240;
 
+    static final int MAX_PAIR_BYTES = 67_117_056;
     static final int MAX_QUORUM_PAIR_BYTES = 131_072;
     static final String LEAST_MAX_BYTES = "1Mi";
     static final String HIGHEST_MAX_BYTES = "256Ti";
 
+    static final String HAS_A_LEADER = "(has(self.mode) && self.mode == 'leader') || (has(self.redis) && self.redis)";
+    static final String FITS_A_LEADER = "(!has(self.sloppy) || !self.sloppy)"
+            + " && (!has(self.conflict) || self.conflict != 'lww')"
+            + " && (!has(self.read) || self.read == 'quorum') && (!has(self.write) || self.write == 'quorum')";
+
     /** In CEL: whether the bucket {@code o} can become {@code b}. */
     public static final String KEEPS_FINAL_FIELDS =
-            "(has(b.mode) && b.mode == 'leader') == (has(o.mode) && o.mode == 'leader')"
+            "(has(b.redis) && b.redis ? has(o.redis) && o.redis : !(has(o.redis) && o.redis)"
+                    + " && (has(b.mode) && b.mode == 'leader') == (has(o.mode) && o.mode == 'leader')"
                     + " && (has(b.conflict) && b.conflict == 'lww') == (has(o.conflict) && o.conflict == 'lww')"
                     + " && (has(b.oneSlot) && b.oneSlot) == (has(o.oneSlot) && o.oneSlot)"
                     + " && (has(b.maxPairBytes) ? b.maxPairBytes : 10240)"
-                    + " >= (has(o.maxPairBytes) ? o.maxPairBytes : 10240)";
+                    + " >= (has(o.maxPairBytes) ? o.maxPairBytes : 10240))";
 
-    static final Bucket DEFAULT = new Bucket("default", Mode.QUORUM, Conflict.SIBLINGS, null, null, false);
+    static final Bucket DEFAULT = plain("default", Mode.QUORUM, false);
 
     public Bucket {
-        mode = Objects.requireNonNullElse(mode, Mode.QUORUM);
+        redis = Objects.requireNonNullElse(redis, false);
+        if (redis) {
+            oneSlot = Objects.requireNonNullElse(oneSlot, true);
+            scripts = Objects.requireNonNullElse(scripts, true);
+            maxPairBytes = Objects.requireNonNullElse(maxPairBytes, MAX_PAIR_BYTES);
+        }
+        mode = Objects.requireNonNullElse(mode, redis ? Mode.LEADER : Mode.QUORUM);
         conflict = Objects.requireNonNullElse(conflict, Conflict.SIBLINGS);
         sloppy = Objects.requireNonNullElse(sloppy, false);
     }
 
-    /** A bucket without the settings for applications that were written for Redis. */
-    public Bucket(
-            String name,
-            Mode mode,
-            Conflict conflict,
-            @Nullable IntOrString read,
-            @Nullable IntOrString write,
-            Boolean sloppy,
-            @Nullable Integer database) {
-        this(name, mode, conflict, read, write, sloppy, database, null, null, null, null, null, null);
+    /** The entry {@code {name: NAME, redis: true}}. */
+    public static Bucket redisNamed(String name) {
+        return plain(name, Mode.LEADER, true);
     }
 
-    /** A bucket without a database number. */
-    public Bucket(
-            String name,
-            Mode mode,
-            Conflict conflict,
-            @Nullable IntOrString read,
-            @Nullable IntOrString write,
-            Boolean sloppy) {
-        this(name, mode, conflict, read, write, sloppy, null);
+    private static Bucket plain(String name, Mode mode, boolean redis) {
+        return new Bucket(
+                name, mode, Conflict.SIBLINGS, null, null, false, null, null, null, null, null, null, null, redis);
+    }
+
+    Bucket withDatabase(int number) {
+        return new Bucket(
+                name,
+                mode,
+                conflict,
+                read,
+                write,
+                sloppy,
+                number,
+                oneSlot,
+                splitTransactions,
+                maxPairBytes,
+                scripts,
+                maxBytes,
+                evictionPolicy,
+                redis);
     }
 
     /** How the replicas of a key agree. */

@@ -13,6 +13,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,6 +55,15 @@ import org.jspecify.annotations.Nullable;
                 + " || self.buckets.exists_one(o, has(o.database) && o.database == b.database))",
         fieldPath = ".buckets",
         message = "spec.buckets has a database number twice; give every bucket a number of its own, or none")
+@ValidationRule(
+        value = "!has(self.redis) || !self.redis"
+                + " || self.buckets.all(b, b.name != 'redis' || (has(b.redis) && b.redis))",
+        fieldPath = ".redis",
+        message = RedisRules.NAME_TAKEN)
+@ValidationRule(
+        value = "!has(self.redis) || !self.redis || self.buckets.all(b, b.name == 'redis' || !has(b.database))",
+        fieldPath = ".redis",
+        message = RedisRules.DATABASE_TAKEN)
 @ValidationRule(
         value = "self.buckets.exists(b, b.name == 'default')",
         fieldPath = ".buckets",
@@ -182,6 +192,11 @@ public record KVClusterSpec(
         @Size(min = 1, max = 30)
         List<Bucket> buckets,
 
+        @JsonPropertyDescription("Gives the cluster a Redis: the bucket redis, with 16 databases, which anonymous Redis"
+                + " clients use. An entry {name: redis, redis: true} in buckets can add maxBytes.")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        Boolean redis,
+
         @JsonPropertyDescription("Node settings by their name in kv-node.yaml, such as requestTimeoutMs.")
         @Default("{}")
         @Size(max = 64)
@@ -257,6 +272,7 @@ public record KVClusterSpec(
         replaceAfter = Objects.requireNonNullElse(replaceAfter, new IntOrString("30m"));
         rolling = Objects.requireNonNullElse(rolling, Rolling.DEFAULT);
         buckets = List.copyOf(Objects.requireNonNullElse(buckets, List.of(Bucket.DEFAULT)));
+        redis = Objects.requireNonNullElse(redis, false);
         config = Objects.requireNonNullElse(config, Map.of());
         clients = Objects.requireNonNullElse(clients, Clients.DEFAULT);
         monitoring = Objects.requireNonNullElse(monitoring, Monitoring.DEFAULT);
@@ -266,55 +282,17 @@ public record KVClusterSpec(
         asleep = Objects.requireNonNullElse(asleep, false);
     }
 
-    /** A spec without backups. */
-    public KVClusterSpec(
-            Integer replicas,
-            List<Zone> zones,
-            Replication replication,
-            Integer shards,
-            Storage storage,
-            Resources resources,
-            Autoscaling autoscaling,
-            Rebalance rebalance,
-            IntOrString replaceAfter,
-            @Nullable ReplaceWhen replaceWhen,
-            Rolling rolling,
-            List<Bucket> buckets,
-            Map<String, IntOrString> config,
-            Clients clients,
-            @Nullable Security security,
-            Monitoring monitoring,
-            ServiceSettings service,
-            @Nullable External external,
-            PodSettings pod,
-            @Nullable String image,
-            Boolean paused,
-            Boolean asleep) {
-        this(
-                replicas,
-                zones,
-                replication,
-                shards,
-                storage,
-                resources,
-                autoscaling,
-                rebalance,
-                replaceAfter,
-                replaceWhen,
-                rolling,
-                buckets,
-                config,
-                clients,
-                security,
-                monitoring,
-                service,
-                external,
-                pod,
-                image,
-                paused,
-                asleep,
-                null,
-                null);
+    /** The entries of {@code buckets}, and the bucket that {@code redis} declares or gives the database 0. */
+    public List<Bucket> allBuckets() {
+        if (!redis) {
+            return buckets;
+        }
+        List<Bucket> all = new ArrayList<>(buckets);
+        if (all.stream().noneMatch(bucket -> bucket.name().equals(Bucket.CLUSTER_REDIS))) {
+            all.add(Bucket.redisNamed(Bucket.CLUSTER_REDIS));
+        }
+        all.replaceAll(bucket -> bucket.name().equals(Bucket.CLUSTER_REDIS) ? bucket.withDatabase(0) : bucket);
+        return all;
     }
 
     /** The failure domains of the pools, each once, in the order of {@code zones}. */

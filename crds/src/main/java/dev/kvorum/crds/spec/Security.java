@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,8 @@ public record Security(
         REQUIRED
     }
 
-    /** A namespace whose KVUsers may get rights on these buckets, and on no others. */
+    /** A namespace whose KVUsers may get rights on these buckets or their own Redis, and on nothing else. */
+    @ValidationRule(value = "has(self.buckets) || (has(self.redis) && self.redis)", message = RedisRules.GRANTS_NOTHING)
     public record UserNamespace(
             @JsonPropertyDescription("Name of the namespace.")
             @Required
@@ -69,12 +71,17 @@ public record Security(
             String name,
 
             @JsonPropertyDescription("The buckets on which its users may have permissions.")
-            @Required
+            @JsonInclude(JsonInclude.Include.NON_EMPTY)
             @Size(min = 1, max = 30)
-            List<@Size(min = 1, max = 64) String> buckets) {
+            List<@Size(min = 1, max = 64) String> buckets,
+
+            @JsonPropertyDescription("Whether each of its KVUsers may have its own Redis.")
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+            Boolean redis) {
 
         public UserNamespace {
             buckets = List.copyOf(Objects.requireNonNullElse(buckets, List.of()));
+            redis = Objects.requireNonNullElse(redis, false);
         }
     }
 }

@@ -52,6 +52,7 @@ public final class SpecRules {
         rules.judgeRest();
         rules.judgePods();
         rules.judgeSecurity();
+        rules.broken.addAll(RedisRules.broken(spec));
         rules.broken.addAll(ServiceRules.broken(spec));
         rules.broken.addAll(BackupRules.broken(spec.backup(), spec.restore()));
         rules.broken.addAll(SchemaLimits.broken(spec));

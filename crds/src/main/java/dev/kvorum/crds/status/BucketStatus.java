@@ -18,7 +18,8 @@ public record BucketStatus(
         @Nullable
         String id,
 
-        @JsonPropertyDescription("False if it was removed from the spec. It keeps its data until it is deleted.")
+        @JsonPropertyDescription(
+                "False if neither the spec nor a KVUser asks for it. It keeps its data until it is deleted.")
         boolean listed,
 
         @JsonPropertyDescription("The bucket's mode.") @Required @Size(max = 16)
@@ -31,7 +32,10 @@ public record BucketStatus(
         boolean oneSlot,
 
         @JsonPropertyDescription("The current limit, which the spec cannot lower.") @Required
-        int maxPairBytes) {
+        int maxPairBytes,
+
+        @JsonPropertyDescription("True for a Redis bucket.") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean redis) {
 
     public static final int MAX_LISTED = 128;
 }

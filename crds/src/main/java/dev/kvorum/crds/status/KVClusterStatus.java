@@ -78,7 +78,8 @@ public record KVClusterStatus(
         @JsonPropertyDescription("Backups and rehearsals, if spec.backup is set.") @Nullable
         BackupStatus backup,
 
-        @JsonPropertyDescription("The existing buckets, including those removed from the spec.")
+        @JsonPropertyDescription("The existing buckets, including those removed from the spec. Those of"
+                + " KVUsers come last, and are left out beyond 128.")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @Size(max = BucketStatus.MAX_LISTED)
         List<BucketStatus> buckets) {

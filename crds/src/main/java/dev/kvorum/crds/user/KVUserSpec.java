@@ -17,17 +17,33 @@ import org.jspecify.annotations.Nullable;
 
 /** What a user may do in which cluster, and how it logs in. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+        value = "!has(self.redis) || !self.redis || !has(self.defaultBucket)",
+        fieldPath = ".redis",
+        message = "spec.redis gives the user a default bucket of its own; remove it or spec.defaultBucket")
+@ValidationRule(
+        value = "has(self.defaultBucket) || (has(self.redis) && self.redis)"
+                + " || (has(self.rights) && self.rights.exists(r, r.bucket == 'redis'))",
+        fieldPath = ".defaultBucket",
+        message = "spec has no default bucket; set defaultBucket, such as redis for the cluster's Redis, or set"
+                + " redis: true for a Redis of its own")
 public record KVUserSpec(
         @JsonPropertyDescription("The user's KVCluster.")
         @Required
         @ValidationRule(value = "self == oldSelf", message = "spec.cluster cannot change; create another KVUser")
         Cluster cluster,
 
-        @JsonPropertyDescription("The bucket for requests that name none, as in RESP and /api/v1.")
-        @Required
+        @JsonPropertyDescription("The bucket for requests that name none, as in RESP and /api/v1. Required unless"
+                + " redis is true, or rights names the bucket redis, which is then the default.")
         @Size(min = 1, max = 63)
         @Pattern(NAME)
+        @Nullable
         String defaultBucket,
+
+        @JsonPropertyDescription("Gives the user its own Redis with 16 databases, as its default bucket. It may read"
+                + " and write there in addition to its rights. The bucket outlives the KVUser.")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        Boolean redis,
 
         @JsonPropertyDescription("The user's permissions on keys. Defaults to read and write on defaultBucket.")
         @Size(max = 32)
@@ -57,14 +73,10 @@ public record KVUserSpec(
     private static final String NAME = "^[a-z0-9-]+$";
 
     public KVUserSpec {
+        redis = Objects.requireNonNullElse(redis, false);
         rights = rights == null ? null : List.copyOf(rights);
         admin = Objects.requireNonNullElse(admin, Admin.NONE);
         password = Objects.requireNonNullElse(password, new Password(null, Password.OVERLAP));
-    }
-
-    /** The rights that are listed or, without a list, those on the default bucket. */
-    public List<Right> askedRights() {
-        return rights == null ? List.of(new Right(defaultBucket, null, List.of(Access.READ, Access.WRITE))) : rights;
     }
 
     /** Names a KVCluster. */

@@ -20,7 +20,12 @@ public record KVUserStatus(
         Binding binding,
 
         @JsonPropertyDescription("The condition Ready.") @Size(max = 4)
-        List<Condition> conditions) {
+        List<Condition> conditions,
+
+        @JsonPropertyDescription("The Redis bucket that is the user's default, if the spec has no defaultBucket.")
+        @Size(max = 63)
+        @Nullable
+        String redisBucket) {
 
     public KVUserStatus {
         conditions = List.copyOf(Objects.requireNonNullElse(conditions, List.of()));

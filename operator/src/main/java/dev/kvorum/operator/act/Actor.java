@@ -91,13 +91,20 @@ public class Actor {
                     break;
                 }
             } catch (NodeAdminException e) {
-                failure = e.isUntimely() ? failure : Optional.of(refused(action, seen, e));
+                failure = e.isUntimely() || awaitsUpdate(action, e) ? failure : Optional.of(refused(action, seen, e));
                 if (!stopsNothingElse(action, e)) {
                     break;
                 }
             }
         }
         return new Outcome(done.all(), failure);
+    }
+
+    /** Only an attempt shows whether all nodes know Redis buckets. Until they do, the plan says that it waits. */
+    private static boolean awaitsUpdate(Action action, NodeAdminException e) {
+        return action instanceof Action.DeclareBucket declare
+                && declare.bucket().hasDatabases()
+                && e.isTooOldForRedis();
     }
 
     /**

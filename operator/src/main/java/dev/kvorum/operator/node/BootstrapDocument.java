@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,13 @@ public record BootstrapDocument(
                 clusterId, generation, shards, factor, read, write, durability, nodes, voters, buckets, backup);
     }
 
+    /** This document with further buckets. */
+    public BootstrapDocument with(List<Bucket> more) {
+        List<Bucket> all = Stream.concat(buckets.stream(), more.stream()).toList();
+        return new BootstrapDocument(
+                clusterId, generation, shards, factor, read, write, durability, nodes, voters, all, origin);
+    }
+
     /** Whether the document names the node with this id. */
     public boolean names(String id) {
         return nodes.stream().anyMatch(node -> node.id().equals(id));
@@ -109,7 +117,7 @@ public record BootstrapDocument(
 
     /**
      * A bucket with its settings. {@code read} and {@code write} say how many replicas a request waits for:
-     * {@code one}, {@code quorum}, {@code all} or a number. The last seven fields are null at their defaults, because
+     * {@code one}, {@code quorum}, {@code all} or a number. The last eight fields are null at their defaults, because
      * older nodes refuse fields that they do not know.
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -127,7 +135,8 @@ public record BootstrapDocument(
             @Nullable Integer maxPairBytes,
             @Nullable Boolean scripts,
             @Nullable Long maxBytes,
-            @Nullable String evictionPolicy) {
+            @Nullable String evictionPolicy,
+            @Nullable Boolean redis) {
 
         public Bucket(
                 String name,
@@ -137,7 +146,11 @@ public record BootstrapDocument(
                 Object write,
                 boolean sloppy,
                 @Nullable Integer database) {
-            this(name, mode, conflict, read, write, sloppy, database, null, null, null, null, null, null);
+            this(name, mode, conflict, read, write, sloppy, database, null, null, null, null, null, null, null);
+        }
+
+        public boolean hasDatabases() {
+            return Boolean.TRUE.equals(redis);
         }
 
         public Bucket withoutDatabase() {
@@ -154,7 +167,8 @@ public record BootstrapDocument(
                     maxPairBytes,
                     scripts,
                     maxBytes,
-                    evictionPolicy);
+                    evictionPolicy,
+                    redis);
         }
     }
 }

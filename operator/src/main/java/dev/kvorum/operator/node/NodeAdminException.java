@@ -59,6 +59,12 @@ public final class NodeAdminException extends RuntimeException {
         return status == 400;
     }
 
+    /** Whether a Redis bucket was refused because the answering node, or another, is of a release without them. */
+    public boolean isTooOldForRedis() {
+        return code.equals("nodes_too_old")
+                || (isMalformed() && String.valueOf(getMessage()).contains("redis is no field of this document"));
+    }
+
     boolean isNotFound() {
         return status == 404;
     }

@@ -16,6 +16,9 @@ public interface UserAdmin {
      */
     UserReport putUser(Door door, long session, String name, UserDocument user);
 
+    /** Creates a user's own bucket. The same bucket again changes nothing. */
+    void declareBucket(Door door, long session, BootstrapDocument.Bucket bucket);
+
     /** Deletes a user, if there is one. */
     void deleteUser(Door door, long session, String name);
 }

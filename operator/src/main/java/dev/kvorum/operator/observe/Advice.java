@@ -21,6 +21,7 @@ import java.util.Set;
  * @param full ids of the nodes that are to copy a shard, but whose disk is full
  * @param home the shard that should get another home now
  * @param disks the last sample of each node's disk, by pod; empty without {@code autoGrow}
+ * @param usersRedis the names of the Redis buckets that KVUsers ask for; empty while the KVUsers are not known
  */
 public record Advice(
         Instant at,
@@ -29,9 +30,21 @@ public record Advice(
         Optional<Decision> autoscaler,
         Set<String> full,
         Optional<HomeBalance.Move> home,
-        Map<String, DiskUse> disks) {
+        Map<String, DiskUse> disks,
+        Optional<Set<String>> usersRedis) {
     public static final Advice NONE = new Advice(
-            Instant.EPOCH, Map.of(), Optional.empty(), Optional.empty(), Set.of(), Optional.empty(), Map.of());
+            Instant.EPOCH,
+            Map.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Set.of(),
+            Optional.empty(),
+            Map.of(),
+            Optional.empty());
+
+    public Advice withUsersRedis(Optional<Set<String>> claimed) {
+        return new Advice(at, annotations, estimate, autoscaler, full, home, disks, claimed);
+    }
 
     /** The name of the plan for moving shards that a person has approved; empty if there is none. */
     public String approved() {

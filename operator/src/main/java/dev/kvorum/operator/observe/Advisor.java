@@ -58,7 +58,8 @@ public class Advisor {
                 sampled.load.get().flatMap(known -> known.memory().decision),
                 fullTargets(seen),
                 sampled.homes.get().flatMap(known -> known.memory().takeMove()),
-                sampled.disks.get().map(known -> known.memory().get()).orElse(Map.of())));
+                sampled.disks.get().map(known -> known.memory().get()).orElse(Map.of()),
+                Optional.empty()));
     }
 
     private Set<String> fullTargets(Observed seen) {
@@ -147,7 +148,8 @@ public class Advisor {
                 seen.advice().autoscaler(),
                 seen.advice().full(),
                 Optional.empty(),
-                seen.advice().disks()));
+                seen.advice().disks(),
+                seen.advice().usersRedis()));
     }
 
     private Estimate ask(Observed seen, RingOrder.Change change) {

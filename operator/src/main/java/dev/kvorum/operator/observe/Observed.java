@@ -164,7 +164,7 @@ public record Observed(
                 .reduce((newest, next) -> next.epoch() > newest.epoch() ? next : newest);
     }
 
-    Observed advised(Advice given) {
+    public Observed advised(Advice given) {
         return new Observed(
                 cluster, generation, spec, status, objects, pods, claims, ring, session, refusals, given, keys);
     }

@@ -346,9 +346,10 @@ final class Findings {
                     ConditionType.UPDATE_AVAILABLE,
                     Reason.BUCKETS_FIXED,
                     "these bucket settings cannot be changed: " + String.join(", ", fixed)
-                            + "; revert spec.buckets, or add another bucket and copy the keys"
-                            + alsoTemplate());
+                            + "; revert " + (seen.spec().redis() ? "spec.redis or " : "")
+                            + "spec.buckets, or add another bucket and copy the keys" + alsoTemplate());
         }
+        Buckets.waitingFinding(seen).ifPresent(findings::add);
     }
 
     private String alsoTemplate() {

@@ -28,8 +28,10 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Runs one pass over one KVCluster. Two passes over the same KVCluster never run at the same time. */
@@ -45,6 +47,7 @@ public final class ClusterLoop {
     private final InstantSource clock;
     private volatile Consumer<Observed> listener = _ -> {};
     private volatile BiFunction<Observed, Instant, BackupReport> backups = (_, _) -> BackupReport.NONE;
+    private volatile Function<Observed, Optional<Set<String>>> usersRedis = _ -> Optional.empty();
 
     public ClusterLoop(Observer observer, Planner planner, Actor actor, Announcer announcer, InstantSource clock) {
         this.observer = observer;
@@ -57,6 +60,11 @@ public final class ClusterLoop {
     /** Sets the listener that gets what each pass has observed, once the pass has acted. It must not block. */
     public void onObserved(Consumer<Observed> told) {
         this.listener = told;
+    }
+
+    /** Sets what names the Redis buckets that a cluster's KVUsers ask for, if they are known. It must not block. */
+    public void learnUsersRedisFrom(Function<Observed, Optional<Set<String>>> source) {
+        this.usersRedis = source;
     }
 
     /** Sets what tends the backups of a cluster, once a pass has done all else but write the status. */
@@ -106,7 +114,8 @@ public final class ClusterLoop {
     /** Without token and keys no node can be asked, so there is nothing true to write into the status. */
     private Observed observe(KVCluster resource, ClusterView view) {
         try {
-            return observer.observe(resource, view, clock.instant());
+            Observed seen = observer.observe(resource, view, clock.instant());
+            return seen.advised(seen.advice().withUsersRedis(usersRedis.apply(seen)));
         } catch (KubernetesClientException e) {
             throw new PassFailedException("the operator cannot read the cluster's Secrets: " + ServerWords.of(e));
         }

@@ -25,12 +25,13 @@ public class OtherKinds {
 
     void attachTo(ClusterLoop loop) {
         loop.onObserved(users::onObserved);
+        loop.learnUsersRedisFrom(users::claimedRedis);
         loop.tendBackupsBy(backups::tend);
     }
 
     void start(EventSourceContext<KVCluster> context, Consumer<ResourceID> wake) {
         Set<String> namespaces = context.getControllerConfiguration().getEffectiveNamespaces();
-        users.start(namespaces, context.getPrimaryCache()::get);
+        users.start(namespaces, context.getPrimaryCache()::get, wake);
         backups.start(namespaces, context.getPrimaryCache()::contains, wake);
     }
 }

@@ -5,6 +5,7 @@ import dev.kvorum.crds.user.KVUserStatus;
 import dev.kvorum.operator.act.Fence;
 import dev.kvorum.operator.act.ServerWords;
 import dev.kvorum.operator.act.UserApi;
+import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.Session;
@@ -68,6 +69,13 @@ public class UserActor {
         var answer = new ArrayList<UserReport>();
         change(cluster, (door, session) -> answer.add(nodes.putUser(door, session, name, document)));
         return answer.getFirst();
+    }
+
+    void declare(ClusterSeen cluster, Bucket bucket) {
+        change(cluster, (door, session) -> nodes.declareBucket(door, session, bucket));
+        LOG.infof(
+                "%s/%s: declared the bucket %s",
+                cluster.ref().namespace(), cluster.ref().name(), bucket.name());
     }
 
     void delete(ClusterSeen cluster, String name) {

@@ -4,6 +4,7 @@ import dev.kvorum.crds.KVUser;
 import dev.kvorum.crds.user.KVUserSpec;
 import dev.kvorum.crds.user.KVUserStatus;
 import dev.kvorum.operator.act.ServerWords;
+import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.node.UserDocument;
@@ -91,7 +92,7 @@ final class UserLoop {
 
     private final class Pass {
 
-        private final ClusterSeen cluster;
+        private ClusterSeen cluster;
         private NodeUsers nodes;
         private Duration pause;
 
@@ -121,10 +122,11 @@ final class UserLoop {
         private void reconcile(KVUser user) {
             UserMemory memory = byUid.computeIfAbsent(user.getMetadata().getUid(), _ -> new UserMemory());
             memory.age(clock.instant());
+            UserStep step = null;
             try {
                 for (int steps = 0; steps < MAX_STEPS; steps++) {
                     UserSeen seen = memory.see(user, actor.api());
-                    UserStep step = memory.next(admission(), seen);
+                    step = memory.next(admission(), seen);
                     perform(step, seen, memory);
                     if (step instanceof UserStep.Report) {
                         return;
@@ -134,7 +136,7 @@ final class UserLoop {
             } catch (KubernetesClientException e) {
                 report(user, UserReason.API_REFUSED.because(ServerWords.of(e)));
             } catch (NodeAdminException e) {
-                report(user, Verdict.of(e));
+                report(user, step instanceof UserStep.Declare ? Verdict.ofRedis(e) : Verdict.of(e));
             }
         }
 
@@ -143,8 +145,12 @@ final class UserLoop {
                 memory.forgetSecrets();
             }
             switch (step) {
-                case UserStep.Put(UserDocument document) -> put(admission().name(seen.user()), document, memory);
-                case UserStep.Delete() -> delete(admission().name(seen.user()));
+                case UserStep.Declare(Bucket bucket) -> {
+                    actor.declare(cluster, bucket);
+                    cluster = cluster.with(bucket.name());
+                }
+                case UserStep.Put(UserDocument document) -> put(Admission.name(seen.user()), document, memory);
+                case UserStep.Delete() -> delete(Admission.name(seen.user()));
                 case UserStep.CreateBinding(Secret secret) -> actor.api().create(secret);
                 case UserStep.PatchBinding(Secret patch) -> actor.api().overwrite(patch);
                 case UserStep.Report report ->

@@ -2,7 +2,9 @@ package dev.kvorum.operator.users;
 
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.crds.KVUser;
+import dev.kvorum.crds.spec.Security;
 import dev.kvorum.crds.user.KVUserSpec;
+import dev.kvorum.crds.user.KVUserStatus;
 import dev.kvorum.operator.act.NotLeadingException;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.ClusterRef;
@@ -10,8 +12,10 @@ import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.observe.KindWatch;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.users.plan.ClusterSeen;
+import dev.kvorum.operator.users.plan.OwnRedis;
 import dev.kvorum.operator.users.plan.UserSeen;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.Watcher;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Inject;
@@ -30,6 +34,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -69,12 +74,19 @@ public class UserReconciler {
      * older than its predecessor's writes.
      *
      * @param namespaces as the Java Operator SDK names them
+     * @param trigger starts a pass over a KVCluster, whose status says which buckets have a KVUser
      */
-    public synchronized void start(Set<String> namespaces, Function<ResourceID, Optional<KVCluster>> cache) {
+    public synchronized void start(
+            Set<String> namespaces, Function<ResourceID, Optional<KVCluster>> cache, Consumer<ResourceID> trigger) {
         clusters = cache;
         for (String namespace : namespaces) {
-            watches.add(new KindWatch<>(
-                    client, KVUser.class, namespace, this::wakeAll, (_, user) -> wake(clusterOf(user))));
+            watches.add(new KindWatch<>(client, KVUser.class, namespace, this::wakeAll, (action, user) -> {
+                wake(clusterOf(user));
+                if (mayChangeItsClaim(action, user)
+                        && cache.apply(clusterOf(user)).isPresent()) {
+                    trigger.accept(clusterOf(user));
+                }
+            }));
         }
         if (!threads.isShutdown()) {
             watches.forEach(threads::execute);
@@ -89,6 +101,21 @@ public class UserReconciler {
         if (!news.equals(observed.put(id, news))) {
             wake(id);
         }
+    }
+
+    /** The Redis buckets that the cluster's KVUsers ask for; empty unless all KVUsers are known. Does not block. */
+    public Optional<Set<String>> claimedRedis(Observed seen) {
+        var id = new ResourceID(seen.cluster().name(), seen.cluster().namespace());
+        List<Optional<List<KVUser>>> lists =
+                watches.stream().map(KindWatch::objects).toList();
+        if (lists.isEmpty() || lists.contains(Optional.<List<KVUser>>empty())) {
+            return Optional.empty();
+        }
+        List<KVUser> users = lists.stream()
+                .flatMap(list -> list.orElseThrow().stream())
+                .filter(user -> clusterOf(user).equals(id))
+                .toList();
+        return Optional.of(OwnRedis.claimed(users, Security.of(seen.spec()).userNamespaces()));
     }
 
     /** Tells that a KVCluster was deleted, after which no pass observes it. */
@@ -171,6 +198,16 @@ public class UserReconciler {
                 !known.isEmpty() && news != null && news.isOf(cluster.get())
                         ? loop.pass(news.cluster(), users, isKnown)
                         : UserSeen.FRESH);
+    }
+
+    /** Whether a KVUser that has or had its own Redis is gone, or has a spec that its status does not describe yet. */
+    private static boolean mayChangeItsClaim(Watcher.Action action, KVUser user) {
+        KVUserStatus status = user.getStatus();
+        boolean isNews = action == Watcher.Action.DELETED
+                || status == null
+                || !Objects.equals(
+                        status.observedGeneration(), user.getMetadata().getGeneration());
+        return isNews && (user.getSpec().redis() || (status != null && status.redisBucket() != null));
     }
 
     private static ResourceID clusterOf(KVUser user) {

@@ -17,7 +17,7 @@ public final class FakeAuthority {
     private final List<String> deleted = new ArrayList<>();
     private final FakeRing ring;
     private boolean isSilent;
-    private boolean knowsSloppy = true;
+    private boolean isOld;
     private boolean isLed = true;
 
     FakeAuthority(BootstrapDocument founding) {
@@ -54,6 +54,9 @@ public final class FakeAuthority {
     void declare(long session, Bucket bucket) {
         answer();
         judge(session);
+        if (bucket.hasDatabases() && isOld) {
+            throw new NodeAdminException("a Redis bucket needs a higher feature level", 409, "nodes_too_old");
+        }
         for (Bucket known : buckets) {
             if (known.name().equals(bucket.name())) {
                 if (!known.equals(bucket)) {
@@ -69,7 +72,7 @@ public final class FakeAuthority {
     void alter(long session, Bucket bucket) {
         answer();
         judge(session);
-        if (bucket.sloppy() && !knowsSloppy) {
+        if (bucket.sloppy() && isOld) {
             throw new NodeAdminException("sloppy needs a higher feature level", 409, "build_too_old");
         }
         requireOwnDatabase(bucket);
@@ -113,15 +116,15 @@ public final class FakeAuthority {
     }
 
     /**
-     * From now on refuses to switch a bucket to sloppy quorums, as a cluster does whose nodes are too old for that
-     * feature.
+     * From now on refuses to switch a bucket to sloppy quorums or to declare a Redis bucket, as a cluster does whose
+     * nodes are too old for these features.
      */
     public void lowerFeatureLevel() {
-        knowsSloppy = false;
+        isOld = true;
     }
 
     public void raiseFeatureLevel() {
-        knowsSloppy = true;
+        isOld = false;
     }
 
     /** Sets a bucket directly, as an administrator would without the operator. */

@@ -21,6 +21,9 @@ public final class FakeLoads {
     /** The newest backup in the store. */
     public @Nullable String latest;
 
+    /** The names of the buckets in any backup. */
+    public List<String> buckets = List.of("default");
+
     public LoadReport.@Nullable Cause failure;
 
     private final Map<String, LoadReport> reports = new LinkedHashMap<>();
@@ -42,8 +45,7 @@ public final class FakeLoads {
     private LoadReport found(LoadOrder.Search search) {
         String id = search.backup().equals("latest") ? latest : search.backup();
         if (id != null) {
-            return new LoadReport(
-                    search.name(), "found", new Origin(List.of("former"), id, List.of("default"), 0), 0, 0, null);
+            return new LoadReport(search.name(), "found", new Origin(List.of("former"), id, buckets, 0), 0, 0, null);
         }
         return search.ifNone().equals("empty")
                 ? new LoadReport(search.name(), "none", null, 0, 0, null)

@@ -56,6 +56,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -82,6 +83,10 @@ public final class Ground {
     private final Controllers controllers = new Controllers(api, nodes);
     private final Calls calls = new Calls(api, nodes, jobs);
     public final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+
+    /** The Redis buckets that KVUsers ask for; empty while the KVUsers are not known. */
+    public Optional<Set<String>> usersRedis = Optional.empty();
+
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private boolean leads = true;
     private String standardImage = FakeSettings.IMAGE;
@@ -457,6 +462,7 @@ public final class Ground {
                 announcer,
                 () -> now);
         var actor = new JobActor(calls, calls, sessions, this::write, announcer);
+        made.learnUsersRedisFrom(_ -> usersRedis);
         made.tendBackupsBy((seen, time) -> BackupPass.run(actor, seen, settings.adminPort(), wishes(), time));
         return made;
     }

@@ -41,7 +41,20 @@ class LeadersAndHomesTest {
     void traitsChangeExceptThatOneSlotStaysAndPairsDoNotShrink() {
         askFor("oneSlot: true, scripts: true");
         var held = new Bucket(
-                "redis", "leader", "siblings", "quorum", "quorum", false, null, true, true, 20_000, null, null, null);
+                "redis",
+                "leader",
+                "siblings",
+                "quorum",
+                "quorum",
+                false,
+                null,
+                true,
+                true,
+                20_000,
+                null,
+                null,
+                null,
+                null);
         for (String traits : List.of(
                 "oneSlot: true, splitTransactions: true, maxPairBytes: 20000",
                 "oneSlot: true",

@@ -10,6 +10,7 @@ import dev.kvorum.operator.act.Fence;
 import dev.kvorum.operator.act.UserApi;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.ClusterSecrets;
+import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.Sessions;
@@ -79,12 +80,16 @@ final class UserGround implements UserApi, UserAdmin {
 
     /** Creates a KVUser with the default bucket {@code shop} and these further fields, or changes its spec. */
     void ask(String place, String fields) {
+        askWithoutDefault(place, "defaultBucket: shop\n" + fields);
+    }
+
+    void askWithoutDefault(String place, String fields) {
         users.computeIfAbsent(place, _ -> {
             var user = new KVUser();
             user.setMetadata(metadata(place).withGeneration(0L).build());
             return user;
         });
-        String spec = "cluster: {name: demo, namespace: data}\ndefaultBucket: shop\n" + fields;
+        String spec = "cluster: {name: demo, namespace: data}\n" + fields;
         user(place).setSpec(Serialization.unmarshal(spec, KVUserSpec.class));
         user(place).getMetadata().setGeneration(user(place).getMetadata().getGeneration() + 1);
     }
@@ -113,7 +118,7 @@ final class UserGround implements UserApi, UserAdmin {
     }
 
     void grant(String namespace, String... granted) {
-        grants = List.of(new Security.UserNamespace(namespace, List.of(granted)));
+        grants = List.of(new Security.UserNamespace(namespace, List.of(granted), false));
     }
 
     private ObjectMetaBuilder metadata(String place) {
@@ -263,6 +268,11 @@ final class UserGround implements UserApi, UserAdmin {
         var answer = new ArrayList<UserReport>();
         write("put", () -> answer.add(accounts.put(name, user, now)));
         return answer.getFirst();
+    }
+
+    @Override
+    public void declareBucket(Door door, long session, BootstrapDocument.Bucket bucket) {
+        write("declare", () -> buckets.add(bucket.name()));
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.spec.Founding;
+import dev.kvorum.operator.plan.spec.UserRedis;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
@@ -58,7 +59,7 @@ public final class Restoring {
                 .toList();
         // The median, because a time from one clock that is far ahead would expire the values of leader buckets.
         return origin().filter(_ -> times.size() == pods.size())
-                .map(origin -> plain.from(origin.at(times.get((times.size() - 1) / 2))));
+                .map(origin -> from(origin.at(times.get((times.size() - 1) / 2))));
     }
 
     /** Orders wait for the present files. A search in the store of a former spec might found an empty cluster. */
@@ -113,10 +114,21 @@ public final class Restoring {
     }
 
     private LoadOrder order() {
-        return origin().map(plain::from)
+        return origin().map(this::from)
                 .<LoadOrder>map(document -> new LoadOrder.Load(searchName + "/" + Stamp.hash(document), document))
                 .orElseGet(() ->
                         new LoadOrder.Search(searchName, wish.backup(), wish.before(), Founding.word(wish.ifNone())));
+    }
+
+    /** No spec lists the Redis buckets of KVUsers, and the KVUsers may be applied only after the restore. */
+    private BootstrapDocument from(Origin origin) {
+        return plain.from(origin)
+                .with(origin.buckets().stream()
+                        .filter(UserRedis::isName)
+                        .filter(name -> plain.buckets().stream()
+                                .noneMatch(listed -> listed.name().equals(name)))
+                        .map(UserRedis::named)
+                        .toList());
     }
 
     /** Every loading node reports the origin, so {@code latest} keeps its meaning when its finder restarts. */

@@ -11,6 +11,7 @@ import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Reason;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,13 @@ public final class Buckets {
     /** The settings of a bucket that are compared, by their names in the spec. */
     private static final Map<String, Function<Bucket, Object>> SETTINGS = new LinkedHashMap<>();
 
+    private static final int REDIS_LEVEL = 15;
+
+    /** Leaves room for the next step in the message of a condition. */
+    private static final int MAX_NAMED = 8;
+
     static {
+        SETTINGS.put("redis", Bucket::hasDatabases);
         SETTINGS.put("mode", Bucket::mode);
         SETTINGS.put("conflict", Bucket::conflict);
         SETTINGS.put("read", Bucket::read);
@@ -58,7 +65,26 @@ public final class Buckets {
                 ? List.of()
                 : Founding.buckets(seen.spec()).stream()
                         .filter(bucket -> !held.containsKey(bucket.name()))
+                        .map(bucket ->
+                                bucket.hasDatabases() && isTaken(bucket, held) ? bucket.withoutDatabase() : bucket)
                         .toList();
+    }
+
+    /** Says which Redis buckets cannot exist yet. The first attempt that finds all nodes updated raises the level. */
+    public static Optional<Finding> waitingFinding(Observed seen) {
+        int level = seen.reports().mapToInt(NodeReport::featureLevel).max().orElse(0);
+        String names = fresh(seen).stream()
+                .filter(Bucket::hasDatabases)
+                .map(Bucket::name)
+                .collect(Collectors.joining(", "));
+        return level >= REDIS_LEVEL || names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        ConditionType.UPDATE_AVAILABLE,
+                        Reason.BUCKETS_WAIT,
+                        "these Redis buckets need feature level " + REDIS_LEVEL + ", and are created as soon as all"
+                                + " nodes run release 0.3.0 or later: " + names
+                                + "; update spec.image if it is older"));
     }
 
     /**
@@ -71,43 +97,64 @@ public final class Buckets {
         Stream<Bucket> listed = Founding.buckets(seen.spec()).stream()
                 .filter(asked -> held.containsKey(asked.name()) && canBecome(held.get(asked.name()), asked, factor))
                 .map(asked -> mustLetGo(asked, held) ? asked.withoutDatabase() : asked);
-        // A bucket that has left the spec keeps its database number only until a listed one asks for it.
+        // A bucket that has left the spec keeps its database number only until a listed one asks for it. A Redis
+        // bucket must exist first: while old nodes refuse it, anonymous clients would write to the bucket default.
         Stream<Bucket> yielding = held.values().stream()
                 .filter(bucket -> !isListed(seen, bucket) && bucket.database() != null)
-                .filter(bucket -> seen.spec().buckets().stream()
+                .filter(bucket -> seen.spec().allBuckets().stream()
+                        .filter(asked -> !asked.redis() || isHeldAsRedis(asked.name(), held))
                         .anyMatch(asked -> Objects.equals(asked.database(), bucket.database())))
                 .map(Bucket::withoutDatabase);
         return Stream.concat(yielding, listed).toList();
     }
 
     private static boolean isListed(Observed seen, Bucket bucket) {
-        return seen.spec().buckets().stream().anyMatch(asked -> asked.name().equals(bucket.name()));
+        return seen.spec().allBuckets().stream().anyMatch(asked -> asked.name().equals(bucket.name()));
     }
 
-    /** The buckets that the nodes hold, by name; empty while no node reports any. */
+    private static boolean isHeldAsRedis(String name, Map<String, Bucket> held) {
+        return held.containsKey(name) && held.get(name).hasDatabases();
+    }
+
+    /** Whether a KVUser asks for the bucket. While the KVUsers are not known, the status keeps its answer. */
+    private static boolean isClaimed(Observed seen, String bucket) {
+        return UserRedis.isName(bucket)
+                && seen.advice()
+                        .usersRedis()
+                        .map(claimed -> claimed.contains(bucket))
+                        .orElseGet(() -> Stream.ofNullable(seen.status())
+                                .flatMap(status -> status.buckets().stream())
+                                .noneMatch(former -> former.name().equals(bucket) && !former.listed()));
+    }
+
+    /** The buckets that the nodes hold, by name, with those of KVUsers last; empty while no node reports any. */
     public static List<BucketStatus> statuses(Observed seen) {
         List<String> ids = newest(seen)
                 .flatMap(report -> report.bucketIds().stream())
                 .distinct()
                 .toList();
         return held(seen).values().stream()
+                .sorted(Comparator.comparing(bucket -> UserRedis.isName(bucket.name()) && !isListed(seen, bucket)))
                 .map(bucket -> new BucketStatus(
                         bucket.name(),
                         ids.stream()
                                 .filter(id -> id.startsWith(bucket.name() + "."))
                                 .findFirst()
                                 .orElse(null),
-                        isListed(seen, bucket),
+                        isListed(seen, bucket) || isClaimed(seen, bucket.name()),
                         bucket.mode(),
                         bucket.conflict(),
                         hasOneSlot(bucket),
-                        pairBytes(bucket)))
+                        pairBytes(bucket),
+                        bucket.hasDatabases()))
                 .toList();
     }
 
     /** The ids of the buckets that have left the spec, and whose deletion a person has asked for. */
     public static List<String> toDelete(Observed seen) {
-        List<BucketStatus> unlisted = unlisted(seen);
+        List<BucketStatus> unlisted = unlisted(seen).stream()
+                .filter(bucket -> seen.advice().usersRedis().isPresent() || !UserRedis.isName(bucket.name()))
+                .toList();
         return seen.advice().bucketsToDelete().stream()
                 .filter(id -> unlisted.stream().anyMatch(bucket -> id.equals(bucket.id())))
                 .distinct()
@@ -124,11 +171,15 @@ public final class Buckets {
         if (unlisted.isEmpty()) {
             return Optional.empty();
         }
-        String names = unlisted.stream().map(BucketStatus::name).collect(Collectors.joining(", "));
+        String names =
+                unlisted.stream().limit(MAX_NAMED).map(BucketStatus::name).collect(Collectors.joining(", "))
+                        + (unlisted.size() > MAX_NAMED ? " and " + (unlisted.size() - MAX_NAMED) + " more" : "");
+        String orOfUsers =
+                unlisted.stream().anyMatch(bucket -> UserRedis.isName(bucket.name())) ? " or in any KVUser" : "";
         return Optional.of(new Finding(
                 ConditionType.UPDATE_AVAILABLE,
                 Reason.BUCKETS_UNLISTED,
-                "these buckets are not in the spec, and keep their data: " + names + "; "
+                "these buckets are not in the spec" + orOfUsers + ", and keep their data: " + names + "; "
                         + nextStep(seen, unlisted.getFirst())));
     }
 
@@ -147,11 +198,12 @@ public final class Buckets {
     /** Two buckets that swap their database numbers would wait for each other, so both give theirs up first. */
     private static boolean mustLetGo(Bucket asked, Map<String, Bucket> held) {
         Integer own = Objects.requireNonNull(held.get(asked.name())).database();
+        return own != null && !own.equals(asked.database()) && isTaken(asked, held);
+    }
+
+    private static boolean isTaken(Bucket asked, Map<String, Bucket> held) {
         Integer wanted = asked.database();
-        return own != null
-                && wanted != null
-                && !wanted.equals(own)
-                && held.values().stream().anyMatch(other -> wanted.equals(other.database()));
+        return wanted != null && held.values().stream().anyMatch(other -> wanted.equals(other.database()));
     }
 
     private static boolean canBecome(Bucket held, Bucket asked, int factor) {
@@ -159,6 +211,7 @@ public final class Buckets {
         return isOther
                 && !isOther(Bucket::mode, held, asked)
                 && !isOther(Bucket::conflict, held, asked)
+                && held.hasDatabases() == asked.hasDatabases()
                 && hasOneSlot(held) == hasOneSlot(asked)
                 && pairBytes(held) <= pairBytes(asked)
                 && isAtMost(asked.write(), held.write(), factor);

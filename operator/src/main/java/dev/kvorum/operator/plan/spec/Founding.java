@@ -71,7 +71,12 @@ public final class Founding {
      * that of the whole cluster, except in leader mode.
      */
     static List<BootstrapDocument.Bucket> buckets(KVClusterSpec spec) {
-        return spec.buckets().stream().map(bucket -> bucket(spec, bucket)).toList();
+        return spec.allBuckets().stream()
+                .map(bucket -> bucket(
+                        bucket,
+                        level(bucket.read(), spec.replication().read()),
+                        level(bucket.write(), spec.replication().write())))
+                .toList();
     }
 
     /**
@@ -114,7 +119,7 @@ public final class Founding {
                 buckets);
     }
 
-    private static BootstrapDocument.Bucket bucket(KVClusterSpec spec, Bucket bucket) {
+    static BootstrapDocument.Bucket bucket(Bucket bucket, Object read, Object write) {
         boolean isLed = bucket.mode() == Bucket.Mode.LEADER;
         String maxBytes = bucket.maxBytes();
         var policy = Objects.requireNonNullElse(bucket.evictionPolicy(), Bucket.EvictionPolicy.ALLKEYS_LRU);
@@ -122,8 +127,8 @@ public final class Founding {
                 bucket.name(),
                 word(bucket.mode()),
                 word(bucket.conflict()),
-                isLed ? "quorum" : level(bucket.read(), spec.replication().read()),
-                isLed ? "quorum" : level(bucket.write(), spec.replication().write()),
+                isLed ? "quorum" : read,
+                isLed ? "quorum" : write,
                 bucket.sloppy(),
                 bucket.database(),
                 unless(false, bucket.oneSlot()),
@@ -133,7 +138,8 @@ public final class Founding {
                 maxBytes == null
                         ? null
                         : Quantity.getAmountInBytes(new Quantity(maxBytes)).longValue(),
-                maxBytes == null ? null : word(policy).replace('_', '-'));
+                maxBytes == null ? null : word(policy).replace('_', '-'),
+                unless(false, bucket.redis()));
     }
 
     private static <T> @Nullable T unless(T standard, @Nullable T value) {

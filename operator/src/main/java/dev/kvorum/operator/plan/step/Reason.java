@@ -76,8 +76,10 @@ public enum Reason {
     OPERATOR_CHANGED(
             "This operator version has a newer pod template. Pods get it with the next change that restarts them."),
     BUCKETS_FIXED("The spec changes an immutable bucket setting, which stays as it is."),
+    BUCKETS_WAIT("A Redis bucket is created as soon as all nodes run a release that supports it."),
     BUCKETS_UNLISTED(
-            "A bucket was removed from the spec, and keeps its data until you delete it. Ready is not affected."),
+            "A bucket was removed from the spec or has lost its KVUser, and keeps its data until you delete it."
+                    + " Ready is not affected."),
     RUNNING("The operator is reconciling the cluster."),
     PAUSED_BY_SPEC("spec.paused is true, so the operator changes nothing."),
     VOLUMES_GROWING("PVCs are being expanded, or a StatefulSet is being recreated for their size."),
@@ -161,7 +163,7 @@ public enum Reason {
     /** Whether this reason means that part of the spec has not taken effect. */
     public boolean isOfTheSpec() {
         return switch (this) {
-            case ROLLING, SETTINGS_WAIT, INVALID_SPEC, TEMPLATE_CHANGED, BUCKETS_FIXED -> true;
+            case ROLLING, SETTINGS_WAIT, INVALID_SPEC, TEMPLATE_CHANGED, BUCKETS_FIXED, BUCKETS_WAIT -> true;
             case VOLUMES_GROWING, VOLUME_CANNOT_GROW -> true;
             case EXTERNAL_WAITS -> true;
             default -> isOfTheRing();

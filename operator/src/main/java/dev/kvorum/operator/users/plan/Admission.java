@@ -1,9 +1,13 @@
 package dev.kvorum.operator.users.plan;
 
+import static dev.kvorum.crds.spec.Bucket.CLUSTER_REDIS;
+
 import dev.kvorum.crds.KVUser;
 import dev.kvorum.crds.user.KVUserSpec;
+import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.UserDocument;
 import dev.kvorum.operator.node.UserReport;
+import dev.kvorum.operator.plan.spec.UserRedis;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +26,7 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
     private static final String MARK = "kvuser/";
 
     /** The name by which the cluster knows a KVUser. Neither namespaces nor KVUsers have a dot in theirs. */
-    public String name(KVUser user) {
+    public static String name(KVUser user) {
         return (isLocal(user) ? "" : user.getMetadata().getNamespace() + ".")
                 + user.getMetadata().getName();
     }
@@ -31,15 +35,13 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
     public Comparator<KVUser> precedence() {
         return Comparator.comparing((KVUser user) -> !isLocal(user))
                 .thenComparing(user -> user.getMetadata().getCreationTimestamp())
-                .thenComparing(this::name);
+                .thenComparing(Admission::name);
     }
 
     /** Why this KVUser gets no user at all. No Secret is read or written for it. */
     public Optional<Verdict> denial(KVUser user) {
-        String bucket = user.getSpec().defaultBucket();
-        return isGranted(user.getMetadata().getNamespace(), bucket)
-                ? Optional.empty()
-                : Optional.of(notGranted(user, bucket));
+        String bucket = OwnRedis.defaultBucket(user);
+        return isGranted(name(user), bucket) ? Optional.empty() : Optional.of(notGranted(user, bucket));
     }
 
     /**
@@ -50,10 +52,10 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
     public List<String> unwanted(List<KVUser> users, Predicate<String> isKnown) {
         Set<String> wanted = users.stream()
                 .filter(user -> denial(user).isEmpty())
-                .map(this::name)
+                .map(Admission::name)
                 .collect(Collectors.toSet());
         return removable()
-                .filter(held -> isKnown.test(namespace(held)) && !wanted.contains(held.name()))
+                .filter(held -> isKnown.test(namespace(held.name())) && !wanted.contains(held.name()))
                 .map(UserReport::name)
                 .toList();
     }
@@ -64,10 +66,10 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
      */
     public List<String> overreaching(List<KVUser> users) {
         Set<String> inherited =
-                users.stream().filter(this::isInherited).map(this::name).collect(Collectors.toSet());
+                users.stream().filter(this::isInherited).map(Admission::name).collect(Collectors.toSet());
         return removable()
                 .filter(held -> inherited.contains(held.name())
-                        || !held.rights().stream().allMatch(right -> isGranted(namespace(held), right.bucket())))
+                        || !held.rights().stream().allMatch(right -> isGranted(held.name(), right.bucket())))
                 .map(UserReport::name)
                 .toList();
     }
@@ -76,13 +78,22 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
         return Optional.ofNullable(nodes.stored().get(name(user)));
     }
 
+    /** The user's own Redis bucket, if it must be created first. */
+    Optional<Bucket> missingRedis(KVUser user) {
+        return Optional.of(OwnRedis.defaultBucket(user))
+                .filter(bucket -> user.getSpec().redis()
+                        && !isNameTaken(user)
+                        && !cluster.buckets().contains(bucket))
+                .map(UserRedis::named);
+    }
+
     /** Why the user is neither created nor changed, although the cluster would take changes. */
     Optional<Verdict> hindrance(KVUser user) {
-        if (stored(user).filter(held -> !isMarked(held)).isPresent()) {
+        if (isNameTaken(user)) {
             return Optional.of(UserReason.NAME_TAKEN.because("the user " + name(user)
                     + " was created through the admin API; delete it there, or use another name"));
         }
-        return lack(user, user.getSpec().defaultBucket());
+        return lack(user, OwnRedis.defaultBucket(user));
     }
 
     /** The user to store. The password of a deleted KVUser of the same name gets no overlap. */
@@ -90,8 +101,8 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
         KVUserSpec spec = user.getSpec();
         return new UserDocument(
                 mark(user),
-                spec.defaultBucket(),
-                spec.askedRights().stream()
+                OwnRedis.defaultBucket(user),
+                OwnRedis.askedRights(user).stream()
                         .filter(right -> lack(user, right.bucket()).isEmpty())
                         .toList(),
                 isLocal(user) ? spec.admin() : KVUserSpec.Admin.NONE,
@@ -111,25 +122,32 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
             return Optional.of(UserReason.CERTIFICATE_NAME_TAKEN.because(
                     "another user has this spec.certificateName, so this one can authenticate only by password"));
         }
-        return user.getSpec().askedRights().stream()
+        return OwnRedis.askedRights(user).stream()
                 .flatMap(right -> lack(user, right.bucket()).stream())
                 .findFirst();
     }
 
     private Optional<Verdict> lack(KVUser user, String bucket) {
-        if (!isGranted(user.getMetadata().getNamespace(), bucket)) {
+        if (!isGranted(name(user), bucket)) {
             return Optional.of(notGranted(user, bucket));
         }
         // While no node answers, no bucket is known.
         return cluster.buckets().isEmpty() || cluster.buckets().contains(bucket)
                 ? Optional.empty()
-                : Optional.of(UserReason.BUCKET_MISSING.because(
-                        "the cluster has no bucket " + bucket + "; add it to spec.buckets of the KVCluster"));
+                : Optional.of(UserReason.BUCKET_MISSING.because("the cluster has no bucket " + bucket + "; "
+                        + (bucket.equals(CLUSTER_REDIS) ? "set spec.redis, or " : "")
+                        + "add it to spec.buckets of the KVCluster"));
     }
 
     private static Verdict notGranted(KVUser user, String bucket) {
-        return UserReason.NOT_GRANTED.because("spec.security.userNamespaces of the KVCluster does not list the bucket "
-                + bucket + " for the namespace " + user.getMetadata().getNamespace());
+        String lacking =
+                bucket.equals(UserRedis.nameFor(name(user))) ? "have redis: true" : "list the bucket " + bucket;
+        return UserReason.NOT_GRANTED.because("spec.security.userNamespaces of the KVCluster does not " + lacking
+                + " for the namespace " + user.getMetadata().getNamespace());
+    }
+
+    private boolean isNameTaken(KVUser user) {
+        return stored(user).filter(held -> !isMarked(held)).isPresent();
     }
 
     private boolean isCertificateTaken(KVUser user) {
@@ -140,8 +158,10 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
                                 && !other.name().equals(name(user)));
     }
 
-    private boolean isGranted(String namespace, String bucket) {
+    private boolean isGranted(String user, String bucket) {
+        String namespace = namespace(user);
         return namespace.equals(cluster.ref().namespace())
+                || (OwnRedis.isGranted(namespace, cluster.grants()) && bucket.equals(UserRedis.nameFor(user)))
                 || cluster.grants().stream()
                         .anyMatch(grant -> grant.name().equals(namespace)
                                 && grant.buckets().contains(bucket));
@@ -151,13 +171,14 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
         return stored(user).filter(held -> !mark(user).equals(held.owner())).isPresent();
     }
 
-    private boolean isLocal(KVUser user) {
-        return user.getMetadata().getNamespace().equals(cluster.ref().namespace());
+    static boolean isLocal(KVUser user) {
+        String ofCluster = user.getSpec().cluster().namespace();
+        return ofCluster == null || ofCluster.equals(user.getMetadata().getNamespace());
     }
 
-    private String namespace(UserReport held) {
-        int dot = held.name().indexOf('.');
-        return dot < 0 ? cluster.ref().namespace() : held.name().substring(0, dot);
+    private String namespace(String user) {
+        int dot = user.indexOf('.');
+        return dot < 0 ? cluster.ref().namespace() : user.substring(0, dot);
     }
 
     private Stream<UserReport> removable() {

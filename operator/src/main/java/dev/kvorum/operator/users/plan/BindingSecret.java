@@ -111,7 +111,7 @@ public final class BindingSecret {
     private Map<String, String> content(String password) {
         Optional<ClusterSeen.Tls> tls = admission.cluster().tls().or(this::shownTls);
         String host = admission.cluster().ref().clientHost();
-        String name = admission.name(seen.user());
+        String name = Admission.name(seen.user());
         // URLEncoder writes a space as +, which only forms read that way.
         String escaped = URLEncoder.encode(password, StandardCharsets.UTF_8).replace("+", "%20");
         String address = (tls.isPresent() ? "s://" : "://") + name + ":" + escaped + "@" + host + ":";

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the last pass over a KVCluster has observed, as far as it concerns users. It stays equal while that does.
@@ -51,6 +52,12 @@ public record ClusterSeen(
                 live(seen, adminPort),
                 seen.leader().filter(_ -> !clusterId.isEmpty()).map(PodSeen::name),
                 tls(seen));
+    }
+
+    /** With a bucket that has just been created, and that the nodes have yet to report. */
+    public ClusterSeen with(String bucket) {
+        Set<String> all = Stream.concat(buckets.stream(), Stream.of(bucket)).collect(Collectors.toSet());
+        return new ClusterSeen(ref, clusterId, isPaused, grants, all, live, leader, tls);
     }
 
     /** A node that the operator cannot reach may still serve clients. So it counts while another sees it alive. */

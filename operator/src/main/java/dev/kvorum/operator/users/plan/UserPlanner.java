@@ -53,6 +53,7 @@ public final class UserPlanner {
         return binding.refresh()
                 .filter(_ -> !admission.cluster().isPaused())
                 .or(() -> admission.nodes().obstacle().map(this::waiting))
+                .or(() -> admission.missingRedis(user).map(UserStep.Declare::new))
                 .or(() -> admission.hindrance(user).map(UserStep.Report::new))
                 .or(() -> coming.map(this::replace))
                 .or(() -> shownDocument().map(this::keep))

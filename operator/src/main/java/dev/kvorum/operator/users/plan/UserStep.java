@@ -1,11 +1,15 @@
 package dev.kvorum.operator.users.plan;
 
+import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.UserDocument;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 
 /** The next thing to do for one KVUser. */
 public sealed interface UserStep {
+
+    /** Creates the user's own Redis bucket. */
+    record Declare(Bucket bucket) implements UserStep {}
 
     /** Stores the user in the cluster. */
     record Put(UserDocument document) implements UserStep {}

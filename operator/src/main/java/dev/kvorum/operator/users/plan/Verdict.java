@@ -38,6 +38,14 @@ public record Verdict(UserReason reason, String message) {
         };
     }
 
+    /** Why a node has not created a user's own Redis. */
+    public static Verdict ofRedis(NodeAdminException failure) {
+        return failure.isTooOldForRedis()
+                ? UserReason.NODES_TOO_OLD.because("spec.redis needs feature level 15, and waits until all nodes run"
+                        + " release 0.3.0 or later; update the cluster's image")
+                : of(failure);
+    }
+
     /** Whether the same request would get the same answer for now. */
     public boolean isRefusal() {
         return reason == UserReason.AUTHORITY_REFUSED || reason == UserReason.PASSWORD_INVALID;
@@ -62,7 +70,8 @@ public record Verdict(UserReason reason, String message) {
         return new KVUserStatus(
                 generation,
                 binding.map(KVUserStatus.Binding::new).orElse(null),
-                List.of(new Condition("Ready", truth, generation, since, reason.word(), message)));
+                List.of(new Condition("Ready", truth, generation, since, reason.word(), message)),
+                user.getSpec().defaultBucket() == null ? OwnRedis.defaultBucket(user) : null);
     }
 
     /** Whether the status says that the present spec is in force. */

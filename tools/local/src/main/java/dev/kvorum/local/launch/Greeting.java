@@ -49,7 +49,7 @@ final class Greeting {
                 return bucket.path("name").asText();
             }
         }
-        return "default";
+        return cluster.at("/spec/redis").asBoolean() ? "redis" : "default";
     }
 
     private static String each(List<String> addresses, String form) {

@@ -8,14 +8,18 @@ import dev.kvorum.local.objects.Meta;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** A file that {@code ./kvorum up} applies: a KVCluster, and perhaps other objects such as its users. */
 record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
 
     private static final int PAIR_STANDARD_BYTES = 10_240;
+    private static final int REDIS_PAIR_BYTES = 67_117_056;
 
     static Manifest read(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
@@ -60,7 +64,7 @@ record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
      */
     boolean isInForce(JsonNode report) {
         boolean hasAll = true;
-        for (JsonNode asked : cluster.at("/spec/buckets")) {
+        for (JsonNode asked : askedBuckets()) {
             Optional<JsonNode> held = Json.items(report, "buckets").stream()
                     .filter(bucket -> bucket.path("name").equals(asked.path("name")))
                     .findFirst();
@@ -69,12 +73,33 @@ record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
         return hasAll;
     }
 
+    /** The spec's buckets with the settings that {@code redis} implies. */
+    private Collection<ObjectNode> askedBuckets() {
+        Map<String, ObjectNode> byName = new TreeMap<>();
+        cluster.at("/spec/buckets").forEach(bucket -> byName.put(Json.text(bucket, "name"), bucket.deepCopy()));
+        if (cluster.at("/spec/redis").asBoolean()) {
+            byName.computeIfAbsent("redis", name -> Json.object().put("name", name))
+                    .put("redis", true)
+                    .put("database", 0);
+        }
+        byName.values().stream()
+                .filter(bucket -> bucket.path("redis").asBoolean())
+                .forEach(bucket -> bucket.put("mode", "leader")
+                        .put("oneSlot", true)
+                        .put("scripts", true)
+                        .put("maxPairBytes", REDIS_PAIR_BYTES));
+        return byName.values();
+    }
+
     private static boolean isInForce(JsonNode asked, JsonNode held) {
         if (!asked.path("mode").asText("quorum").equals(Json.text(held, "mode"))
                 || !agree("oneSlot", asked, held)
+                || !agree("redis", asked, held)
                 || pairBytes(asked) < pairBytes(held)) {
-            throw new FailedException("bucket " + Json.text(held, "name") + " exists with another mode or oneSlot, or"
-                    + " a higher maxPairBytes; name another bucket, or delete all data with ./kvorum down --purge");
+            throw new FailedException(
+                    "bucket " + Json.text(held, "name") + " exists with another mode, oneSlot or redis,"
+                            + " or a higher maxPairBytes; name another bucket,"
+                            + " or delete all data with ./kvorum down --purge");
         }
         return pairBytes(asked) == pairBytes(held)
                 && asked.path("database").asInt(-1) == held.path("database").asInt(-1)

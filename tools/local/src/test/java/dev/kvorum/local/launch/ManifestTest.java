@@ -15,20 +15,22 @@ class ManifestTest {
 
     private static final String HELD = """
             {"buckets":[{"name":"default","mode":"quorum"},
-            {"name":"redis","mode":"leader","oneSlot":true,"database":0,"scripts":true,"maxPairBytes":67117056},
-            {"name":"redis-1","mode":"leader","oneSlot":true,"database":1,"scripts":true,"maxPairBytes":67117056}]}""";
+            {"name":"redis","mode":"leader","oneSlot":true,"database":0,"scripts":true,"maxPairBytes":67117056,
+            "redis":true}]}""";
 
     @Test
     void theExampleIsInForceOnlyWithAllItsBucketsAndSettings() throws Exception {
         Manifest manifest = Manifest.read(Path.of("../../examples/redis.yaml"));
         assertThat(manifest.isInForce(Json.parseObject(HELD))).isTrue();
-        for (String lacking : List.of("redis-1", "database", "scripts", "maxPairBytes")) {
+        for (String lacking : List.of("name", "database", "scripts", "maxPairBytes")) {
             assertThat(manifest.isInForce(Json.parseObject(HELD.replace(lacking, "other"))))
                     .as(lacking)
                     .isFalse();
         }
-        assertThatThrownBy(() -> manifest.isInForce(Json.parseObject(HELD.replace("oneSlot", "other"))))
-                .hasMessageStartingWith("bucket redis exists with another");
+        for (String lacking : List.of("oneSlot\":", "redis\":")) {
+            assertThatThrownBy(() -> manifest.isInForce(Json.parseObject(HELD.replace(lacking, "other\":"))))
+                    .hasMessageStartingWith("bucket redis exists with another");
+        }
     }
 
     @Test

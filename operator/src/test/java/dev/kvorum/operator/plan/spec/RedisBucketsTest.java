@@ -1,0 +1,154 @@
+package dev.kvorum.operator.plan.spec;
+
+import static dev.kvorum.operator.plan.step.ConditionType.DEGRADED;
+import static dev.kvorum.operator.plan.step.ConditionType.READY;
+import static dev.kvorum.operator.plan.step.ConditionType.UPDATE_AVAILABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.crds.status.BucketStatus;
+import dev.kvorum.operator.fake.FakeAuthority;
+import dev.kvorum.operator.fake.Ground;
+import dev.kvorum.operator.node.BootstrapDocument.Bucket;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests {@code spec.redis}, and what passes over a cluster do with the Redis buckets of its KVUsers. */
+class RedisBucketsTest {
+
+    private static final String SHOP = UserRedis.nameFor("shop");
+    private static final String BY_HAND = "mode: leader, oneSlot: true, scripts: true, maxPairBytes: 67117056";
+
+    private final Ground ground = Ground.ofThree();
+
+    @Test
+    void oneLineBootstrapsARedisThatAnEntryRefinesAndThatOutlivesTheLine() {
+        ground.apply("redis: true");
+        assertThat(Serialization.asJson(held("redis"))).isEqualTo("""
+                {"name":"redis","mode":"leader","conflict":"siblings","read":"quorum","write":"quorum","sloppy":false,\
+                "database":0,"oneSlot":true,"maxPairBytes":67117056,"scripts":true,"redis":true}""");
+        List<String> pods = ground.podUids();
+
+        ground.apply("buckets: [{name: default}, {name: redis, redis: true, maxBytes: 1Mi}, {name: a, redis: true}]");
+        assertThat(held("redis").maxBytes()).isEqualTo(1 << 20);
+        assertThat(held("redis").database()).isZero();
+        assertThat(held("a")).isEqualTo(UserRedis.named("a"));
+
+        ground.apply("redis: false\nbuckets: [{name: default}, {name: a, redis: true}]");
+        assertThat(held("redis").database()).isZero();
+        ground.assertCondition(UPDATE_AVAILABLE, "BucketsUnlisted", "keep their data: redis;");
+        assertThat(ground.podUids()).isEqualTo(pods);
+    }
+
+    @Test
+    void aSpecWithoutRedisIsStoredAndSentAsBefore() {
+        ground.runUntilIdle();
+        assertThat(Serialization.asJson(List.of(ground.cluster(), authority().buckets())))
+                .doesNotContain("redis");
+    }
+
+    @Test
+    void onOldNodesItWaitsWithoutTakingDatabaseZeroOrHoldingUpTheirUpdate() {
+        ground.apply("buckets: [{name: default}, {name: old, database: 0}]");
+        authority().lowerFeatureLevel();
+
+        ground.apply("redis: true\nbuckets: [{name: default}]\nimage: kvorum/kv-node:newer");
+        ground.assertCondition(READY, "SpecWaits", "need feature level 15", "spec.image");
+        ground.assertCondition(DEGRADED, "Healthy", "nothing");
+        assertThat(held("old").database()).isZero();
+        assertThat(ground.images()).containsOnly("kvorum/kv-node:newer");
+
+        authority().raiseFeatureLevel();
+        ground.runUntilIdle().runUntilIdle();
+        assertThat(held("redis").database()).isZero();
+        assertThat(held("old").database()).isNull();
+        assertThat(ground.condition(READY).status()).isEqualTo("True");
+    }
+
+    @Test
+    void theBucketsOfTheFormerExampleStayAsTheyAre() {
+        ground.apply("buckets: [{name: default}, {name: redis, database: 0, %s}, {name: redis-1, database: 1, %s}]"
+                .formatted(BY_HAND, BY_HAND));
+        List<Bucket> before = authority().buckets();
+
+        ground.apply("redis: true\nbuckets: [{name: default}]");
+
+        assertThat(authority().buckets()).isEqualTo(before);
+        ground.assertCondition(READY, "SpecWaits", "redis (redis false, requested true); revert spec.redis");
+    }
+
+    @Test
+    void aUsersRedisIsReportedAndDeletedOnlyOnceItsKvUserIsKnownToBeGone() {
+        ground.runUntilIdle();
+        authority().put(UserRedis.named(SHOP));
+        ground.usersRedis = Optional.of(Set.of(SHOP));
+        ground.annotate("delete-buckets", SHOP + ".00000000");
+        ground.assertCondition(UPDATE_AVAILABLE, "UpToDate", "match");
+
+        ground.usersRedis = Optional.empty();
+        ground.runUntilIdle().assertCondition(UPDATE_AVAILABLE, "UpToDate", "match");
+
+        ground.annotate("delete-buckets", "");
+        ground.usersRedis = Optional.of(Set.of());
+        ground.runUntilIdle().assertCondition(UPDATE_AVAILABLE, "BucketsUnlisted", "any KVUser", SHOP);
+
+        ground.usersRedis = Optional.empty();
+        ground.annotate("delete-buckets", SHOP + ".00000000");
+        ground.assertCondition(UPDATE_AVAILABLE, "BucketsUnlisted", SHOP);
+
+        ground.usersRedis = Optional.of(Set.of());
+        ground.runUntilIdle();
+        assertThat(authority().buckets()).extracting(Bucket::name).containsExactly("default");
+    }
+
+    @Test
+    void manyUsersPushNoListedBucketOutOfTheStatus() {
+        ground.apply("buckets: [{name: default}, {name: zoo}]");
+        IntStream.range(0, 200).forEach(user -> authority().put(UserRedis.named(UserRedis.nameFor("u" + user))));
+        ground.usersRedis = Optional.of(Set.of());
+
+        ground.runUntilIdle().assertCondition(UPDATE_AVAILABLE, "BucketsUnlisted", "and 192 more", "permanently");
+        assertThat(ground.cluster().getStatus().buckets())
+                .extracting(BucketStatus::name)
+                .startsWith("default", "zoo");
+    }
+
+    @Test
+    void aBootstrapFromABackupBringsBackTheRedisOfEachUser() {
+        String limited = UserRedis.nameFor("team.cache");
+        ground.nodes.loads.latest = "20270105T090000Z-0002";
+        ground.nodes.loads.buckets = List.of("default", SHOP, "~" + UserRedis.nameFor("gone"), "redis", limited);
+        ground.apply("redis: true\nbuckets: [{name: default}, {name: " + limited + ", redis: true, maxBytes: 1Mi}]\n"
+                + "restore: {store: {s3: {bucket: backups, region: eu, workloadIdentity: true}}}");
+        ground.nodes.loads.finish(1, 1, 1);
+
+        assertThat(ground.runUntilIdle().condition(READY).status()).isEqualTo("True");
+        assertThat(authority().buckets()).extracting(Bucket::name).containsExactly("default", limited, "redis", SHOP);
+        assertThat(held(SHOP)).isEqualTo(UserRedis.named(SHOP));
+    }
+
+    @Test
+    void theNameOfAUsersRedisNeverChangesAndFitsAnyUser() {
+        assertThat(SHOP).isEqualTo("user-shop-690848f6824adb47");
+        String longest = "n".repeat(63) + "." + "u".repeat(62);
+        assertThat(List.of("a-b.c", "a.b-c", "a-b-c", longest + "1", longest + "2").stream()
+                        .map(UserRedis::nameFor))
+                .doesNotHaveDuplicates()
+                .allMatch(UserRedis::isName)
+                .allMatch(name -> name.matches("[a-z0-9-]{1,63}"));
+    }
+
+    private FakeAuthority authority() {
+        return ground.nodes.authority();
+    }
+
+    private Bucket held(String name) {
+        return authority().buckets().stream()
+                .filter(bucket -> bucket.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+}
