@@ -37,7 +37,8 @@ final class ListingClients {
 
     ListingClients(World world, ToLongFunction<Key> excusedUntilUs, Dice dice) {
         List<BucketSettings> buckets = world.document().buckets();
-        Key first = new Key(buckets.getLast().keyNumber(buckets.size() - 1), new byte[1]);
+        int number = buckets.stream().map(BucketSettings::name).toList().indexOf(World.LISTED_BUCKET);
+        Key first = new Key(buckets.get(number).keyNumber(number), new byte[1]);
         this.world = world;
         this.exchanges = new Exchanges(world, first, excusedUntilUs, dice);
         this.dice = dice;

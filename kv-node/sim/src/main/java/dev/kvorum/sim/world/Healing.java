@@ -31,7 +31,7 @@ public record Healing(
         FOUNDED,
         /** Founded with large values, at the feature level of collections. */
         PAGED,
-        /** Founded together with buckets that evict keys, and last one whose keys are listed. */
+        /** Founded together with buckets that evict keys, and one whose keys are listed. */
         BESIDE_CACHES,
         /** Declared amid the faults, when sweeps and moves may be running. */
         DECLARED

@@ -38,6 +38,8 @@ import java.util.function.Supplier;
 /** A simulated cluster on virtual time: its nodes, their network, and all pending events. */
 public final class World extends SimulatedWorld {
 
+    public static final String LISTED_BUCKET = "listed";
+
     /** The answer that a client gets from a node that accepts no connections. */
     static final ClientReply REFUSED =
             ClientReply.Failed.notApplied(ErrorCode.STARTING, "the node does not accept connections");
@@ -160,7 +162,7 @@ public final class World extends SimulatedWorld {
                         cache(BucketSettings.led("led-volatile"), 4_000, EvictionPolicy.VOLATILE_LRU),
                         cache(BucketSettings.named("quorum-any"), 4_000, EvictionPolicy.ALLKEYS_LRU),
                         cache(BucketSettings.named("quorum-volatile"), 4_000, EvictionPolicy.VOLATILE_LRU),
-                        BucketSettings.led("listed")
+                        BucketSettings.led(LISTED_BUCKET)
                                 .with(new BucketTraits(true, false, BucketTraits.PAIR_STANDARD_BYTES, false)));
         };
     }
