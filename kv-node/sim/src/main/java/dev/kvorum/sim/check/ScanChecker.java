@@ -55,7 +55,7 @@ public final class ScanChecker {
     /** Called with each object that a node stores, or that a read has merged from stored ones. */
     public void onSeen(Key key, KvObject object) {
         long deadSinceMs = object.live(0).stream()
-                .mapToLong(sibling -> sibling.expiresAtMs() == 0 ? Long.MAX_VALUE : sibling.expiresAtMs())
+                .mapToLong(sibling -> sibling.endMs() == 0 ? Long.MAX_VALUE : sibling.endMs())
                 .max()
                 .orElse(Long.MIN_VALUE);
         states.computeIfAbsent(key, _ -> new ArrayList<>())

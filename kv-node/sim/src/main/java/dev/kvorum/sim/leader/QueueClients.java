@@ -42,6 +42,7 @@ final class QueueClients {
     private final World world;
     private final Exchanges exchanges;
     private final BoardClients board;
+    private final @Nullable FieldClients fields;
     private final StringClients strings;
     private final Dice dice;
     private final BitSet taken = new BitSet();
@@ -57,9 +58,16 @@ final class QueueClients {
         this.board = new BoardClients(world, exchanges, dice.split());
         this.strings = new StringClients(world, exchanges, dice.split());
         this.dice = dice;
+        // Splitting draws from the dice, which would change the kept seeds of other planted bugs.
+        Area area = world.settings().flaws().area();
+        this.fields =
+                area == Area.NONE || area == Area.EXPIRY ? new FieldClients(world, exchanges, dice.split()) : null;
     }
 
     void begin() {
+        if (fields != null) {
+            fields.begin();
+        }
         board.begin();
         // The last chunks are deleted only after a minute, which would prolong every run.
         if (world.healing().has(Feature.SPILLING) && dice.chance(150)) {
@@ -80,6 +88,9 @@ final class QueueClients {
 
     void stop() {
         isStopped = true;
+        if (fields != null) {
+            fields.stop();
+        }
         board.stop();
         strings.stop();
         if (group != null) {
@@ -148,6 +159,9 @@ final class QueueClients {
         patience.until("all commands are answered (L6)", STEP_US, this::isAllAnswered);
         // After restarts only a sweep finds the orphan lists, and that needs all replicas.
         if (replicas.size() == row.replicas().size()) {
+            if (fields != null) {
+                fields.awaitRemoval(patience, replicas);
+            }
             patience.until(
                     "the pages are those that keys name (L6)",
                     STEP_US,
