@@ -302,6 +302,7 @@ class BucketDoorsIT {
             list   | RPUSH list %s             | ["%s"]
             set    | SADD set %s               | ["%s"]
             hash   | HSET hash f %s            | {"f":"%s"}
+            hash   | HSETEX hash EX 900 FIELDS 1 f %s | {"f":"%s"}
             zset   | ZADD zset 1 %s            | [{"member":"%s","score":1}]
             stream | XADD stream 1 f %s        | [{"id":"1-0","fields":{"f":"%s"}}]
             """)
@@ -318,6 +319,20 @@ class BucketDoorsIT {
             assertThat(watch.until("put").getLast())
                     .contains(Base64.getEncoder().encodeToString(summary.getBytes(UTF_8)));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"led", "plain"})
+    void expiredFieldsAreLeftOutAndTheLastOneTakesTheKeyAlong(String bucket) throws IOException {
+        String path = bucket + "/keys/fields?r=quorum";
+        ask("KV.BUCKET " + bucket + "; HSET fields stays 1 goes 2; HPEXPIRE fields 20 FIELDS 1 goes");
+        LoopbackNodes.awaitTrue(
+                "the field has expired", () -> send("GET", path, "").body().equals("{\"stays\":\"1\"}"));
+        LoopbackNodes.awaitTrue(
+                "a batch agrees", () -> batchGet(bucket, "fields").contains("{\"stays\":\"1\"}"));
+
+        ask("HPEXPIRE fields 20 FIELDS 1 stays");
+        LoopbackNodes.awaitTrue("the key has gone", () -> send("GET", path, "").statusCode() == 404);
     }
 
     @Test
