@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A read that the leader makes for a watch or an event. Like a client's, it deletes a value that has expired. It also removes expired fields of a hash. */
+/**
+ * A read that the leader makes for a watch or an event. Like a client's, it deletes a value that has expired. It also
+ * removes expired fields of a hash.
+ */
 final class OwnRead implements Leading.Call {
     private static final int TIMEOUT_MS = 2_000;
     private static final int SMALL_BYTES = 64 << 10;

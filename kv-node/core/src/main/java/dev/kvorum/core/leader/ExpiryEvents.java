@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the keyspace events of the expired values that a run has replaced, and of the fields that a read has removed. */
+/** The events of the expired values that a run has replaced, and of the fields that a read has removed. */
 final class ExpiryEvents {
     private ExpiryEvents() {}
 

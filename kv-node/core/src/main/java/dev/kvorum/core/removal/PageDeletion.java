@@ -21,8 +21,8 @@ import java.util.TreeSet;
 
 /**
  * Lets the leader read the expired values that name pages: collections and the lists of {@link Orphans}. That read
- * deletes them. It reads hashes with expired fields too, each time removing some of those. Each replica notes such values as it stores them, so a new leader carries on. What a node has forgotten
- * is found by its next sweep.
+ * deletes them. It reads hashes with expired fields too, each time removing some of those. Each replica notes such
+ * values as it stores them, so a new leader carries on. What a node has forgotten is found by its next sweep.
  */
 final class PageDeletion {
     private static final int MAX_NOTED = 4_096;

@@ -59,7 +59,7 @@ public final class Expiries {
         return absolute ? new Expiry.At(ms) : new Expiry.After(ms);
     }
 
-    /** Parses the options {@code NX}, {@code XX}, {@code GT} and {@code LT} of an {@code EXPIRE} command, from word 3 to just before {@code end}. */
+    /** Parses the options {@code NX}, {@code XX}, {@code GT} and {@code LT}, from word 3 to just before {@code end}. */
     public static ExpiryRule rule(Options options, int end) {
         TreeSet<String> given = new TreeSet<>();
         for (int at = 3; at < end; at++) {
