@@ -52,7 +52,8 @@ final class ControlLink {
     }
 
     void send(ControlMessage message) {
-        if (waitingBytes > MAX_WAITING_BYTES) {
+        // Clients cause inquiries, which must leave room for the authority's messages.
+        if (waitingBytes > (message instanceof ControlMessage.Inquiry ? MAX_WAITING_BYTES / 4 : MAX_WAITING_BYTES)) {
             return;
         }
         byte[] frame = Frames.frame(message::write);

@@ -15,6 +15,7 @@ import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
 import dev.kvorum.server.resp.wire.RespWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,8 @@ public final class ClientCommands {
 
     /** Lists by id are not shared between clients, so each must be small. */
     private static final int MAX_IDS = 1_000;
+
+    private static final int MAX_ADDRESS_BYTES = 128;
 
     private static final Reply NOT_TRACKING = Reply.map(
             List.of("flags", "redirect", "prefixes"),
@@ -147,7 +150,7 @@ public final class ClientCommands {
     private void kill(RespConnection connection, Arguments arguments) {
         String user = connection.admission().userName();
         if (arguments.count() == 3) {
-            var filter = new ClientFilter(user, Set.of(), null, arguments.text(2), null, 0, 0);
+            var filter = new ClientFilter(user, Set.of(), null, address(arguments, 2), null, 0, 0);
             kill(connection, filter, count -> count > 0 ? Reply.OK : Reply.error("ERR No such client"));
         } else {
             kill(connection, killFilter(connection, arguments), Reply::number);
@@ -182,8 +185,8 @@ public final class ClientCommands {
             switch (arguments.word(at - 1)) {
                 case "id" -> ids = Set.of(positive(arguments, at, "client-id"));
                 case "type" -> type = type(arguments, at);
-                case "addr" -> address = arguments.text(at);
-                case "laddr" -> localAddress = arguments.text(at);
+                case "addr" -> address = address(arguments, at);
+                case "laddr" -> localAddress = address(arguments, at);
                 case "maxage" -> minAgeSeconds = positive(arguments, at, "maxage");
                 case "user" -> {
                     if (!arguments.text(at).equals(user)) {
@@ -200,6 +203,11 @@ public final class ClientCommands {
             }
         }
         return new ClientFilter(user, ids, type, address, localAddress, minAgeSeconds, exceptId);
+    }
+
+    /** It goes to all nodes, so it is cut to a length that no address has. */
+    private static String address(Arguments arguments, int at) {
+        return new String(arguments.head(at, MAX_ADDRESS_BYTES), StandardCharsets.UTF_8);
     }
 
     private static long positive(Arguments arguments, int at, String what) {

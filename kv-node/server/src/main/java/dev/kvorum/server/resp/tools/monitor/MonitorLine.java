@@ -28,13 +28,17 @@ final class MonitorLine {
                 line.append(" \"... (").append(arguments.count() - at).append(" more arguments)\"");
                 break;
             }
-            if (isSecret && at > 0) {
+            if (isSecret && at > 0 && !isVersion(command, arguments, at)) {
                 line.append(" \"(redacted)\"");
             } else {
                 quote(arguments.head(at, MAX_ARGUMENT_BYTES), arguments.length(at), line);
             }
         }
         return line.toString();
+    }
+
+    private static boolean isVersion(Command command, Arguments arguments, int at) {
+        return command.name().equals("hello") && at == 1 && arguments.length(at) == 1;
     }
 
     /** It has the form of a command, because libraries parse each line. */

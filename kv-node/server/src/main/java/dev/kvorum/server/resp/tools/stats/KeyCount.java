@@ -10,23 +10,24 @@ import java.util.function.Supplier;
 
 /**
  * Caches the number of keys in one database. Libraries send {@code INFO} whenever they connect, and a count may read
- * the whole database. So it is reused for a multiple of the time that it took, and clients wait only for its beginning.
+ * the whole database. So it is reused for twenty times as long as it took, and clients wait only for one that is quick.
  */
 final class KeyCount {
 
-    private static final int FIRST_WAIT_MS = 500;
-    private static final int WAIT_MS = 100;
+    private static final int WAIT_MS = 500;
     private static final int MIN_REUSE_MS = 250;
+    private static final int REUSE_TIMES = 20;
+
+    /** The result of a count, which is empty if that has failed, and the time to charge for it. */
+    record Result(Optional<Counted> counted, long tookMs) {}
 
     private final Inquiries inquiries;
-    private final Supplier<Future<Optional<Counted>>> count;
-    private final int reuseTimes;
-    private Optional<Counted> known = Optional.empty();
+    private final Supplier<Future<Result>> count;
+    private Result known = new Result(Optional.empty(), 0);
     private Future<Void> awaited = Future.succeededFuture();
     private long dueMs = Long.MIN_VALUE;
 
-    KeyCount(Inquiries inquiries, Supplier<Future<Optional<Counted>>> count, int reuseTimes) {
-        this.reuseTimes = reuseTimes;
+    KeyCount(Inquiries inquiries, Supplier<Future<Result>> count) {
         this.inquiries = inquiries;
         this.count = count;
     }
@@ -36,21 +37,19 @@ final class KeyCount {
         if (Clock.nowMs() >= dueMs) {
             begin();
         }
-        return awaited.map(_ -> known);
+        return awaited.map(_ -> known.counted);
     }
 
     private void begin() {
-        long startMs = Clock.nowMs();
         Promise<Void> shown = Promise.promise();
-        Future<Optional<Counted>> counting = count.get();
+        Future<Result> counting = count.get();
         awaited = shown.future();
         dueMs = Long.MAX_VALUE;
-        inquiries.after(known.isPresent() ? WAIT_MS : FIRST_WAIT_MS, shown::tryComplete);
+        inquiries.after(known.tookMs < WAIT_MS ? WAIT_MS : 1, shown::tryComplete);
         counting.onComplete(done -> {
-            long nowMs = Clock.nowMs();
-            boolean isCounted = done.succeeded() && done.result().isPresent();
+            boolean isCounted = done.succeeded() && done.result().counted.isPresent();
             known = isCounted ? done.result() : known;
-            dueMs = nowMs + Math.max(MIN_REUSE_MS, isCounted ? reuseTimes * (nowMs - startMs) : 0);
+            dueMs = Clock.nowMs() + Math.max(MIN_REUSE_MS, isCounted ? REUSE_TIMES * known.tookMs : 0);
             shown.tryComplete();
         });
     }

@@ -19,6 +19,7 @@ import dev.kvorum.server.resp.scan.VisibleKeys;
 import dev.kvorum.server.resp.tools.inquiry.Inquiries;
 import dev.kvorum.server.resp.tools.inquiry.Scope;
 import dev.kvorum.server.resp.tools.inquiry.Topic;
+import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Counts the keys that a user may read in each database. The home of a database's first slot counts for the cluster, so
@@ -36,23 +38,23 @@ final class KeyCounts {
 
     private static final int MAX_COUNTS = Users.MAX * BucketSettings.DATABASES;
 
-    /** Counting takes at most a twentieth of the time. */
-    private static final int REUSE_TIMES = 20;
+    private static final int LONG_COUNT_MS = 100;
 
     private final NodeView node;
     private final Inquiries inquiries;
     private final ByVisibleKeys<KeyCount> ofHomeSlots;
     private final ByVisibleKeys<KeyCount> ofCluster;
     private final ByVisibleKeys<KeyCount> fromHome;
+    private Future<?> lastCount = Future.succeededFuture();
 
     KeyCounts(NodeView node, Inquiries inquiries) {
         this.node = node;
         this.inquiries = inquiries;
-        this.ofHomeSlots =
-                counts(keys -> local(node.homeKeys().estimate(keys.bucket().keyNumber(), keys::contains)));
-        this.ofCluster = counts(
-                keys -> local(node.homeKeys().estimateCluster(keys.bucket().keyNumber(), keys::contains)));
-        this.fromHome = new ByVisibleKeys<>(MAX_COUNTS, keys -> new KeyCount(inquiries, () -> askHome(keys), 0));
+        this.ofHomeSlots = counts(
+                keys -> inTurn(() -> node.homeKeys().estimate(keys.bucket().keyNumber(), keys::contains)));
+        this.ofCluster = counts(keys ->
+                inTurn(() -> node.homeKeys().estimateCluster(keys.bucket().keyNumber(), keys::contains)));
+        this.fromHome = counts(keys -> askHome(keys).map(counted -> new KeyCount.Result(counted, 0)));
         inquiries.serve(Topic.KEYS, this::answer);
     }
 
@@ -136,11 +138,26 @@ final class KeyCounts {
                         it -> out.putVar(it.keys()).putVar(it.expiring()).putVar(it.meanTtlMs()))));
     }
 
-    private ByVisibleKeys<KeyCount> counts(Function<VisibleKeys, Future<Optional<Counted>>> count) {
-        return new ByVisibleKeys<>(MAX_COUNTS, keys -> new KeyCount(inquiries, () -> count.apply(keys), REUSE_TIMES));
+    private ByVisibleKeys<KeyCount> counts(Function<VisibleKeys, Future<KeyCount.Result>> count) {
+        return new ByVisibleKeys<>(MAX_COUNTS, keys -> new KeyCount(inquiries, () -> count.apply(keys)));
     }
 
-    private Future<Optional<Counted>> local(Future<HomeKeys.Answer> estimate) {
-        return inquiries.here(estimate).map(answer -> Optional.ofNullable(answer instanceof Counted it ? it : null));
+    /**
+     * Counts one database at a time, or those of a few buckets would fill the queue that {@code DBSIZE} needs too. A long
+     * count is also charged its wait, so that many large databases together do not keep the thread busy.
+     */
+    private Future<KeyCount.Result> inTurn(Supplier<Future<HomeKeys.Answer>> estimate) {
+        long askedMs = Clock.nowMs();
+        Future<KeyCount.Result> result = lastCount.transform(_ -> {
+            long startMs = Clock.nowMs();
+            return inquiries.here(estimate.get()).map(answer -> {
+                long nowMs = Clock.nowMs();
+                return new KeyCount.Result(
+                        Optional.ofNullable(answer instanceof Counted it ? it : null),
+                        nowMs - (nowMs - startMs < LONG_COUNT_MS ? startMs : askedMs));
+            });
+        });
+        lastCount = result;
+        return result;
     }
 }

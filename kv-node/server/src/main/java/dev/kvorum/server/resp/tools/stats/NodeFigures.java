@@ -73,6 +73,10 @@ public final class NodeFigures {
             gauges.add("connected_clients", loop.meter().connections())
                     .add("maxclients", loop.config().connections());
         }
+        loops.stream()
+                .limit(1)
+                .forEach(any ->
+                        gauges.add("mem_clients_normal", any.budget().clients().usedBytes()));
         return new Figures(counters(), List.of(gauges));
     }
 
@@ -80,6 +84,7 @@ public final class NodeFigures {
         Counters counters = new Counters()
                 .add("used_cpu_sys", use.systemMs())
                 .add("used_cpu_user", use.userMs())
+                .add("acl_access_denied_auth", node.access().failedLogins())
                 .add("expired_keys", store.expiredKeys.getAsLong());
         for (RespLoop loop : loops) {
             loop.commandMeter().addTo(counters);

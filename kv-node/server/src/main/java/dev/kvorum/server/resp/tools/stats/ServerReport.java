@@ -149,6 +149,7 @@ public final class ServerReport {
                         : node.cacheUsage(cache.number()).clusterBytes());
         bytes("used_memory_rss", figures.sum("used_memory_rss"));
         bytes("used_memory_peak", figures.sum("used_memory_peak"));
+        gauges("mem_clients_normal");
         line("number_of_cached_scripts", node.scripts().textCount());
         bytes("maxmemory", maxMemory(cache));
         line("maxmemory_policy", maxMemoryPolicy(cache));
@@ -169,7 +170,7 @@ public final class ServerReport {
         gauges("instantaneous_ops_per_sec");
         counted("total_net_input_bytes", "total_net_output_bytes", "rejected_connections", "expired_keys");
         line("evicted_keys", cache == null ? 0 : evictedKeys(cache.number()));
-        counted("keyspace_hits", "keyspace_misses");
+        counted("keyspace_hits", "keyspace_misses", "acl_access_denied_auth");
         line(
                 "total_error_replies",
                 counters.names(CommandMeter.ERROR).stream()
