@@ -83,7 +83,8 @@ final class UsedCommands {
     /** A command that lists no subcommands decides about them when it runs. */
     private boolean isKnown(String command) {
         String parent = command.replaceFirst("\\|.*", "");
-        if (GROUPS.matcher(command).matches() && !bucket.hasGroups()) {
+        // The cluster lists CLIENT TRACKING, but accepts only OFF.
+        if (command.equals("client|tracking") || (GROUPS.matcher(command).matches() && !bucket.hasGroups())) {
             return false;
         }
         return known.contains(command)

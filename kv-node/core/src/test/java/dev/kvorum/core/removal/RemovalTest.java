@@ -52,6 +52,7 @@ class RemovalTest {
     private LaneMachine machine = machine(1);
     private long nowMs = 1_000_000;
     private int written;
+    private int countedAsExpired;
     private long scanned;
     private boolean scansFail;
 
@@ -75,6 +76,7 @@ class RemovalTest {
         mostKeysDuring(200);
         run(200_000);
         assertThat(disk).isEmpty();
+        assertThat(countedAsExpired).isEqualTo(written);
         assertThat(machine.oldestDeadMs()).isZero();
     }
 
@@ -183,6 +185,8 @@ class RemovalTest {
             case ReplicationEffect.WriteNotes notes -> inputs.add(new ReplicationInput.NotesWritten(notes.id()));
             case ReplicationEffect.Scan scan ->
                 inputs.add(scansFail ? new ReplicationInput.ScanFailed(scan.scanId()) : page(scan));
+            case ReplicationEffect.Trace trace
+            when trace.event() == ReplicationEffect.Event.KEY_EXPIRED -> countedAsExpired++;
             default -> {}
         }
     }

@@ -11,6 +11,7 @@ import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,6 +25,13 @@ final class CommandReplies {
     private static final int ROW_BYTES = 128;
 
     private static final Set<String> MOVES = Set.of("lmove", "blmove", "rpoplpush", "brpoplpush", "smove");
+
+    /** These commands find their subcommand only when they run, because all need the same permission. */
+    private static final Map<String, List<String>> UNDECLARED_SUBCOMMANDS = Map.of(
+            "xgroup", List.of("create", "createconsumer", "delconsumer", "destroy", "setid"),
+            "xinfo", List.of("consumers", "groups", "stream"),
+            "script", List.of("exists", "flush", "kill", "load", "show"),
+            "memory", List.of("malloc-stats", "stats", "usage"));
 
     private CommandReplies() {}
 
@@ -78,8 +86,13 @@ final class CommandReplies {
         return table.all().stream()
                 .filter(chosen)
                 .flatMap(command -> Stream.concat(
-                        Stream.of(command.name()),
-                        command.needs().subcommands().keySet().stream().map(each -> command.name() + '|' + each)));
+                        Stream.of(command.name()), subcommands(command).map(each -> command.name() + '|' + each)));
+    }
+
+    private static Stream<String> subcommands(Command command) {
+        return Stream.concat(
+                command.needs().subcommands().keySet().stream(),
+                UNDECLARED_SUBCOMMANDS.getOrDefault(command.name(), List.of()).stream());
     }
 
     /** The command's ACL categories, which follow from its group and its flags. */
