@@ -38,7 +38,10 @@ public interface HomeKeys {
     /** Counts the keys of the slots {@code first} to {@code last} that pass a test, on another thread. */
     Future<Answer> count(int bucket, int first, int last, Predicate<byte[]> counted);
 
-    /** Like {@link #count} for all slots, but reads only a bounded sample: exact for few keys, else an estimate. It takes the {@link CurrentRing.Bucket#keyNumber} of a bucket or database. */
+    /**
+     * Like {@link #count} for all slots, but reads only a bounded sample: exact for few keys, else an estimate. It
+     * takes the {@link CurrentRing.Bucket#keyNumber} of a bucket or database.
+     */
     Future<Answer> estimate(int keyNumber, Predicate<byte[]> counted);
 
     /** Estimates the keys of the whole cluster from a bounded sample of the slots that this node holds. */

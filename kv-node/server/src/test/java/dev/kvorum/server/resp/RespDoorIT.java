@@ -298,7 +298,9 @@ class RespDoorIT extends RespTalk {
         says("CLUSTER KEYSLOT", "-ERR wrong number of arguments for 'cluster|keyslot' command\r\n");
         says("CLIENT ID x", "-ERR wrong number of arguments for 'client|id' command\r\n");
         says("CONFIG GET", "-ERR wrong number of arguments for 'config|get' command\r\n");
-        says("COMMAND WHAT", "-ERR unknown subcommand 'what'; use one of COUNT, DOCS, GETKEYS, INFO, LIST\r\n");
+        says(
+                "COMMAND WHAT",
+                "-ERR unknown subcommand 'what'; use one of COUNT, DOCS, GETKEYS, GETKEYSANDFLAGS, INFO, LIST\r\n");
     }
 
     @Test

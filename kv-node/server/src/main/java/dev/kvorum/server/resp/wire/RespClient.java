@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class RespClient {
 
     /**
-     * The last client id that was given out. Each process begins at a random one of 2^52 numbers, so that an id names one
-     * connection in the cluster without any agreement, and still fits into a JavaScript number.
+     * The last client id that was given out. Each process begins at a random one of 2^52 numbers, so that an id names
+     * one connection in the cluster without any agreement, and still fits into a JavaScript number.
      */
     private static final AtomicLong LAST_ID = new AtomicLong(new SecureRandom().nextLong(1L << 52));
 

@@ -52,7 +52,7 @@ record Viewer(String user, @Nullable Rights rights) {
         return (need == Need.NOTHING || need == Need.LOGIN) && !command.group().equals("pubsub");
     }
 
-    /** The places of all keys or channels that the command tells of; none if other arguments may tell of further ones. */
+    /** The places of all keys or channels of the command; none if its other arguments may name further ones. */
     private static int[] namesIn(Command command, Arguments arguments) {
         String name = command.name();
         if (name.endsWith("publish")) {

@@ -37,7 +37,7 @@ final class ClusterFigures {
     /** The entries of users are named {@code user/<what>/<user>}. */
     static final String OF_USER = "user/";
 
-    /** A sum is reused this long for each other node, so that no node is asked more than some hundred times a second. */
+    /** A sum is reused this long for each other node, so that a node is asked about a hundred times a second. */
     private static final int REUSE_MS = 10;
 
     private static final int MAX_REUSE_MS = 500;

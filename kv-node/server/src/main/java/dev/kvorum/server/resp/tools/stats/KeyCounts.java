@@ -143,8 +143,8 @@ final class KeyCounts {
     }
 
     /**
-     * Counts one database at a time, or those of a few buckets would fill the queue that {@code DBSIZE} needs too. A long
-     * count is also charged its wait, so that many large databases together do not keep the thread busy.
+     * Counts one database at a time, or those of a few buckets would fill the queue that {@code DBSIZE} needs too. A
+     * long count is also charged its wait, so that many large databases together do not keep the thread busy.
      */
     private Future<KeyCount.Result> inTurn(Supplier<Future<HomeKeys.Answer>> estimate) {
         long askedMs = Clock.nowMs();
