@@ -1,7 +1,7 @@
 package dev.kvorum.cli.bucket;
 
+import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.format.PairFormat;
-import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.transfer.Export;
 import dev.kvorum.cli.transfer.Tally;
 import java.io.BufferedOutputStream;

@@ -1,12 +1,12 @@
 package dev.kvorum.cli.bucket;
 
 import dev.kvorum.cli.connection.Login;
+import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.format.FormatException;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.resp.TransferException;
-import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.transfer.Tally;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

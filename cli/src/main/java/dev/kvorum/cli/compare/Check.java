@@ -1,9 +1,9 @@
 package dev.kvorum.cli.compare;
 
+import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.format.Texts;
 import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.source.RedisSource;
-import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.transfer.Tally;
 import dev.kvorum.cli.value.Element;
 import dev.kvorum.cli.value.Kind;

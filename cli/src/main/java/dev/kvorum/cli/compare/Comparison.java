@@ -1,7 +1,7 @@
 package dev.kvorum.cli.compare;
 
+import dev.kvorum.cli.destination.Batches;
 import dev.kvorum.cli.format.Texts;
-import dev.kvorum.cli.target.Batches;
 import dev.kvorum.cli.value.Difference;
 import dev.kvorum.cli.value.Element;
 import dev.kvorum.cli.value.Kind;

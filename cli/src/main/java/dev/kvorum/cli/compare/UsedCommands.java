@@ -1,9 +1,9 @@
 package dev.kvorum.cli.compare;
 
+import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.resp.Reply;
 import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.source.RedisSource;
-import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.transfer.Tally;
 import java.util.ArrayList;
 import java.util.List;

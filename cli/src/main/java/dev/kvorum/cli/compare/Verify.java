@@ -1,10 +1,10 @@
 package dev.kvorum.cli.compare;
 
+import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.format.Texts;
 import dev.kvorum.cli.source.Database;
 import dev.kvorum.cli.source.Found;
 import dev.kvorum.cli.source.RedisSource;
-import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.transfer.Tally;
 import dev.kvorum.cli.value.Kind;
 import dev.kvorum.cli.value.Location;

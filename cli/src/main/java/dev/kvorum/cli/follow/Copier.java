@@ -1,9 +1,9 @@
 package dev.kvorum.cli.follow;
 
+import dev.kvorum.cli.destination.Batches;
+import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.source.Found;
 import dev.kvorum.cli.source.RedisSource;
-import dev.kvorum.cli.target.Batches;
-import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.value.Element;
 import dev.kvorum.cli.value.Kind;
 import dev.kvorum.cli.value.Location;

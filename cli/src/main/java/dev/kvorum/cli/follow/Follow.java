@@ -1,10 +1,10 @@
 package dev.kvorum.cli.follow;
 
+import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.resp.TransferException;
 import dev.kvorum.cli.source.Database;
 import dev.kvorum.cli.source.RedisSource;
-import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.transfer.Import;
 import dev.kvorum.cli.transfer.Tally;
 import dev.kvorum.cli.value.Location;
@@ -41,6 +41,7 @@ public final class Follow implements AutoCloseable {
     private final Copier copier;
     private final List<Feed> feeds = new ArrayList<>();
     private final Set<Integer> databases = new TreeSet<>();
+    private final Set<String> told = new TreeSet<>();
     private SilentChanges silent = new SilentChanges("", "", "");
     private String identity = "";
     private Phase phase = Phase.COPYING;
@@ -94,7 +95,7 @@ public final class Follow implements AutoCloseable {
             throw new TransferException(problem);
         });
         // What will be missing at the end should be known long before the writers are stopped.
-        new Import(bucket, null, new Tally(tally::note, _ -> {})).besideKeys(redis);
+        copyBesideKeys();
         largeKeys.start(redis, bucket);
         pass();
         boolean isDue = false;
@@ -327,13 +328,26 @@ public final class Follow implements AutoCloseable {
     }
 
     private void conclude() {
-        new Import(bucket, null, tally).besideKeys(redis);
+        tally.add(0, 0, copyBesideKeys());
         failures.messages().forEach(tally::problem);
         tally.add(Math.max(0, keys() - failures.size()), 0, 0);
         if (copier.spared() > 0) {
             tally.note(
                     copier.spared() + " keys that the bucket had before are not in Redis; --prune deletes such keys");
         }
+    }
+
+    /** Returns the number of problems. */
+    private long copyBesideKeys() {
+        Tally own = new Tally(
+                message -> {
+                    if (told.add(message)) {
+                        tally.note(message);
+                    }
+                },
+                _ -> {});
+        new Import(bucket, null, own).besideKeys(redis);
+        return own.problems();
     }
 
     private long heardUntilNs() {

@@ -1,10 +1,10 @@
 package dev.kvorum.cli.follow;
 
+import dev.kvorum.cli.destination.Bucket;
+import dev.kvorum.cli.destination.LargeWrite;
+import dev.kvorum.cli.destination.Outcome;
 import dev.kvorum.cli.source.Database;
 import dev.kvorum.cli.source.RedisSource;
-import dev.kvorum.cli.target.Bucket;
-import dev.kvorum.cli.target.LargeWrite;
-import dev.kvorum.cli.target.Outcome;
 import dev.kvorum.cli.value.Elements;
 import dev.kvorum.cli.value.Location;
 import dev.kvorum.cli.value.Pair;

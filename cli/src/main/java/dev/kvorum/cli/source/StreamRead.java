@@ -47,7 +47,8 @@ final class StreamRead {
 
     /** Stops at the last id that the stream had at the beginning, so that the counters cover all that is read. */
     void into(Elements elements) {
-        StreamPart.Counters counters = counters(pieces.ask(Words.of("XINFO", "STREAM", key)));
+        Reply before = pieces.ask(Words.of("XINFO", "STREAM", key));
+        StreamPart.Counters counters = counters(before);
         List<StreamPart> head = new ArrayList<>(List.of(counters));
         List<Bytes> waiting = new ArrayList<>();
         for (Reply listed : pieces.ask(Words.of("XINFO", "GROUPS", key)).items()) {
@@ -64,6 +65,23 @@ final class StreamRead {
         for (StreamId done = StreamId.LOWEST; counters.lastId().isAfter(done); ) {
             done = piece(done.next(), counters.lastId(), waiting, elements);
         }
+        dropTrimmed(first(before), elements);
+    }
+
+    /**
+     * A trim that overtakes the read leaves a gap behind the entries that were read first. That would look like a
+     * deletion, and raise the copy's highest deleted id.
+     */
+    private void dropTrimmed(Optional<StreamId> formerFirst, Elements elements) {
+        Optional<StreamId> first = first(pieces.ask(Words.of("XINFO", "STREAM", key)));
+        if (!first.equals(formerFirst)) {
+            elements.removeIf(element -> StreamPart.isEntry(element)
+                    && first.map(id -> id.isAfter(StreamPart.of(element).id())).orElse(true));
+        }
+    }
+
+    private static Optional<StreamId> first(Reply stream) {
+        return stream.field("first-entry").items().stream().findFirst().map(StreamRead::id);
     }
 
     /** Adds entries and pending entries up to the highest id for which both are complete, and returns that id. */

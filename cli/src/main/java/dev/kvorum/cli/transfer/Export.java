@@ -2,12 +2,12 @@ package dev.kvorum.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.format.FormatException;
 import dev.kvorum.cli.format.PairFormat;
 import dev.kvorum.cli.format.Texts;
 import dev.kvorum.cli.source.Database;
 import dev.kvorum.cli.source.Walk;
-import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.value.Kind;
 import dev.kvorum.cli.value.Pair;
 import dev.kvorum.cli.value.PairSink;

@@ -1,14 +1,14 @@
 package dev.kvorum.cli.transfer;
 
+import dev.kvorum.cli.destination.Batches;
+import dev.kvorum.cli.destination.Bucket;
+import dev.kvorum.cli.destination.Outcome;
 import dev.kvorum.cli.format.FileHints;
 import dev.kvorum.cli.format.FormatException;
 import dev.kvorum.cli.format.PairReader;
 import dev.kvorum.cli.format.Texts;
 import dev.kvorum.cli.resp.TransferException;
 import dev.kvorum.cli.source.RedisSource;
-import dev.kvorum.cli.target.Batches;
-import dev.kvorum.cli.target.Bucket;
-import dev.kvorum.cli.target.Outcome;
 import dev.kvorum.cli.value.Kind;
 import dev.kvorum.cli.value.Location;
 import dev.kvorum.cli.value.Pair;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -135,6 +136,19 @@ public final class Elements implements Iterable<Element>, AutoCloseable {
             held.subList(0, (int) index).reversed().forEach(sink);
         } else {
             spool.backwards(index, sink);
+        }
+    }
+
+    public void removeIf(Predicate<Element> test) {
+        Iterator<Element> all = spool == null ? List.copyOf(held).iterator() : spool.all();
+        try (Spool _ = spool) {
+            spool = null;
+            clear();
+            all.forEachRemaining(element -> {
+                if (!test.test(element)) {
+                    add(element);
+                }
+            });
         }
     }
 

@@ -30,6 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Imports from a fake Redis Cluster of one node, which announces its address and has only names in its certificate. */
 class RedisSourceIT {
 
+    /** Separates a command's first reply from its later ones. */
+    private static final String THEN = " then ";
+
     private final Map<String, String> replies = new ConcurrentHashMap<>();
     private final ServerSocket server;
     private final Path caFile;
@@ -96,6 +99,15 @@ class RedisSourceIT {
     }
 
     @Test
+    void aTrimThatOvertakesTheReadOfAStreamLeavesNoGap() {
+        String facts = "*4|+last-generated-id|+9-0|+first-entry|*2|+%s|*0";
+        replies.putAll(Map.of("TYPE", "+stream", "XLEN", ":5000", "XINFO GROUPS k", "*0"));
+        replies.put("XINFO STREAM k", facts.formatted("1-0") + THEN + facts.formatted("9-0"));
+        replies.put("XRANGE", "*2|*2|+1-0|*2|+a|+b|*2|+9-0|*2|+a|+b");
+        assertThat(importFrom("localhost").out()).contains("\"id\":\"9-0\"").doesNotContain("1-0");
+    }
+
+    @Test
     void aKeyOfAModuleIsNamed() {
         replies.put("TYPE", "+ReJSON-RL");
         Run run = importFrom("localhost");
@@ -126,6 +138,10 @@ class RedisSourceIT {
                         wire.read().items().stream().map(Reply::text).toList();
                 String reply = replies.getOrDefault(
                         String.join(" ", words), replies.getOrDefault(words.getFirst(), "-ERR unknown command"));
+                if (reply.contains(THEN)) {
+                    replies.put(String.join(" ", words), reply.split(THEN, -1)[1]);
+                    reply = reply.split(THEN, -1)[0];
+                }
                 socket.getOutputStream()
                         .write((reply + "|").replace("|", "\r\n").getBytes(UTF_8));
             }

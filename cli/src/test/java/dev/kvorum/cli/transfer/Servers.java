@@ -2,9 +2,9 @@ package dev.kvorum.cli.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.resp.Words;
-import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;

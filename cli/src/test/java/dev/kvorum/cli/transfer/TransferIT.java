@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kvorum.cli.Main;
 import dev.kvorum.cli.Run;
+import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.format.FileHints;
 import dev.kvorum.cli.format.PairFormat;
 import dev.kvorum.cli.resp.Reply;
@@ -15,7 +16,6 @@ import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.resp.Words;
 import dev.kvorum.cli.source.RedisAddress;
 import dev.kvorum.cli.source.RedisSource;
-import dev.kvorum.cli.target.Bucket;
 import dev.kvorum.cli.value.Pair;
 import dev.kvorum.testkit.Http;
 import dev.kvorum.testkit.Shell;

@@ -1,4 +1,4 @@
-package dev.kvorum.cli.target;
+package dev.kvorum.cli.destination;
 
 import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.value.Element;

@@ -1,0 +1,145 @@
+package dev.kvorum.cli.destination;
+
+import dev.kvorum.cli.resp.Reply;
+import dev.kvorum.cli.resp.Session;
+import dev.kvorum.cli.resp.Slots;
+import dev.kvorum.cli.resp.TransferException;
+import dev.kvorum.cli.resp.Words;
+import dev.kvorum.cli.source.Database;
+import dev.kvorum.cli.source.RedisSource;
+import dev.kvorum.cli.value.Pair;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** A bucket, with a session for each of its databases, and what its nodes can do. For one thread. */
+public final class Bucket implements AutoCloseable {
+
+    private static final int REDIS_DATABASES = 16;
+    private static final long MAX_CLOCKS_APART_MS = 60_000;
+
+    private final String name;
+    private final Function<String, Session> opener;
+    private final Map<Integer, Session> sessions = new HashMap<>();
+    private final Map<Integer, Database> readers = new HashMap<>();
+    private final Map<String, Boolean> known = new HashMap<>();
+    private int databases;
+
+    /** The opener makes a session in the bucket or database of a name. */
+    public Bucket(String name, Function<String, Session> opener) {
+        this.name = name;
+        this.opener = opener;
+    }
+
+    /** The same bucket with connections of its own, for another thread. */
+    public Bucket another() {
+        return new Bucket(name, opener);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** 16 for a Redis bucket, and 1 for another bucket or a name such as {@code shop:3}. */
+    public int databases() {
+        if (databases == 0) {
+            session(0).ask("PING");
+            try (Session second = opener.apply(name + ":1")) {
+                databases = !name.contains(":") && second.ask("PING").error().isEmpty() ? REDIS_DATABASES : 1;
+            } catch (TransferException e) {
+                if (!String.valueOf(e.getMessage()).matches(".* refuses: (ERR|NOPERM) .*")) {
+                    throw e;
+                }
+                databases = 1;
+            }
+        }
+        return databases;
+    }
+
+    public Session session(int database) {
+        return sessions.computeIfAbsent(database, _ -> opener.apply(database == 0 ? name : name + ":" + database));
+    }
+
+    public Database database(int number) {
+        return readers.computeIfAbsent(number, _ -> new Database(session(number), number, Database.Dialect.BUCKET));
+    }
+
+    public long nowMs() {
+        return session(0).ask("TIME").timeMs();
+    }
+
+    /** Why keys of this Redis would expire at the wrong time here, if they would. */
+    public Optional<String> clockProblem(RedisSource redis) {
+        long apartMs = Math.abs(redis.nowMs() - nowMs());
+        return Optional.of("the clocks of Redis and the cluster are " + apartMs / 1_000
+                        + " s apart, so keys would expire at the wrong time; synchronize them")
+                .filter(_ -> apartMs > MAX_CLOCKS_APART_MS);
+    }
+
+    /** Returns why the library was refused, if it was. */
+    public Optional<String> load(Pair library) {
+        return session(0)
+                .attempt("FUNCTION", "LOAD", "REPLACE", library.elements())
+                .error();
+    }
+
+    public boolean hasFieldExpiries() {
+        return database(0).knowsFieldExpiries();
+    }
+
+    public boolean hasGroups() {
+        return known.computeIfAbsent("groups", _ -> database(0).knows("XPENDING", "kvorum", "kvorum"));
+    }
+
+    boolean hasHyperLogLogs() {
+        return known.computeIfAbsent("counts", _ -> database(0).knows("PFCOUNT", "kvorum"));
+    }
+
+    public boolean allowsScripts() {
+        return known.computeIfAbsent(
+                "scripts",
+                _ -> session(0)
+                        .attempt("EVAL_RO", "return 1", 1, "kvorum")
+                        .error()
+                        .isEmpty());
+    }
+
+    /** Whether a transaction may have any keys. */
+    public boolean joinsAllKeys() {
+        return joins("kvorum{a}", "kvorum{b}");
+    }
+
+    /** False for a quorum bucket. */
+    public boolean joinsKeysOfSlot() {
+        return joins("kvorum{a}1", "kvorum{a}2");
+    }
+
+    /** With {@code WATCH}, a bucket does not split the transaction. */
+    private boolean joins(String one, String other) {
+        return known.computeIfAbsent(one + other, _ -> {
+            Reply reply = session(0)
+                    .attempt(List.of(
+                            Words.of("WATCH", one), Words.of("MULTI"), Words.of("EXISTS", other), Words.of("EXEC")));
+            return !reply.failsWith("CROSSSLOT");
+        });
+    }
+
+    /**
+     * A temporary key that can be renamed to this one. There is none in a quorum bucket, for a user who may not rename,
+     * and for a key that is too long to be extended.
+     */
+    Optional<byte[]> temporary(Pair pair) {
+        // It begins with the key, because permissions go by prefixes.
+        byte[] temporary = Slots.extended(pair.key(), ":importing:" + UUID.randomUUID() + ":");
+        Reply probe = session(pair.location().database()).attempt("RENAME", temporary, pair.key());
+        return Optional.of(temporary).filter(_ -> probe.failsWith("ERR no such key"));
+    }
+
+    @Override
+    public void close() {
+        sessions.values().forEach(Session::close);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.kvorum.cli.destination;
+
+import dev.kvorum.cli.resp.Reply;
+import dev.kvorum.cli.resp.Session;
+import dev.kvorum.cli.resp.Words;
+import dev.kvorum.cli.value.Elements;
+import dev.kvorum.cli.value.Pair;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes one value of any size. */
+public final class LargeWrite {
+
+    private final Bucket bucket;
+    private final Session session;
+    private final Pair pair;
+    private Optional<String> loss = Optional.empty();
+
+    public LargeWrite(Bucket bucket, Pair pair) {
+        this.bucket = bucket;
+        this.session = bucket.session(pair.location().database());
+        this.pair = pair;
+    }
+
+    /**
+     * Builds a collection under a temporary key and renames it, if that is possible. Readers then see the former value
+     * or the whole new one, also if the import fails.
+     */
+    Outcome replace() {
+        Optional<byte[]> temporary = pair.kind().isCollection() ? bucket.temporary(pair) : Optional.empty();
+        return temporary.map(this::build).orElseGet(this::overwrite);
+    }
+
+    /** Writes the whole value in place. */
+    public Outcome overwrite() {
+        if (pair.kind().isCollection()) {
+            return build(pair.key());
+        }
+        SmallWrite write = SmallWrite.of(bucket, pair);
+        return write.outcome(session.attempt(write.alone()));
+    }
+
+    /** Writes only what differs from the collection that the key holds, or the whole value if that fails. */
+    public Outcome update(Elements held) {
+        if (held.kind() != pair.kind() || !held.kind().isCollection()) {
+            return overwrite();
+        }
+        try {
+            fill(pair.key(), held, new Steps(session, pair.key(), Steps.Presence.PRESENT));
+            return new Outcome.Stored(loss);
+        } catch (Refused _) {
+            return overwrite();
+        }
+    }
+
+    private Outcome build(byte[] key) {
+        try (Elements none = new Elements(pair.kind())) {
+            Steps steps = new Steps(session, key, Steps.Presence.UNKNOWN);
+            steps.accept(Edit.alone("DEL", key));
+            fill(key, none, steps);
+            return new Outcome.Stored(loss);
+        } catch (Refused e) {
+            // A part would pass for the whole.
+            session.attempt("DEL", key);
+            return new Outcome.Failed(e.reason());
+        }
+    }
+
+    private void fill(byte[] key, Elements held, Steps steps) {
+        loss = new Edits(bucket, key, steps).between(held, pair.elements());
+        // Nothing is left of a hash whose fields have all expired.
+        Reply reply = !steps.flush()
+                ? session.attempt("DEL", pair.key())
+                : Arrays.equals(key, pair.key()) ? session.attempt(List.of(expiry(key))) : rename(key);
+        if (reply.error().isPresent()) {
+            throw new Refused(reply.error().get());
+        }
+    }
+
+    /** Sets the expiry before the rename, so that it cannot reach the former value if the temporary key is gone. */
+    private Reply rename(byte[] temporary) {
+        Reply reply = Steps.once(session, List.of(expiry(temporary), Words.of("RENAME", temporary, pair.key())));
+        boolean hasExpired =
+                reply.failsWith("ERR no such key") && reply.item(0).text().equals("1");
+        return hasExpired ? session.attempt("DEL", pair.key()) : reply;
+    }
+
+    private Words expiry(byte[] key) {
+        return pair.expiresAtMs() == Pair.NEVER
+                ? Words.of("PERSIST", key)
+                : Words.of("PEXPIREAT", key, pair.expiresAtMs());
+    }
+}
