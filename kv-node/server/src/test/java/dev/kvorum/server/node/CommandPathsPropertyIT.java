@@ -67,7 +67,8 @@ class CommandPathsPropertyIT {
     private static final Pattern LARGE_INTEGER = Pattern.compile("(?<=:)-?\\d{16,}");
 
     /** A blocking command waits only when it comes alone. PUBLISH and TIME then do not go to the store. */
-    private static final Pattern DIFFERS_ALONE = Pattern.compile("B[LRZ].*|PUBLISH|TIME|PFSELFTEST");
+    private static final Pattern DIFFERS_ALONE =
+            Pattern.compile("B[LRZ].*|PUBLISH|TIME|PFSELFTEST|DBSIZE|KEYS|RANDOMKEY|SCAN|WAIT.*");
 
     /** Any other error must fail only its own command, at {@code EXEC}. */
     private static final Pattern ABORTS_MULTI =
@@ -182,9 +183,10 @@ class CommandPathsPropertyIT {
             }
         }
         Stream<String> drawn = FORMS.stream().flatMap(form -> Stream.of(form.split(" ", -1)[0].split("[|]", -1)));
-        // The reply to TIME depends on the clock that is asked.
+        // The reply to TIME depends on the clock that is asked, and that to WAIT on the connection.
         assertThat(translated)
-                .hasSameElementsAs(Stream.concat(drawn, Stream.of("TIME")).toList());
+                .hasSameElementsAs(Stream.concat(drawn, Stream.of("WAIT", "WAITAOF", "TIME"))
+                        .toList());
     }
 
     private void use(String mode) {
