@@ -16,7 +16,6 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.version.KvObject;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -49,7 +48,7 @@ public final class Eviction implements Evicting {
         this.requests = requests;
     }
 
-    /** The figures of each bucket with {@code maxBytes}. May be called from any thread. */
+    /** The figures of each bucket with {@code maxBytes} that can have keys in this lane. May be called from any thread. */
     public List<CacheUsage> usage() {
         return usage;
     }
@@ -65,13 +64,19 @@ public final class Eviction implements Evicting {
             int keyNumber = buckets.get(number).keyNumberOfAll(number);
             if (limit == null) {
                 caches.remove(number);
-            } else {
+            } else if (caches.containsKey(number) || isInLane(buckets.get(number))) {
                 caches.computeIfAbsent(
                                 number, _ -> new Cache(here, objects, new Victims(here, requests), keyNumber, limit))
                         .limitTo(limit);
             }
         }
         look();
+    }
+
+    /** Hundreds of caches with one slot would otherwise keep all lanes busy while they are idle. */
+    private boolean isInLane(BucketSettings bucket) {
+        return !bucket.oneSlot()
+                || here.lane.owns(here.ring().shardOf(bucket.slots().first()));
     }
 
     /** A copy may have brought keys without {@link #onStoring}. The stages of a move bring none to a home. */
@@ -99,7 +104,11 @@ public final class Eviction implements Evicting {
 
     @Override
     public Verdict onRequest(int shard, ClientRequest request) {
-        Cache cache = Objects.requireNonNull(caches.get(request.key().baseBucket()));
+        Cache cache = caches.get(request.key().baseBucket());
+        if (cache == null) {
+            // A split has just given the key to another lane.
+            return Verdict.PROCEED;
+        }
         NodeId home = here.home(shard);
         if (here.self.equals(home)) {
             keysOf(request).forEach(key -> cache.recency.onUsed(key.hashCode()));

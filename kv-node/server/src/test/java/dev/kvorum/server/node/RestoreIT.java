@@ -38,6 +38,7 @@ class RestoreIT {
             .with(new BucketTraits(false, false, BucketTraits.MAX_LEADER_PAIR_BYTES, false));
     private static final BucketSettings WIDE =
             BucketSettings.named("wide").withDatabase(2).with(new BucketTraits(false, false, 100_000, false));
+    private static final BucketSettings REDIS = BucketSettings.redis("redis");
     private static final String READS =
             "SELECT 1;LRANGE list 0 -1;ZRANGE scores 0 -1 WITHSCORES;PEXPIRETIME scores;GET word";
     private static final String CHUNKED = each(700_000, "#,");
@@ -59,7 +60,9 @@ class RestoreIT {
         declare(source, BucketSettings.named("typo"));
         declare(source, WIDE);
         declare(source, CARTS);
+        declare(source, REDIS);
         awaitLeaders(source);
+        redis(source, "KV.BUCKET redis;SET k zero;SELECT 9;RPUSH k" + each(5_000, " element#"));
         redis(
                 source,
                 each(KEYS, "SET k# #;") + "SELECT 1;SET word w;ZADD scores" + each(1_000, " # m#")
@@ -102,7 +105,7 @@ class RestoreIT {
         String laterContext = later.firstValue("Kvorum-Context").orElseThrow();
         try (var nodes = new LoopbackNodes(directory.resolve("restored"), variables);
                 var admin = new Administrator(nodes)) {
-            nodes.buckets.addAll(List.of(CARTS, WIDE));
+            nodes.buckets.addAll(List.of(CARTS, WIDE, REDIS));
             JsonObject origin =
                     await(admin, 0, "search", new JsonObject(), "found").getJsonObject("origin");
             JsonObject document =
@@ -228,6 +231,8 @@ class RestoreIT {
         awaitLeaders(nodes);
         assertThat(redis(nodes, READS)).isEqualTo(collections);
         assertChunkedStringIsWhole(nodes);
+        assertThat(redis(nodes, "KV.BUCKET redis GET k;KV.BUCKET redis:9 LINDEX k 2500"))
+                .containsExactly("$4 zero", "$11 element2500");
         assertThat(redis(nodes, "SELECT 1;APPEND word x;STRLEN word").getLast()).isEqualTo(":2");
         assertThat(objects(nodes, 1)).isEqualTo(objects(nodes, 0)).isEqualTo(objects(nodes, 2));
     }
