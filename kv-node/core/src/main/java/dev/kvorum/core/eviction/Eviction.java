@@ -48,7 +48,7 @@ public final class Eviction implements Evicting {
         this.requests = requests;
     }
 
-    /** The figures of each bucket with {@code maxBytes} that can have keys in this lane. May be called from any thread. */
+    /** The figures of each cache that can have keys in this lane. May be called from any thread. */
     public List<CacheUsage> usage() {
         return usage;
     }

@@ -153,8 +153,8 @@ public final class Key implements Comparable<Key> {
     }
 
     /**
-     * The bucket number as it is stored and sent. With a hidden key or {@code oneSlot}, it holds the slot, and in a Redis
-     * bucket the database.
+     * The bucket number as it is stored and sent. With a hidden key or {@code oneSlot}, it holds the slot, and in a
+     * Redis bucket the database.
      */
     public int bucket() {
         return bucket;

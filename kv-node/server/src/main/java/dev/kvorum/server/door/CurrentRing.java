@@ -40,7 +40,7 @@ public final class CurrentRing {
     private final boolean showsDefaultAsCluster;
 
     /**
-     * A bucket, or one database of a Redis bucket, with the defaults that the HTTP and RESP doors apply to its requests.
+     * A bucket, or one database of a Redis bucket, with the defaults that the doors apply to its requests.
      *
      * @param number its position among all buckets
      * @param keyNumber what {@link Key#bucket} is for its keys

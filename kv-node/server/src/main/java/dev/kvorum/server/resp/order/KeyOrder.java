@@ -68,7 +68,7 @@ public final class KeyOrder {
     private int used;
     private boolean beginning;
 
-    /** Whether the key's bucket has one slot. As in a single Redis, the commands of all its databases keep their order. */
+    /** Whether the key's bucket has one slot. As in Redis, the commands of all its databases then keep their order. */
     public static boolean hasOneLine(Key key) {
         return key.bucket() != key.baseBucket();
     }
