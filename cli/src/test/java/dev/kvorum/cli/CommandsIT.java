@@ -70,7 +70,7 @@ final class CommandsIT {
                 "GET /admin/v1/users",
                 "200 {'users':[{'name':'shop','owner':'kvuser/1','defaultBucket':'" + own + "'}]}");
 
-        assertThat(kube.run("bucket list").out()).contains("16 databases");
+        assertThat(kube.run("bucket list").out()).contains("(redis)");
         assertThat(kube.run("bucket delete redis --yes").err()).contains("spec.redis of the KVCluster");
         assertThat(kube.run("bucket delete " + own + " --yes").err()).contains("the Redis of the KVUser shop");
         assertThat(kube.run("user create u --redis --dry-run").out())

@@ -23,7 +23,7 @@ public final class BucketsCommand extends Subcommand {
     @Command(description = "List the buckets.")
     void list() {
         ObjectNode node = connection().admin("node").deepCopy();
-        List<String> titles = List.of("NAME", "MODE", "DATABASE", "ID", "REDIS");
+        List<String> titles = List.of("NAME", "MODE", "DATABASE", "ID");
         terminal()
                 .show(
                         node.retain("buckets", "bucketIds"),
@@ -36,8 +36,7 @@ public final class BucketsCommand extends Subcommand {
                 name,
                 bucket.path("redis").asBoolean() ? "leader (redis)" : Json.text(bucket, "mode"),
                 Json.text(bucket, "database"),
-                idOf(node, name).orElse(""),
-                bucket.path("redis").asBoolean() ? "16 databases" : "");
+                idOf(node, name).orElse(""));
     }
 
     @Command(description = "Delete a bucket and all its keys permanently.")
