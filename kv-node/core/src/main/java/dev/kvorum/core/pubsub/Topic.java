@@ -60,7 +60,7 @@ public record Topic(int bucket, Kind kind, String name) implements Comparable<To
         return Key.baseOf(bucket);
     }
 
-    /** The topic of a consumer group of this stream. With the empty name, it is the prefix of all the stream's groups. */
+    /** The topic of a consumer group of this stream. That of the empty name is the prefix of all its groups. */
     Topic ofGroup(byte[] group) {
         return new Topic(
                 bucket, Kind.GROUP, name.length() + ":" + name + new String(group, StandardCharsets.ISO_8859_1));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsumerGroup {
 
-    /** A call that finds nothing is stored only if the consumer was last seen so long ago. Most polls thus only read. */
+    /** A call that finds nothing is stored only if the consumer was last seen so long ago. Most polls only read. */
     private static final int SEEN_PRECISION_MS = 1_000;
 
     private static final int CONSUMERS = 0;

@@ -5,8 +5,8 @@ import dev.kvorum.core.resp.Answer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how far a group has read, and how far it is behind, by the rules of Redis 7.2. Both counts include entries that
- * are gone, so a gap that {@code XDEL} has left can make them unknown.
+ * Counts how far a group has read, and how far it is behind, by the rules of Redis 7.2. Both counts include entries
+ * that are gone, so a gap that {@code XDEL} has left can make them unknown.
  */
 final class Lag {
 

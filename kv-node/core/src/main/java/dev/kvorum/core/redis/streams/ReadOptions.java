@@ -22,7 +22,7 @@ record ReadOptions(
     /** The door reads the options again for each stream, so they must not be repeated without end. */
     private static final int MAX_OPTION_WORDS = 16;
 
-    /** Without a bound, a backlog could exceed the limits of a command, and a consumer would then never get an entry. */
+    /** Without a bound, a backlog could exceed the limits of a command, and a consumer would never get an entry. */
     private static final long DEFAULT_GROUP_COUNT = 100_000;
 
     static ReadOptions of(Words words) {

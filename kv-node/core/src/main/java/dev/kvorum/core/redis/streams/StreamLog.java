@@ -26,7 +26,7 @@ public record StreamLog(Tree tree) {
     private static final int STEPS_OF_WORD = 64;
 
     /**
-     * What a stream remembers of entries that may be gone. The last two numbers are stored only once it has had a group.
+     * What a stream remembers of entries that may be gone. The last two numbers are stored once it has had a group.
      *
      * @param length the number of entries, which are the last of the tree
      * @param groupsMade the number of the newest group
