@@ -13,6 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 
 /** A bucket, with a session for each of its databases, and what its nodes can do. For one thread. */
@@ -26,17 +29,44 @@ public final class Bucket implements AutoCloseable {
     private final Map<Integer, Session> sessions = new HashMap<>();
     private final Map<Integer, Database> readers = new HashMap<>();
     private final Map<String, Boolean> known = new HashMap<>();
+    private final ReadWriteLock turns;
     private int databases;
 
     /** The opener makes a session in the bucket or database of a name. */
     public Bucket(String name, Function<String, Session> opener) {
+        this(name, opener, new ReentrantReadWriteLock(true));
+    }
+
+    private Bucket(String name, Function<String, Session> opener, ReadWriteLock turns) {
+        this.turns = turns;
         this.name = name;
         this.opener = opener;
     }
 
     /** The same bucket with connections of its own, for another thread. */
     public Bucket another() {
-        return new Bucket(name, opener);
+        return new Bucket(name, opener, turns);
+    }
+
+    /**
+     * Does this between two steps of the large values that other threads write. Otherwise each of its transactions would
+     * wait for a step in the slot, and a batch of small keys would take a minute.
+     */
+    public void betweenSteps(Runnable work) {
+        holding(turns.writeLock(), work);
+    }
+
+    void step(Runnable work) {
+        holding(turns.readLock(), work);
+    }
+
+    private static void holding(Lock lock, Runnable work) {
+        lock.lock();
+        try {
+            work.run();
+        } finally {
+            lock.unlock();
+        }
     }
 
     public String name() {

@@ -47,7 +47,7 @@ public final class LargeWrite {
             return overwrite();
         }
         try {
-            fill(pair.key(), held, new Steps(session, pair.key(), Steps.Presence.PRESENT));
+            fill(pair.key(), held, new Steps(bucket, session, pair.key(), Steps.Presence.PRESENT));
             return new Outcome.Stored(loss);
         } catch (Refused _) {
             return overwrite();
@@ -56,7 +56,7 @@ public final class LargeWrite {
 
     private Outcome build(byte[] key) {
         try (Elements none = new Elements(pair.kind())) {
-            Steps steps = new Steps(session, key, Steps.Presence.UNKNOWN);
+            Steps steps = new Steps(bucket, session, key, Steps.Presence.UNKNOWN);
             steps.accept(Edit.alone("DEL", key));
             fill(key, none, steps);
             return new Outcome.Stored(loss);

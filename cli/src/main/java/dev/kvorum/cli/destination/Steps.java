@@ -32,12 +32,14 @@ final class Steps implements Consumer<Edit> {
     private static final int MAX_BYTES = 2 << 20;
     private static final Duration QUICK = Duration.ofSeconds(1);
 
+    private final Bucket bucket;
     private final Session session;
     private final byte[] key;
     private final List<Edit> waiting = new ArrayList<>();
     private Presence expected;
     private int size = FIRST_EDITS;
     private int maxSize = MAX_EDITS;
+    private long tookNs;
     private long weight;
     private long bytes;
 
@@ -48,7 +50,8 @@ final class Steps implements Consumer<Edit> {
         ABSENT
     }
 
-    Steps(Session session, byte[] key, Presence expected) {
+    Steps(Bucket bucket, Session session, byte[] key, Presence expected) {
+        this.bucket = bucket;
         this.session = session;
         this.key = key;
         this.expected = expected;
@@ -60,9 +63,7 @@ final class Steps implements Consumer<Edit> {
         weight += edit.tail().isEmpty() ? COMMAND_WEIGHT : 1;
         bytes += edit.bytes();
         if (weight >= size || bytes >= MAX_BYTES) {
-            long startNs = System.nanoTime();
             flush();
-            long tookNs = System.nanoTime() - startNs;
             int wanted = tookNs < QUICK.toNanos() ? 2 * size : tookNs > 3 * QUICK.toNanos() ? size / 2 : size;
             size = Math.min(maxSize, Math.max(FIRST_EDITS, wanted));
         }
@@ -70,7 +71,11 @@ final class Steps implements Consumer<Edit> {
 
     /** Returns whether the key exists afterwards. */
     boolean flush() {
-        apply(waiting);
+        bucket.step(() -> {
+            long startNs = System.nanoTime();
+            apply(waiting);
+            tookNs = System.nanoTime() - startNs;
+        });
         waiting.clear();
         weight = 0;
         bytes = 0;

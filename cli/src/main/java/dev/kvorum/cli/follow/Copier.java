@@ -21,6 +21,7 @@ final class Copier implements Found {
     private static final int MAX_WATCHED = 50_000;
 
     private final RedisSource redis;
+    private final Bucket bucket;
     private final Batches batches;
     private final LargeKeys largeKeys;
     private final Failures failures;
@@ -30,6 +31,7 @@ final class Copier implements Found {
 
     Copier(RedisSource redis, Bucket bucket, LargeKeys largeKeys, Failures failures) {
         this.redis = redis;
+        this.bucket = bucket;
         this.batches = new Batches(bucket);
         this.largeKeys = largeKeys;
         this.failures = failures;
@@ -48,8 +50,13 @@ final class Copier implements Found {
         List<byte[]> free = keys.stream()
                 .filter(key -> !largeKeys.repeat(new Location(database, key), sinceNs))
                 .toList();
-        redis.owners(database, free).forEach((owner, own) -> owner.read(own, this));
-        batches.flush();
+        if (free.isEmpty()) {
+            return;
+        }
+        bucket.betweenSteps(() -> {
+            redis.owners(database, free).forEach((owner, own) -> owner.read(own, this));
+            batches.flush();
+        });
         large.forEach(location -> largeKeys.add(location, sinceNs));
         large.clear();
     }

@@ -216,6 +216,12 @@ public final class Follow implements AutoCloseable {
 
     /** Copies the keys that have changed by now. */
     private void drain() {
+        if (backlog.size() > 0) {
+            bucket.betweenSteps(this::drainBatches);
+        }
+    }
+
+    private void drainBatches() {
         for (int left = backlog.size(); left > 0; left -= BATCH_KEYS) {
             long sinceNs = backlog.oldestNs(System.nanoTime());
             List<byte[]> keys = backlog.take(BATCH_KEYS);
