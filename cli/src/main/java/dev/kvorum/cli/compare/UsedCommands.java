@@ -20,10 +20,10 @@ final class UsedCommands {
     private static final Pattern CALLS = Pattern.compile("(?m)^cmdstat_([^:\\s]+):calls=([1-9]\\d{0,17})");
 
     /** What replicas, monitoring and administrators send, and this command itself. */
-    private static final Pattern OPERATIONS = Pattern.compile(
-            "(acl|asking|bgrewriteaof|bgsave|cluster|command|commandlog"
-                    + "|config|debug|failover|lastsave|latency|lolwut|memory|module|monitor|psync|replconf|replicaof|save|shutdown"
-                    + "|slaveof|slowlog|sync|function\\|stats|client\\|(kill|pause|unpause|no-evict|no-touch|capa))(\\|.*)?");
+    private static final Pattern OPERATIONS = Pattern.compile("(acl|asking|bgrewriteaof|bgsave|cluster|command"
+            + "|commandlog|config|debug|failover|lastsave|latency|lolwut|memory|module|monitor|psync|replconf"
+            + "|replicaof|save|shutdown|slaveof|slowlog|sync|function\\|stats"
+            + "|client\\|(kill|pause|unpause|no-evict|no-touch|capa))(\\|.*)?");
 
     private static final Pattern SCRIPTS = Pattern.compile("eval.*|fcall.*");
     private static final Pattern GROUPS = Pattern.compile("xgroup.*|xreadgroup|xack|xpending|xclaim|xautoclaim");

@@ -49,8 +49,8 @@ public final class Bucket implements AutoCloseable {
     }
 
     /**
-     * Does this between two steps of the large values that other threads write. Otherwise each of its transactions would
-     * wait for a step in the slot, and a batch of small keys would take a minute.
+     * Does this between two steps of the large values that other threads write. Otherwise each of its transactions
+     * would wait for a step in the slot, and a batch of small keys would take a minute.
      */
     public void betweenSteps(Runnable work) {
         holding(turns.writeLock(), work);

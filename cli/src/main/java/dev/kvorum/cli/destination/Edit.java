@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One change of a value. Consecutive edits with a tail and the same head make one command, such as one {@code SADD}. */
+/** One change of a value. Consecutive edits with a tail and the same head make one command. */
 record Edit(List<Object> head, List<byte[]> tail) {
 
     static Edit alone(Object... words) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes keys of the bucket what they are in Redis now: the small ones at once, and the large ones through their jobs. */
+/** Makes keys of the bucket what they are in Redis now: small ones at once, and large ones through their jobs. */
 final class Copier implements Found {
 
     private static final int MAX_WATCHED = 50_000;

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.UUID;
 
-/** The keys that the bucket had at the start and that Redis has never had, by hashes of 64 bits. They are not deleted. */
+/** The keys that the bucket had at the start and that Redis has never had, as hashes. They are not deleted. */
 final class ForeignKeys {
 
     private static final int MAX_KEYS = 1 << 21;

@@ -25,7 +25,7 @@ final class Bookmark {
     private final String task;
     private final Tally tally;
 
-    /** In a file, the number of pairs and their checksum. In Redis, the index of a master's database, and the cursor. */
+    /** In a file, the number of pairs and their checksum. In Redis, a database's index and its cursor. */
     record Place(long count, String mark) {
         static final Place START = new Place(0, Database.START);
     }

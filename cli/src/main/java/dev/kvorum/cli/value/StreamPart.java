@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An element of a stream. A stream is a sequence of them in the order of {@link #compare}: its counters, its groups, their consumers,
- * and then by id each entry, followed by the groups in which it is pending. That is also an order in which commands can
- * build the stream.
+ * An element of a stream. A stream is a sequence of them in the order of {@link #compare}: its counters, its groups,
+ * their consumers, and then by id each entry, followed by the groups in which it is pending. That is also an order in
+ * which commands can build the stream.
  */
 public sealed interface StreamPart {
 

@@ -1,4 +1,4 @@
-/** Keys with values of any size, and the differences between two values. Nothing here knows a server or a file format. */
+/** Keys with values of any size, and the differences between two values. Nothing here knows a server or format. */
 @NullMarked
 package dev.kvorum.cli.value;
 

@@ -44,7 +44,7 @@ class SessionTest {
         assertThatThrownBy(() -> run("HTTP/1.1 400 Bad Request|")).hasMessageContaining("not RESP");
     }
 
-    /** Each script is all that one connection answers before it breaks. A tilde stands for the most bytes of a reply. */
+    /** Each script is all that one connection answers before it breaks. A tilde stands for the largest reply. */
     private void run(String... scripts) {
         Iterator<String> next = List.of(scripts).iterator();
         try (Session session = Session.inBucket("shop", () -> answering(next.next()), "", "")) {
