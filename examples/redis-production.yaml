@@ -28,8 +28,6 @@ spec:
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 2Gi}
-  config:
-    respUnknownOutcome: close # queue workers survive a closed connection, but some exit at an error reply
   backup:
     store:
       # A PVC is deleted with its namespace. If you have an S3 bucket, use it instead:

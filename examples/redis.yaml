@@ -16,5 +16,3 @@ spec:
   resources:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 1Gi}
-  config:
-    respUnknownOutcome: close # queue workers survive a closed connection, but some exit at an error reply
