@@ -45,16 +45,18 @@ class BeyondComparisonTest {
     }
 
     @Test
-    void theIdleTimeCountsFromTheLastWriteAndThereIsNoFrequency() {
+    void theIdleTimeIsKnownOnlyJustAfterAWriteAndThereIsNoFrequency() {
         redis.call("SADD", "s", "a");
-        redis.pass(5_500);
+        redis.pass(999);
+        assertThat(redis.call("OBJECT", "IDLETIME", "s")).isEqualTo(Answer.ZERO);
+        redis.pass(1);
         redis.call("SMEMBERS", "s");
-        assertThat(redis.call("OBJECT", "IDLETIME", "s")).isEqualTo(Answer.integer(5));
+        assertThat(redis.call("OBJECT", "IDLETIME", "s").toString()).contains("idle time not tracked");
         assertThat(redis.exec(List.of(Words.of("SADD", "s", "b"), Words.of("OBJECT", "IDLETIME", "s"))))
                 .isEqualTo(Answer.array(Answer.ONE, Answer.ZERO));
         assertThat(redis.call("OBJECT", "ENCODING", "s")).isEqualTo(Answer.bulk("hashtable"));
         assertThat(redis.call("OBJECT", "FREQ", "s").toString()).contains("access frequency not tracked");
-        assertThat(redis.call("OBJECT", "HELP").toString()).contains("Reads do not count");
+        assertThat(redis.call("OBJECT", "HELP").toString()).contains("reads are not recorded");
     }
 
     @ParameterizedTest

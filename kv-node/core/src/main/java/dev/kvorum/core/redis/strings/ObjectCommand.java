@@ -14,7 +14,7 @@ import java.util.List;
 final class ObjectCommand {
 
     static final Spec SPEC = Spec.Group.GENERIC
-            .read("OBJECT", -2, "Shows a value's encoding, or the seconds since its last write.", ObjectCommand::run)
+            .read("OBJECT", -2, "Shows a value's encoding.", ObjectCommand::run)
             .on(KeyPlaces.range(2, 2))
             .needing(Feature.EXTENDED_COMMANDS);
 
@@ -28,7 +28,7 @@ final class ObjectCommand {
             FREQ <key>
                 Fail, because accesses are not counted.
             IDLETIME <key>
-                Return the seconds since the key was last written. Reads do not count.
+                Return 0 within a second of a write. Fail later, because the times of reads are not recorded.
             REFCOUNT <key>
                 Return 1, because keys never share a value.
             HELP
@@ -37,6 +37,10 @@ final class ObjectCommand {
 
     private static final Answer NO_FREQUENCY = Answer.error(
             "ERR An LFU maxmemory policy is not selected, access frequency not tracked. Kvorum has no such policy.");
+
+    /** The time since the last write would let a script that deletes idle keys delete those that are only read. */
+    private static final Answer NO_IDLE_TIME = Answer.error("ERR idle time not tracked, because Kvorum does not record"
+            + " when a key is read: to remove unused keys, renew an expiry with GETEX, or give the bucket maxBytes");
 
     private ObjectCommand() {}
 
@@ -57,7 +61,7 @@ final class ObjectCommand {
         }
         return switch (subcommand) {
             case "ENCODING" -> Answer.bulk(encodingOf(keyspace.kind(key)));
-            case "IDLETIME" -> Answer.integer(Math.max(0, keyspace.nowMs() - keyspace.writtenAtMs(key)) / 1_000);
+            case "IDLETIME" -> keyspace.nowMs() - keyspace.writtenAtMs(key) < 1_000 ? Answer.ZERO : NO_IDLE_TIME;
             case "REFCOUNT" -> Answer.ONE;
             default -> NO_FREQUENCY;
         };
