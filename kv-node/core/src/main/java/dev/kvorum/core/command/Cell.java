@@ -46,6 +46,7 @@ final class Cell {
     private long firstFieldMs;
 
     private long lastFieldMs;
+    private long changeId;
 
     /** Null while the key is unchanged. */
     private Edit.@Nullable Basis basis;
@@ -267,6 +268,7 @@ final class Cell {
                 expiring = PagedTree.open(hash.expiring(), cells.pages);
                 firstFieldMs = hash.firstMs();
                 lastFieldMs = hash.lastMs();
+                changeId = hash.changeId();
                 elements = hash.lasting();
             }
             tree = PagedTree.open(elements, cells.pages);
@@ -278,6 +280,18 @@ final class Cell {
         cells.onChange(this, existed);
         basis = Edit.Basis.VALUE;
         added += newEntries;
+        changeId = cells.draft.keys.unique();
+    }
+
+    /**
+     * Runs a step of the leader's removal of expired fields. While some remain, they show a {@code WATCH} whether any
+     * has expired since it began, because the earliest go first.
+     */
+    void removeExpiredFields(Runnable step) {
+        Hash hash = hash();
+        long formerId = changeId;
+        step.run();
+        changeId = hash.expired() > 0 ? formerId : changeId;
     }
 
     /** Deletes an empty collection and refuses one that is too large. Returns the new elements that can be awaited. */
@@ -315,7 +329,9 @@ final class Cell {
         }
         byte[] elements = tree.save();
         byte[] fields = expiring == null ? NOTHING : expiring.save();
-        return hasExpiringFields() ? new ExpiringHash(firstFieldMs, lastFieldMs, elements, fields).toValue() : elements;
+        return hasExpiringFields()
+                ? new ExpiringHash(firstFieldMs, lastFieldMs, changeId, elements, fields).toValue()
+                : elements;
     }
 
     private void clear() {

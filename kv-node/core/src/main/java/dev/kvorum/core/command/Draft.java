@@ -165,7 +165,7 @@ public final class Draft {
 
     private ClientReply runSteps(Operation.Program program, long horizonMs) {
         for (Watched watched : program.watched()) {
-            if (!watched.isUnchanged(keys.object(watched.key()), nowMs, horizonMs)) {
+            if (!holds(watched, horizonMs)) {
                 return new Ran(Ran.End.WATCH_BROKEN, List.of(), Achieved.NOTHING);
             }
         }
@@ -186,6 +186,12 @@ public final class Draft {
         return new Ran(Ran.End.DONE, replies, Achieved.NOTHING);
     }
 
+    private boolean holds(Watched watched, long horizonMs) {
+        Key key = watched.key();
+        return watched.isUnchanged(keys.object(key), nowMs, horizonMs)
+                && !(hasExpiredFields(key) && keyspace(key).hasExpiredSince(key, watched.sinceMs()));
+    }
+
     private ClientReply runStep(Key key, Operation operation) {
         if (operation instanceof Operation.Call call) {
             return keyspace(key).run(key, call);
@@ -200,9 +206,11 @@ public final class Draft {
     }
 
     private boolean removesFields(Key key, Operation operation) {
-        Sibling value = operation instanceof Operation.Read read && read.removesFields()
-                ? object(key).newest(nowMs)
-                : null;
+        return operation instanceof Operation.Read read && read.removesFields() && hasExpiredFields(key);
+    }
+
+    private boolean hasExpiredFields(Key key) {
+        Sibling value = object(key).newest(nowMs);
         return value != null && value.hasExpiredFields(nowMs);
     }
 

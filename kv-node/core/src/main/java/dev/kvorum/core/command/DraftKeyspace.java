@@ -108,8 +108,14 @@ final class DraftKeyspace implements Keyspace {
     }
 
     void removeExpiredFields(Key key) {
-        ExpiredFields.removeSome(this, key.bytes());
+        cells.of(key.bytes()).removeExpiredFields(() -> ExpiredFields.removeSome(this, key.bytes()));
         cells.endCommand(notices);
+    }
+
+    /** Whether the hash, in whichever database, stores a field that has expired after this time. */
+    boolean hasExpiredSince(Key key, long sinceMs) {
+        cells.selected = key;
+        return cells.of(key.bytes()).hash().hasExpiredSince(sinceMs);
     }
 
     @Override

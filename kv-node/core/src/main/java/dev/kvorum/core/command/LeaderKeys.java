@@ -31,6 +31,7 @@ final class LeaderKeys implements Draft.Keys {
 
     final Bounds bounds;
 
+    private final Effort effort;
     private final Function<Key, @Nullable KvObject> loaded;
 
     /** Spares requests on strings the search for {@link Orphans}. */
@@ -39,8 +40,9 @@ final class LeaderKeys implements Draft.Keys {
     final long revision;
     private final long shownUpTo;
 
-    LeaderKeys(Function<Key, @Nullable KvObject> loaded, Programs.Times times, Bounds bounds) {
-        this.bounds = bounds;
+    LeaderKeys(Function<Key, @Nullable KvObject> loaded, Programs.Times times, Effort effort) {
+        this.effort = effort;
+        this.bounds = effort.bounds;
         this.loaded = loaded;
         this.revision = times.revision();
         this.shownUpTo = times.shownUpTo();
@@ -90,9 +92,13 @@ final class LeaderKeys implements Draft.Keys {
         } else if (!value.isLive(nowMs)) {
             return expired.computeIfAbsent(key, _ -> holding(stamped(Edit.DELETION)));
         }
-        return value.hasExpiredFields(nowMs)
-                ? expired.computeIfAbsent(key, _ -> holding(stamped(Edit.copy(value))))
-                : object;
+        return value.hasExpiredFields(nowMs) ? expired.computeIfAbsent(key, _ -> rewritten(value)) : object;
+    }
+
+    private KvObject rewritten(Sibling hash) {
+        KvObject object = holding(stamped(Edit.copy(hash)));
+        effort.keep(object.aboutBytes());
+        return object;
     }
 
     @Override

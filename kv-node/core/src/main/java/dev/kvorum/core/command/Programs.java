@@ -105,7 +105,7 @@ public final class Programs {
         if (refusal != null) {
             return unchanged(refusal.equals(CROSS_SLOT) ? refusal : effort.passed(refusal));
         }
-        LeaderKeys keys = new LeaderKeys(loaded, times, effort.bounds);
+        LeaderKeys keys = new LeaderKeys(loaded, times, effort);
         named(request.key(), request.operation()).forEach(keys::require);
         Key receipt = receiptKey(request);
         if (receipt != null) {
@@ -252,6 +252,12 @@ public final class Programs {
         if (reply instanceof ClientReply.Value value) {
             reply = new ClientReply.Value(value.object(), value.nowHlcMs(), value.achieved(), times.decidedHlc());
         }
+        // Unlike a tombstone, a hash that is written again is large enough to count against the limit.
+        keys.expired.forEach((key, object) -> {
+            if (object.valueBytes() > 0) {
+                draft.changed().putIfAbsent(key, object);
+            }
+        });
         requireFit(keys, draft.changed());
         keys.expired.forEach(draft.changed()::putIfAbsent);
         Spill spill = draft.host.spill();

@@ -79,7 +79,16 @@ public final class Hash implements Samples.Population {
 
     /** The number of expired fields that are still stored. */
     public long expired() {
-        return expiring == null ? 0 : expiring.rank(byExpiry(nowMs + 1, NOTHING)) - withExpiry();
+        return expiredBy(nowMs);
+    }
+
+    /** Whether one of those has expired after this time. */
+    public boolean hasExpiredSince(long sinceMs) {
+        return expired() > expiredBy(sinceMs);
+    }
+
+    private long expiredBy(long timeMs) {
+        return expiring == null ? 0 : expiring.rank(byExpiry(timeMs + 1, NOTHING)) - withExpiry();
     }
 
     /** Loads the pages for reading these fields together. */

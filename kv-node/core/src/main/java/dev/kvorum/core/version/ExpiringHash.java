@@ -9,17 +9,20 @@ import java.util.Arrays;
  *
  * @param firstMs the earliest expiry of a stored field
  * @param lastMs when the last field expires; 0 if some field never does
+ * @param changeId of the last change that clients could notice. It stays while a leader removes a backlog of expired
+ *     fields, so that a {@code WATCH} can hold meanwhile
  * @param lasting the tree of the fields without an expiry, in the form of a plain hash's value
  * @param expiring the tree of the other fields
  */
 @SuppressWarnings("ArrayRecordComponent") // equals() would compare the arrays by identity, but is never called
-public record ExpiringHash(long firstMs, long lastMs, byte[] lasting, byte[] expiring) {
+public record ExpiringHash(long firstMs, long lastMs, long changeId, byte[] lasting, byte[] expiring) {
     /** The values of all other collections begin with 1, 2 or 3. */
     private static final byte FORM = 4;
 
     private static final int FIRST_AT = 1;
     private static final int LAST_AT = FIRST_AT + Long.BYTES;
-    private static final int LENGTH_AT = LAST_AT + Long.BYTES;
+    private static final int CHANGE_AT = LAST_AT + Long.BYTES;
+    private static final int LENGTH_AT = CHANGE_AT + Long.BYTES;
     /** What precedes the trees. */
     public static final int HEAD_BYTES = LENGTH_AT + Integer.BYTES;
 
@@ -34,6 +37,7 @@ public record ExpiringHash(long firstMs, long lastMs, byte[] lasting, byte[] exp
         return new ExpiringHash(
                 firstMs(value),
                 lastMs(value),
+                changeId(value),
                 Arrays.copyOfRange(value, HEAD_BYTES, cut),
                 Arrays.copyOfRange(value, cut, value.length));
     }
@@ -46,11 +50,16 @@ public record ExpiringHash(long firstMs, long lastMs, byte[] lasting, byte[] exp
         return ByteBuffer.wrap(value).getLong(LAST_AT);
     }
 
+    public static long changeId(byte[] value) {
+        return ByteBuffer.wrap(value).getLong(CHANGE_AT);
+    }
+
     public byte[] toValue() {
         return ByteBuffer.allocate(HEAD_BYTES + lasting.length + expiring.length)
                 .put(FORM)
                 .putLong(firstMs)
                 .putLong(lastMs)
+                .putLong(changeId)
                 .putInt(lasting.length)
                 .put(lasting)
                 .put(expiring)

@@ -50,7 +50,11 @@ public final class StoredPages {
         }
         ExpiringHash hash = ExpiringHash.of(value);
         return new ExpiringHash(
-                        hash.firstMs(), hash.lastMs(), change.apply(hash.lasting()), change.apply(hash.expiring()))
+                        hash.firstMs(),
+                        hash.lastMs(),
+                        hash.changeId(),
+                        change.apply(hash.lasting()),
+                        change.apply(hash.expiring()))
                 .toValue();
     }
 
