@@ -152,6 +152,13 @@ public final class ConnectionAuth {
         return shown == Shown.REVOKED;
     }
 
+    /** Whether the client is anonymous so far. One whose credentials are wrong, revoked or not yet checked is not. */
+    public boolean hasNoCredentials() {
+        return hasSpoken
+                ? isAnonymous()
+                : shown == Shown.NOTHING && Tls.clientNames(channel).isEmpty();
+    }
+
     /** The user with its rights as of the last verdict; null if the principal is no user, or there is none. */
     public @Nullable User user() {
         return user;

@@ -1,6 +1,5 @@
 package dev.kvorum.server.control;
 
-import dev.kvorum.core.membership.MemberView;
 import dev.kvorum.core.membership.packet.MemberState;
 import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.node.link.InquiryMessage;
@@ -11,25 +10,29 @@ import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Peers;
 import dev.kvorum.server.peer.ControlLinks;
+import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends inquiries over the control links, once the node has them. */
 final class InquiryLinks implements Peers {
 
+    /** For so long after its start, this node may just not have heard yet of another that runs. */
+    private static final int FIRST_GOSSIP_MS = 4_000;
+
     private final Context context;
     private final NodeView node;
-    private final Supplier<MemberView> members;
+    private final ControlLoop control;
     private volatile BiConsumer<NodeId, InquiryMessage> receiver = (_, _) -> {};
     private @Nullable ControlLinks links;
 
-    InquiryLinks(Context context, NodeView node, Supplier<MemberView> members) {
+    InquiryLinks(Context context, NodeView node, ControlLoop control) {
         this.context = context;
         this.node = node;
-        this.members = members;
+        this.control = control;
     }
 
     /** Called on the control loop. */
@@ -45,13 +48,21 @@ final class InquiryLinks implements Peers {
         if (founded == null || own == null || !founded.has(Feature.INQUIRIES)) {
             return List.of();
         }
-        MemberView view = members.get();
         return founded.state().nodes().keySet().stream()
                 .filter(id -> !id.equals(own.id()) && !founded.state().isRetired(id))
-                .filter(id -> view.member(id)
-                        .filter(it -> it.state() == MemberState.ALIVE || it.state() == MemberState.SUSPECT)
-                        .isPresent())
+                .filter(id -> isAlive(id) || stateOf(id).equals(Optional.of(MemberState.SUSPECT)))
                 .toList();
+    }
+
+    @Override
+    public boolean isAlive(NodeId id) {
+        return stateOf(id)
+                .map(MemberState.ALIVE::equals)
+                .orElseGet(() -> Clock.nowMs() - control.begunMs() < FIRST_GOSSIP_MS);
+    }
+
+    private Optional<MemberState> stateOf(NodeId id) {
+        return control.view().member(id).map(member -> member.state());
     }
 
     @Override

@@ -89,7 +89,7 @@ public final class OwnCluster implements AuthorityControl {
         this.node = node;
         this.processEnd = processEnd;
         this.sizes = new ShardSizes(vertx, () -> store);
-        this.inquiries = new InquiryLinks(context, node, control::view);
+        this.inquiries = new InquiryLinks(context, node, control);
         this.times = new MoveTimes(sizes::estimate);
     }
 

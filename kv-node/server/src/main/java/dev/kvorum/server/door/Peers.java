@@ -11,6 +11,9 @@ public interface Peers {
     /** The other nodes that seem to run; none while the feature level allows no inquiries. */
     List<NodeId> others();
 
+    /** False for a node that is suspect, dead or gone. */
+    boolean isAlive(NodeId node);
+
     void send(NodeId to, InquiryMessage message);
 
     /** Sets the receiver of all messages, which is called on another thread. */

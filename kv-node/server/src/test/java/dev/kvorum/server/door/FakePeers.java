@@ -19,6 +19,7 @@ public final class FakePeers implements Peers {
     private volatile Map<NodeId, FakePeers> all = new ConcurrentHashMap<>();
     private volatile BiConsumer<NodeId, InquiryMessage> receiver = (_, _) -> {};
     private volatile boolean isSilent;
+    private volatile boolean isSuspect;
 
     /** Takes the place of the node with this id among these. */
     public void join(NodeId id, Map<NodeId, FakePeers> cluster) {
@@ -30,6 +31,20 @@ public final class FakePeers implements Peers {
     /** From now on the node hears nothing, while the others still take it for alive. */
     public void fallSilent() {
         isSilent = true;
+    }
+
+    public void hearAgain() {
+        isSilent = false;
+    }
+
+    public void becomeSuspect() {
+        isSuspect = true;
+    }
+
+    @Override
+    public boolean isAlive(NodeId node) {
+        FakePeers other = all.get(node);
+        return other != null && !other.isSuspect;
     }
 
     @Override

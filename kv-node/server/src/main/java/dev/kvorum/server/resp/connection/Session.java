@@ -22,12 +22,14 @@ import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.order.LibraryFetch;
+import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
 import dev.kvorum.server.value.Options;
 import dev.kvorum.server.value.RequestLevels;
 import dev.kvorum.server.value.TransactionKeys;
+import dev.kvorum.server.web.Refused;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -221,6 +223,22 @@ public final class Session {
         } else {
             connection.reply(reply);
         }
+    }
+
+    /** Like {@link #reply}, for a command that has {@linkplain Listening#runAlone held the connection}. */
+    public void end(Reply reply) {
+        if (!isQueueing()) {
+            connection.listening().end(reply);
+            return;
+        }
+        try {
+            transaction().queue(reply);
+        } catch (Refusal refusal) {
+            connection.refuse(refusal.line());
+        } catch (Refused tooLarge) {
+            connection.refuse(ErrorLines.of(tooLarge.problem()));
+        }
+        connection.listening().end(_ -> {});
     }
 
     /** Whether the present command may go on. If not, the gate has refused it. A transaction is admitted as a whole. */

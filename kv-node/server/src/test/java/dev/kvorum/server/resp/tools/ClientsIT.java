@@ -2,10 +2,12 @@ package dev.kvorum.server.resp.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.server.door.FakeNode;
 import dev.kvorum.server.door.FakeUsers;
 import dev.kvorum.server.door.RawSocket;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ClientsIT extends FakeCluster {
@@ -47,10 +49,44 @@ class ClientsIT extends FakeCluster {
     }
 
     @Test
-    void aSilentNodeIsLeftOutAndAwaitedOnlyOnce() {
+    void anAnonymousClientDoesNotReachAConnectionWhoseLoginHasFailed() {
+        users(FakeUsers.user("shop", "orders"));
+        RawSocket failed = open(1, login("shop"), "CLIENT SETNAME b", "AUTH a b c");
+        RawSocket asking = open(0, "CLIENT SETNAME a");
+
+        assertThat(names(ask(asking, "CLIENT LIST"))).containsExactly("a");
+        assertThat(ask(asking, "CLIENT KILL TYPE normal")).isEqualTo("0");
+        assertThat(ask(failed, login("shop"))).isEqualTo("OK");
+    }
+
+    @Test
+    void aLiveNodeThatHasMissedTheQuestionIsAskedAgain() {
+        open(1, "CLIENT SETNAME b");
+        RawSocket asking = open(0, "CLIENT SETNAME a");
+        nodes.get(1).fixture().peers.fallSilent();
+        ask(asking, "INFO stats");
+        asking.send("CLIENT LIST\r\n");
+        assertThat(asking.isSilentFor(200)).isTrue();
+        nodes.get(1).fixture().peers.hearAgain();
+
+        assertThat(names(reply(asking))).containsExactlyInAnyOrder("a", "b");
+    }
+
+    @Test
+    void noAnswerPassesOverALiveNode() {
+        nodes.get(2).fixture().peers.fallSilent();
+        Stream.of("CLIENT LIST", "CLIENT KILL ID 1", "CLIENT UNBLOCK 1", "SLOWLOG LEN")
+                .map(command -> open(0).send(command + "\r\n"))
+                .toList()
+                .forEach(socket -> assertThat(reply(socket)).startsWith("TIMEOUT timeout node " + FakeNode.id(2)));
+    }
+
+    @Test
+    void aSuspectNodeIsLeftOutAndAwaitedOnlyOnce() {
         open(1, "CLIENT SETNAME b");
         open(2, "CLIENT SETNAME c");
         nodes.get(2).fixture().peers.fallSilent();
+        nodes.get(2).fixture().peers.becomeSuspect();
         RawSocket asking = open(0, "CLIENT SETNAME a", "CLIENT LIST");
         long startNs = System.nanoTime();
         for (int poll = 0; poll < 20; poll++) {

@@ -40,6 +40,17 @@ class StatisticsIT extends FakeCluster {
     }
 
     @Test
+    void aTransactionShowsTheClusterAsItWasWhenInfoWasQueued() {
+        RawSocket socket = open(0, "INFO");
+        open(1, "SET k v");
+        Pause.until("the transaction shows the write", Duration.ofSeconds(10), Duration.ofMillis(10), () -> {
+            socket.send("MULTI\r\nINFO commandstats\r\nECHO end\r\nEXEC\r\n");
+            assertThat(reply(socket) + reply(socket) + reply(socket)).isEqualTo("OKQUEUEDQUEUED");
+            return reply(socket).matches("(?s).*cmdstat_set:calls=1,.* end");
+        });
+    }
+
+    @Test
     void aResetHoldsOnAllNodesButOnlyForItsUser() {
         users(FakeUsers.user("shop", "orders"));
         open(1, "SET k v");

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.tools.clients;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -35,6 +36,8 @@ record ClientFilter(
     boolean matches(RespConnection connection) {
         RespClient client = connection.client();
         return connection.admission().userName().equals(user)
+                && (!user.equals(User.ANY_NAME)
+                        || connection.admission().visitor().hasNoCredentials())
                 && (ids.isEmpty() || ids.contains(client.id()))
                 && client.id() != exceptId
                 && (type == null || type.equals(connection.listening().isSubscribed() ? "pubsub" : "normal"))

@@ -55,11 +55,11 @@ final class Clients {
         return (scope == Scope.NODE ? ofNode : ofCluster).next(filter);
     }
 
-    /** Closes the connections, and counts those for which that was confirmed. */
+    /** Closes and counts the connections. All nodes do so at once, or a client that reconnects could be hit twice. */
     Future<Long> kill(Scope scope, ClientFilter filter) {
-        return inquiries
-                .ask(inquiries.others(scope), Topic.KILL, filter::write)
-                .compose(answers -> killHere(filter).map(own -> own + sum(answers.values())));
+        var asked = inquiries.ask(inquiries.others(scope), Topic.KILL, filter::write);
+        Future<Long> here = asked.failed() ? Future.succeededFuture(0L) : killHere(filter);
+        return asked.compose(answers -> here.map(own -> own + sum(answers.values())));
     }
 
     /** Ends a blocking command with the error, or as at its timeout if that is empty. Counts 1 if there was one. */

@@ -14,6 +14,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,17 +40,23 @@ public final class Inquiries {
     /** A node that has missed an answer is awaited again once it has sent one, or was not asked for this long. */
     private static final int SILENT_MS = 5_000;
 
+    /** How often the wait of a topic may pass for a live node whose answer is needed. */
+    private static final int MAX_WAITS = 5;
+
     private static final byte[] NOTHING = {};
 
     private static final class Inquiry {
         final Topic topic;
+        final InquiryMessage.Question question;
         final Set<NodeId> awaited = new HashSet<>();
         final Map<NodeId, WireReader> answers = new HashMap<>();
         final Promise<Map<NodeId, WireReader>> done = Promise.promise();
         long timer = -1;
+        int waits;
 
-        Inquiry(Topic topic) {
+        Inquiry(Topic topic, InquiryMessage.Question question) {
             this.topic = topic;
+            this.question = question;
         }
     }
 
@@ -84,7 +91,10 @@ public final class Inquiries {
         return scope == Scope.CLUSTER ? peers.others() : List.of();
     }
 
-    /** The answers by node. Fails only with a {@link Refusal}, if too many questions are under way. */
+    /**
+     * The answers by node. Fails only with a {@link Refusal}: at once if too many questions are under way, or later if
+     * the topic needs all live nodes and one has not answered.
+     */
     public Future<Map<NodeId, WireReader>> ask(Collection<NodeId> nodes, Topic topic, Consumer<WireWriter> question) {
         if (nodes.isEmpty()) {
             return Future.succeededFuture(Map.of());
@@ -94,18 +104,17 @@ public final class Inquiries {
         }
         long id = ++lastId;
         long nowMs = Clock.nowMs();
-        Inquiry inquiry = new Inquiry(topic);
+        Inquiry inquiry = new Inquiry(topic, new InquiryMessage.Question(id, topic.code, bytes(question)));
         open.put(id, inquiry);
         openByTopic.merge(topic, 1, Integer::sum);
         silentUntilMs.values().removeIf(untilMs -> untilMs < nowMs);
-        var message = new InquiryMessage.Question(id, topic.code, bytes(question));
         for (NodeId node : nodes) {
-            if (silentUntilMs.replace(node, nowMs + SILENT_MS) == null) {
+            if (silentUntilMs.replace(node, nowMs + SILENT_MS) == null || isNeeded(topic, node)) {
                 inquiry.awaited.add(node);
             }
-            peers.send(node, message);
+            peers.send(node, inquiry.question);
         }
-        inquiry.timer = context.owner().setTimer(inquiry.awaited.isEmpty() ? 1 : topic.waitMs, _ -> end(id));
+        inquiry.timer = context.owner().setTimer(inquiry.awaited.isEmpty() ? 1 : topic.waitMs, _ -> onLate(inquiry));
         return inquiry.done.future();
     }
 
@@ -120,7 +129,7 @@ public final class Inquiries {
                         .onComplete(done -> execute(connection.loop().context(), () -> {
                             try {
                                 connection
-                                        .listening()
+                                        .session()
                                         .end(done.succeeded() ? shape.apply(done.result()) : error(done.cause()));
                             } catch (Throwable bug) {
                                 connection.fail(bug);
@@ -172,20 +181,42 @@ public final class Inquiries {
         }
         if (body.length > 0) {
             inquiry.answers.put(from, new WireReader(body));
+        } else if (inquiry.topic.needsLiveNodes()) {
+            end(inquiry).fail(new Refusal("ERR internal error; see the log of node " + from));
+            return;
         }
         if (inquiry.awaited.remove(from) && inquiry.awaited.isEmpty()) {
-            end(id);
+            end(inquiry).complete(inquiry.answers);
         }
     }
 
-    private void end(long id) {
-        Inquiry inquiry = open.remove(id);
-        if (inquiry != null) {
-            context.owner().cancelTimer(inquiry.timer);
-            openByTopic.merge(inquiry.topic, -1, Integer::sum);
-            inquiry.awaited.forEach(node -> silentUntilMs.put(node, Clock.nowMs() + SILENT_MS));
-            inquiry.done.complete(inquiry.answers);
+    private void onLate(Inquiry inquiry) {
+        Topic topic = inquiry.topic;
+        inquiry.awaited.forEach(node -> silentUntilMs.put(node, Clock.nowMs() + SILENT_MS));
+        inquiry.awaited.removeIf(node -> !isNeeded(topic, node));
+        if (inquiry.awaited.isEmpty()) {
+            end(inquiry).complete(inquiry.answers);
+        } else if (++inquiry.waits == MAX_WAITS) {
+            end(inquiry)
+                    .fail(new Refusal("TIMEOUT timeout node " + Collections.min(inquiry.awaited)
+                            + " is alive, but has not answered within " + MAX_WAITS * topic.waitMs + " ms"));
+        } else {
+            if (topic.lateNode == Topic.LateNode.ASKED_AGAIN) {
+                inquiry.awaited.forEach(node -> peers.send(node, inquiry.question));
+            }
+            inquiry.timer = context.owner().setTimer(topic.waitMs, _ -> onLate(inquiry));
         }
+    }
+
+    private boolean isNeeded(Topic topic, NodeId node) {
+        return topic.needsLiveNodes() && peers.isAlive(node);
+    }
+
+    private Promise<Map<NodeId, WireReader>> end(Inquiry inquiry) {
+        open.remove(inquiry.question.id());
+        context.owner().cancelTimer(inquiry.timer);
+        openByTopic.merge(inquiry.topic, -1, Integer::sum);
+        return inquiry.done;
     }
 
     /** Turns an exception into a failed future, so that nobody waits for ever. */

@@ -2,19 +2,35 @@ package dev.kvorum.server.resp.tools.inquiry;
 
 /** What a node can be asked. Each topic has a code on the link, and a time for which its answers are awaited. */
 public enum Topic {
-    LIST(1, 1_000),
-    KILL(2, 1_000),
-    UNBLOCK(3, 1_000),
-    COUNTERS(4, 300),
-    KEYS(5, 1_000),
-    SLOW_COMMANDS(6, 1_000),
-    MONITORED_COMMANDS(7, 1_000);
+    LIST(1, 1_000, LateNode.ASKED_AGAIN),
+    KILL(2, 1_000, LateNode.AWAITED),
+    UNBLOCK(3, 1_000, LateNode.AWAITED),
+    COUNTERS(4, 300, LateNode.LEFT_OUT),
+    KEYS(5, 1_000, LateNode.LEFT_OUT),
+    SLOW_COMMANDS(6, 1_000, LateNode.ASKED_AGAIN),
+    MONITORED_COMMANDS(7, 1_000, LateNode.LEFT_OUT);
+
+    /** What happens to a live node that has not answered in that time. */
+    enum LateNode {
+        /** The result can do without it. */
+        LEFT_OUT,
+        /** The result would be wrong without it, but the question must not take effect twice. */
+        AWAITED,
+        /** It is awaited too, and gets the question again, because a link may have dropped a message. */
+        ASKED_AGAIN
+    }
 
     final int code;
     final int waitMs;
+    final LateNode lateNode;
 
-    Topic(int code, int waitMs) {
+    Topic(int code, int waitMs, LateNode lateNode) {
         this.code = code;
         this.waitMs = waitMs;
+        this.lateNode = lateNode;
+    }
+
+    boolean needsLiveNodes() {
+        return lateNode != LateNode.LEFT_OUT;
     }
 }

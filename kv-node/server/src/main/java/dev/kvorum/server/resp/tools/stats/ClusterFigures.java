@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps this node's {@link Ledger} in step with those of the others. In a round, it tells all nodes its own counters,
@@ -54,7 +53,7 @@ final class ClusterFigures {
     private final Ledger ledger = new Ledger();
     private final long process = ThreadLocalRandom.current().nextLong();
     private final SharedRounds<Scope, Figures> rounds;
-    private volatile @Nullable Figures latest;
+    private Figures latest = Figures.NONE;
     private long reusedUntilMs = Long.MIN_VALUE;
     private boolean hasHeardAll;
 
@@ -74,12 +73,6 @@ final class ClusterFigures {
 
     Future<Figures> fresh() {
         return rounds.next(Scope.CLUSTER);
-    }
-
-    /** The result of the last round, however old. May be called on any thread. */
-    @Nullable
-    Figures latest() {
-        return latest;
     }
 
     /** A new process fetches the ledger unasked, or a rolling restart without a scrape would lose it. */

@@ -41,7 +41,7 @@ public final class NodeFigures {
     }
 
     /** Called about once a second. */
-    synchronized void onTick() {
+    void onTick() {
         long nowMs = Clock.nowMs();
         long commands =
                 loops.stream().mapToLong(loop -> loop.meter().commands()).sum();
@@ -51,8 +51,7 @@ public final class NodeFigures {
         var _ = heapBytes();
     }
 
-    /** May be called on any thread. */
-    synchronized Figures read() {
+    Figures read() {
         long nowMs = Clock.nowMs();
         if (nowMs - useMs >= USE_MS) {
             use = ProcessUse.now();

@@ -52,14 +52,15 @@ public final class ReportCommands {
                 .filter(name -> isAll || wanted.contains(name) || (isDefault && !ONLY_WHEN_ASKED.contains(name)))
                 .toList();
         boolean needsFigures = !LOCAL.containsAll(sections);
-        boolean needsKeys = sections.contains("keyspace");
+        boolean needsKeys =
+                sections.contains("keyspace") && !connection.session().isQueueing();
         Scope scope = statistics.scopeOf(connection);
         String user = connection.admission().userName();
-        if (connection.session().isQueueing() || !(needsFigures || needsKeys)) {
-            Figures known = needsFigures ? statistics.known(scope, user) : Figures.NONE;
+        if (!needsFigures && !needsKeys) {
             connection
                     .session()
-                    .reply(Reply.verbatim(new ServerReport(node, connection, known).of(sections, new TreeMap<>())));
+                    .reply(Reply.verbatim(
+                            new ServerReport(node, connection, Figures.NONE).of(sections, new TreeMap<>())));
             return;
         }
         SortedMap<Integer, VisibleKeys> databases = needsKeys ? keys.databases(connection) : new TreeMap<>();

@@ -7,11 +7,11 @@ import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.tools.inquiry.Inquiries;
 import dev.kvorum.server.resp.tools.inquiry.Scope;
+import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -29,8 +29,8 @@ public final class Statistics {
     private final Inquiries inquiries;
     private final NodeFigures own;
     private final ClusterFigures cluster;
-    private final Map<String, Counters> nodeResets = new ConcurrentHashMap<>();
-    private volatile Map<String, Counters> clusterResets = Map.of();
+    private final Map<String, Counters> nodeResets = new HashMap<>();
+    private Map<String, Counters> clusterResets = Map.of();
 
     public Statistics(NodeView node, Inquiries inquiries, NodeFigures own) {
         this.node = node;
@@ -58,6 +58,9 @@ public final class Statistics {
 
     /** Changes the user's limits of the slow log on all nodes. Called on the connection's event loop. */
     public void limitSlowLog(RespConnection connection, UnaryOperator<SlowLog.Limits> change) {
+        if (node.identity() == null) {
+            throw new Refusal("LOADING starting this node has not opened its store yet");
+        }
         String user = connection.admission().userName();
         inquiries.answer(
                 connection,
@@ -79,12 +82,6 @@ public final class Statistics {
         return scope == Scope.NODE
                 ? Future.succeededFuture(since(own.read(), nodeResets, user))
                 : cluster.recent().map(sum -> since(sum, clusterResets, user));
-    }
-
-    /** What is known without waiting. May be called on any thread. */
-    Figures known(Scope scope, String user) {
-        Figures sum = scope == Scope.NODE || inquiries.others(scope).isEmpty() ? null : cluster.latest();
-        return since(sum == null ? own.read() : sum, scope == Scope.NODE ? nodeResets : clusterResets, user);
     }
 
     /** A node without a store has no id under which it could count for the cluster. */
