@@ -173,10 +173,15 @@ class DatabasesIT extends OnRealNodes {
                 .sum();
     }
 
-    private void deletionFreesAllDatabases() {
-        admin.get(0, "node").getJsonArray("bucketIds").stream()
-                .skip(1)
-                .forEach(id -> admin.ask(0, "DELETE", "buckets/" + id, ""));
+    private void deletionFreesAllDatabases() throws IOException {
+        try (var blocked = new RedisTalk(nodes.host(1), 6379)) {
+            blocked.send(parse("KV.BUCKET redis:3 BLPOP jobs 0"));
+            awaitTrue("it waits", () -> nodes.server(1).process().broker().blockedClients() == 1);
+            admin.get(0, "node").getJsonArray("bucketIds").stream()
+                    .skip(1)
+                    .forEach(id -> admin.ask(0, "DELETE", "buckets/" + id, ""));
+            assertThat(blocked.reply()).startsWith("-ERR bucket_unknown");
+        }
         for (int node = 0; node < 3; node++) {
             var store = Objects.requireNonNull(nodes.server(node).process().store());
             awaitTrue(

@@ -116,8 +116,7 @@ public final class BlockedCall {
 
     /** Only a command that has found its keys empty needs room among the topics. */
     private void join() {
-        if (!memory.take(
-                connection.admission().userName(), command.topics().getFirst().bucket(), weightBytes)) {
+        if (!memory.take(connection.admission().userName(), bucket(), weightBytes)) {
             throw new Refusal(Subscriber.NO_ROOM);
         }
         trying.release();
@@ -125,7 +124,7 @@ public final class BlockedCall {
     }
 
     int bucket() {
-        return command.topics().getFirst().bucket();
+        return command.topics().getFirst().baseBucket();
     }
 
     boolean hasJoined() {
