@@ -7,6 +7,7 @@ import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.restore.PagedCopy;
 import dev.kvorum.core.backup.restore.Rewrite;
 import dev.kvorum.core.backup.restore.Tally;
+import dev.kvorum.core.redis.streams.StreamLog;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
@@ -14,6 +15,7 @@ import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.wire.MalformedException;
@@ -89,9 +91,9 @@ public final class WriteBack {
         Bucket into = bucket(rewrite.into());
         Key key = (into.isRedis() ? into.database(stored.key().database()) : into)
                 .key(stored.key().bytes());
-        if (value.hasExpiringFields() && !Objects.requireNonNull(node.founded()).has(Feature.EXTENDED_COMMANDS)) {
-            window.count(
-                    Tally.ofUnfit(stored.key(), "expiries of hash fields need feature level 15: update all nodes"));
+        if (!Objects.requireNonNull(node.founded()).has(Feature.EXTENDED_COMMANDS) && needsExtendedCommands(value)) {
+            window.count(Tally.ofUnfit(
+                    stored.key(), "expiring fields and consumer groups need feature level 15: update all nodes"));
             return;
         }
         Function<PageId, byte[]> pages = id -> spooled.valueOf(stored.key().hidden(id.name()));
@@ -102,6 +104,10 @@ public final class WriteBack {
                 window.count(new PagedCopy(key, put, pages, random.nextLong())
                         .run(program -> window.askOnce(once(program, into))));
         }
+    }
+
+    private static boolean needsExtendedCommands(Sibling value) {
+        return value.hasExpiringFields() || (value.kind() == Kind.STREAM && StreamLog.hasHadGroups(value.value()));
     }
 
     private Bucket bucket(String name) {

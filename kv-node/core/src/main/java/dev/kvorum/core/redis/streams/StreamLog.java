@@ -5,6 +5,8 @@ import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.ordered.End;
 import dev.kvorum.core.redis.ordered.Ranks;
+import dev.kvorum.core.redis.tree.PagedTree;
+import dev.kvorum.core.redis.tree.Pages;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.version.Kind;
@@ -42,6 +44,11 @@ public record StreamLog(Tree tree) {
             throw CommandError.noSuchKey();
         }
         return of(keyspace, key);
+    }
+
+    /** Whether a stream's value is in the format of feature level 15. It stays so when the last group is destroyed. */
+    public static boolean hasHadGroups(byte[] value) {
+        return new StreamLog(PagedTree.open(value, Pages.NONE)).header().groupsMade > 0;
     }
 
     boolean exists() {

@@ -29,6 +29,17 @@ class ConsumerGroupsTest {
     }
 
     @Test
+    void valueWithoutItsPagesShowsWhetherItHasHadGroups() {
+        IntStream.range(0, 2_000).forEach(_ -> ask("XADD x * field value"));
+        assertThat(StreamLog.hasHadGroups(value())).isFalse();
+        ask("XGROUP CREATE x g 0");
+        ask("XREADGROUP GROUP g a STREAMS x >");
+        assertThat(StreamLog.hasHadGroups(value())).isTrue();
+        ask("XGROUP DESTROY x g");
+        assertThat(StreamLog.hasHadGroups(value())).isTrue();
+    }
+
+    @Test
     void timesFollowTheClock() {
         fill(2);
         ask("XREADGROUP GROUP g a STREAMS x >");
@@ -161,8 +172,12 @@ class ConsumerGroupsTest {
     }
 
     private Tree stored() {
+        return PagedTree.open(value(), Pages.NONE);
+    }
+
+    private byte[] value() {
         var object = Objects.requireNonNull(redis.store.get(redis.key("x")));
-        return PagedTree.open(Objects.requireNonNull(object.latest()).value(), Pages.NONE);
+        return Objects.requireNonNull(object.latest()).value();
     }
 
     private String ask(String command) {
