@@ -90,9 +90,10 @@ record StandaloneStart(Vertx vertx, ServerConfig config, NodeProcess process) {
         }
         CurrentRing ring = Objects.requireNonNull(process.founded());
         if (config.alone().singleServer() && !ring.defaultBucket().isRedis()) {
-            throw new SetUpException("singleServer (KVORUM_SINGLE_SERVER) needs a Redis bucket, which the volume in "
-                    + config.node().dataDir()
-                    + " is too old to have; start with an empty volume, or without the setting");
+            return Future.failedFuture(
+                    new SetUpException("singleServer (KVORUM_SINGLE_SERVER) needs a Redis bucket, which the volume in "
+                            + config.node().dataDir()
+                            + " is too old to have; start with an empty volume, or without the setting"));
         }
         return config.alone().allBuckets().stream()
                 .filter(bucket -> ring.bucket(bucket.name()) == null)

@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Level;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.config.SetUpException;
 import dev.kvorum.testkit.Pause;
@@ -94,19 +100,62 @@ class StandaloneIT {
         assertThat(files()).isEqualTo(before);
     }
 
+    /** As in 0.2.0, the bucket {@code default} of this volume is no Redis bucket. */
+    @Test
+    void anOldVolumeIsRefusedAsASingleServerAndServesWithoutThatSetting() throws Exception {
+        Map<String, String> named = Map.of("KVORUM_NAME", "standalone");
+        NodeServer old = node(HOST, named);
+        await(old.start());
+        NodeId id = old.process().store().identity().nodeId();
+        var led = BucketSettings.led("default").with(new BucketTraits(true, false, BucketTraits.MAX_PAIR_BYTES, true));
+        List<RingNode> alone = List.of(config(HOST, named).place(id));
+        await(old.process()
+                .found(new Bootstrap(
+                        "old",
+                        1,
+                        1,
+                        1,
+                        Level.QUORUM,
+                        Level.QUORUM,
+                        Durability.FSYNC,
+                        alone,
+                        List.of(id),
+                        List.of(led))));
+        until(StandaloneIT::isReady);
+        stopAll();
+        Files.createFile(directory.resolve(HOST).resolve(".standalone"));
+
+        var refused = node(HOST, Map.of("KVORUM_STANDALONE", "true", "KVORUM_SINGLE_SERVER", "true"))
+                .start();
+        until(refused::isComplete);
+        assertThat(refused.cause()).isInstanceOf(SetUpException.class).hasMessageContaining("KVORUM_SINGLE_SERVER");
+        stopAll();
+
+        startUntilReady(standalone("third", "shop"));
+        assertThat(ask("SET k v", "SELECT 1"))
+                .startsWith("+OK")
+                .last()
+                .asString()
+                .contains("out of range");
+    }
+
     private NodeServer standalone(String hostName, String buckets) {
         return node(HOST, Map.of("HOSTNAME", hostName, "KVORUM_STANDALONE", "true", "KVORUM_BUCKETS", buckets));
     }
 
     private NodeServer node(String host, Map<String, String> variables) {
+        servers.add(new NodeServer(config(host, variables), () -> {}));
+        return servers.getLast();
+    }
+
+    private ServerConfig config(String host, Map<String, String> variables) {
         Map<String, String> environment = new TreeMap<>(variables);
         environment.put("KVORUM_BIND_HOST", host);
         environment.put("KVORUM_DATA_DIR", directory.resolve(host).toString());
         environment.put("KVORUM_LOOPS", "2");
         environment.put("KVORUM_REQUEST_TIMEOUT_MS", "30000");
         environment.put("KVORUM_OBJECT_CACHE_BYTES", "16777216");
-        servers.add(new NodeServer(ServerConfig.load(null, environment), () -> {}));
-        return servers.getLast();
+        return ServerConfig.load(null, environment);
     }
 
     private static void startUntilReady(NodeServer server) {
