@@ -66,7 +66,7 @@ class WaitTest {
         };
         var wait = new Wait(writes, WaitOptions.of(Words.of(line.split(" ", -1))), RING, _ -> live);
         Map<Long, CountReplicas> open = new TreeMap<>();
-        for (int ticks = 0; ticks < 200 && !wait.isSatisfied(); ticks++) {
+        for (int ticks = 0; ticks < 200 && !wait.isDecided(); ticks++) {
             for (CountReplicas question : wait.questions(RING, nodes.nowMs())) {
                 open.put(++questions, question);
                 nodes.tell(2, new ReplicationInput.AskLeader(questions, 0, question));
@@ -152,6 +152,20 @@ class WaitTest {
 
         assertThat(call("WAIT 1 0")).isEqualTo(Answer.ZERO);
         assertThat(call("WAITAOF 1 0 0")).isEqualTo(pair(0, 0));
+    }
+
+    @Test
+    void commandEndsWithoutItsTimeoutIfNobodyCanCountAWrite() {
+        write("a", WEAK);
+        nodes.run(100);
+        nodes.kill(0);
+        nodes.run(100);
+        long startMs = nodes.nowMs();
+        assertThat(call("WAITAOF 1 0 0")).isEqualTo(pair(0, 0));
+
+        writes.onUnknown();
+        assertThat(call("WAIT 1 0")).isEqualTo(Answer.ZERO);
+        assertThat(nodes.nowMs() - startMs).isLessThan(1_000);
     }
 
     @Test

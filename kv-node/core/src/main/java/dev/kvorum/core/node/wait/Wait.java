@@ -51,8 +51,11 @@ public final class Wait {
         writes.ranges(ring).forEach(range -> parts.put(range, new Part()));
     }
 
-    public boolean isSatisfied() {
-        return otherReplicas() >= options.replicas() && (!options.wantsHome() || isAtHomes());
+    /** Whether the command has what it asks for, or can never get it because nobody can count some write's replicas. */
+    public boolean isDecided() {
+        boolean isSatisfied = otherReplicas() >= options.replicas() && (!options.wantsHome() || isAtHomes());
+        return isSatisfied
+                || (writes.limit < ring.factor() && (options.wantsHome() || writes.limit <= options.replicas()));
     }
 
     /** What to ask the homes now. An answer that is not of use may be asked for again after a pause. */

@@ -22,6 +22,9 @@ final class WaitCall {
     /** Also the longest time until the call notices that its client has left, or that the node stops. */
     private static final int MAX_PAUSE_MS = 200;
 
+    /** A queued command is charged for each shard, because {@code EXEC} counts them all without a pause. */
+    private static final int SHARD_BYTES = 32;
+
     private final RespConnection connection;
     private final NodeView node;
     private final Context loop = Objects.requireNonNull(Vertx.currentContext());
@@ -42,13 +45,12 @@ final class WaitCall {
     static Command.Handler handler(NodeView node, KeyCommands keys) {
         return (connection, arguments) -> {
             WaitOptions options = WaitOptions.of(arguments.words(connection));
-            keys.founded();
+            int shards = keys.founded().ring().shards();
             if (connection.session().isQueueing()) {
                 // It is written when the transaction and all earlier commands have their answers, and so counts them.
-                connection
-                        .session()
-                        .reply(out ->
-                                Reply.of(begin(connection, node, options).end()).writeTo(out));
+                Reply counted =
+                        out -> Reply.of(begin(connection, node, options).end()).writeTo(out);
+                connection.session().reply(new Reply.Sized(SHARD_BYTES * shards, counted));
             } else {
                 connection.listening().runAlone(() -> new WaitCall(connection, node, options).goOn());
             }
@@ -69,10 +71,7 @@ final class WaitCall {
         loop.owner().cancelTimer(timer);
         long leftMs = timeoutMs - (nowMs() - startMs);
         boolean isGone = !connection.loop().connections().contains(connection);
-        if (wait.isSatisfied()
-                || leftMs <= 0
-                || isGone
-                || !connection.listening().mayWait()) {
+        if (wait.isDecided() || leftMs <= 0 || isGone || !connection.listening().mayWait()) {
             isOver = true;
             connection.listening().end(Reply.of(wait.end()));
             return;
