@@ -98,6 +98,7 @@ class SameAsRedisIT {
             differences.addAll(ofFile("functions.txt", nodes, "led", "2"));
             differences.addAll(ofFile("functions.txt", nodes, "quorum", "3"));
             differences.addAll(ofFile("listings.txt", nodes, "led", "3"));
+            differences.addAll(ofFile("databases.txt", nodes, "redis", "2"));
             assertThat(String.join("\n", differences)).isEmpty();
         }
     }
@@ -117,6 +118,7 @@ class SameAsRedisIT {
         int bytes = BucketTraits.MAX_PAIR_BYTES;
         nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, bytes, true)));
         nodes.buckets.add(BucketSettings.named("quorum").with(new BucketTraits(false, false, bytes, true)));
+        nodes.buckets.add(BucketSettings.redis("redis"));
         nodes.foundAll();
         try (RedisTalk probe = new RedisTalk(node(nodes, 0))) {
             LoopbackNodes.awaitTrue("the feature level is raised", () -> knowsAllCommands(probe));
@@ -153,7 +155,10 @@ class SameAsRedisIT {
         }
     }
 
-    /** Listings have no defined order, so {@code listings.txt} sorts them in scripts. It has {@code WAIT} too. */
+    /**
+     * Listings have no defined order, so {@code listings.txt} sorts them in scripts. It has {@code WAIT} too. The
+     * commands on databases are in {@code databases.txt}.
+     */
     @Test
     void everyCommandWithAComparableAnswerIsDrawn() {
         assertThat(Specs.all().stream()
