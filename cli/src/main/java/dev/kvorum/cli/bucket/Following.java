@@ -5,6 +5,7 @@ import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.output.MisuseException;
 import dev.kvorum.cli.output.Terminal;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ final class Following {
     private final @Nullable Path signal;
     private Follow.@Nullable Phase phase;
     private long shownNs;
+    private boolean hasAsked;
 
     /** The cut-over is due when the signal file exists, or without one at Enter. */
     Following(Terminal terminal, @Nullable Path signal) {
@@ -35,8 +37,14 @@ final class Following {
     }
 
     boolean isCutOverDue() {
+        return signal == null ? hasAsked && takeInput() : Files.exists(signal);
+    }
+
+    /** Whether a line was typed since the last call. */
+    private boolean takeInput() {
         try {
-            return signal == null ? terminal.streams().in().available() > 0 : Files.exists(signal);
+            InputStream in = terminal.streams().in();
+            return in.readNBytes(in.available()).length > 0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -46,6 +54,11 @@ final class Following {
         boolean isNew = status.phase() != phase;
         phase = status.phase();
         if (isNew && phase == Follow.Phase.FOLLOWING) {
+            if (signal == null && !hasAsked) {
+                // An Enter during the copy does not mean that the writers have stopped.
+                takeInput();
+                hasAsked = true;
+            }
             terminal.note("All keys are copied, and changes follow. To cut over, stop the writers and then "
                     + (signal == null ? "press Enter." : "create " + signal + "."));
         }

@@ -40,9 +40,7 @@ public final class Check implements PairSink {
         redis.fitTo(bucket.databases());
         bucket.clockProblem(redis).ifPresent(this::problem);
         new UsedCommands(redis, bucket, tally).check();
-        if (redis.room() == 1 && redis.exceedsRoom()) {
-            problem("Redis has keys in several databases, and the bucket has one; use a Redis bucket");
-        }
+        redis.roomProblem().ifPresent(this::problem);
         Session master = redis.masters().getFirst();
         checkEviction(master);
         checkNotifications(master);

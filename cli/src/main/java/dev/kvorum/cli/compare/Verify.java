@@ -47,6 +47,7 @@ public final class Verify implements PairSink {
     public void run() {
         redis.fitTo(bucket.databases());
         redis.read(RedisSource.Place.START, this, _ -> flush());
+        redis.roomProblem().ifPresent(this::problem);
         for (int i = 0; i < redis.room(); i++) {
             int number = i;
             bucket.database(number)
@@ -137,7 +138,7 @@ public final class Verify implements PairSink {
         if (copy.isPresent()) {
             Comparison.of(original, copy.get(), expiredMs(), toleranceMs)
                     .ifPresent(difference -> differs(original.location(), difference));
-        } else if (!original.isExpiredAt(expiredMs())) {
+        } else if (!original.isGoneAt(expiredMs())) {
             differs(original.location(), MISSING);
         }
     }

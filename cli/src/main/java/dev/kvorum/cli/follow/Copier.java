@@ -22,16 +22,22 @@ final class Copier implements Found {
 
     private final RedisSource redis;
     private final Bucket bucket;
+    private final Backlog backlog;
     private final Batches batches;
     private final LargeKeys largeKeys;
     private final Failures failures;
     private final List<Location> large = new ArrayList<>();
     private final Set<Location> watched = new HashSet<>();
+
+    /** Those keys of the present batch that their jobs write. They are read only to learn which have become streams. */
+    private final Set<Location> busy = new HashSet<>();
+
     private ForeignKeys foreign = new ForeignKeys();
 
-    Copier(RedisSource redis, Bucket bucket, LargeKeys largeKeys, Failures failures) {
+    Copier(RedisSource redis, Bucket bucket, Backlog backlog, LargeKeys largeKeys, Failures failures) {
         this.redis = redis;
         this.bucket = bucket;
+        this.backlog = backlog;
         this.batches = new Batches(bucket);
         this.largeKeys = largeKeys;
         this.failures = failures;
@@ -47,18 +53,20 @@ final class Copier implements Found {
 
     /** The time is that of the oldest change among the keys. */
     void copy(int database, List<byte[]> keys, long sinceNs) {
-        List<byte[]> free = keys.stream()
-                .filter(key -> !largeKeys.repeat(new Location(database, key), sinceNs))
-                .toList();
-        if (free.isEmpty()) {
+        if (keys.isEmpty()) {
             return;
         }
+        keys.stream()
+                .map(key -> new Location(database, key))
+                .filter(location -> largeKeys.repeat(location, sinceNs))
+                .forEach(busy::add);
         bucket.betweenSteps(() -> {
-            redis.owners(database, free).forEach((owner, own) -> owner.read(own, this));
+            redis.owners(database, keys).forEach((owner, own) -> owner.read(own, this));
             batches.flush();
         });
         large.forEach(location -> largeKeys.add(location, sinceNs));
         large.clear();
+        busy.clear();
     }
 
     /** The streams that have groups or are large; empty if they are too many to remember. */
@@ -75,8 +83,10 @@ final class Copier implements Found {
         }
         watch(location, pair.kind() == Kind.STREAM && hasGroups(pair));
         foreign.adopt(location);
-        largeKeys.forget(location);
-        batches.put(pair, outcome -> failures.record(location, outcome.problem()));
+        if (!busy.contains(location)) {
+            largeKeys.forget(location);
+            batches.put(pair, outcome -> failures.record(location, outcome.problem()));
+        }
     }
 
     private static boolean hasGroups(Pair stream) {
@@ -92,15 +102,18 @@ final class Copier implements Found {
     public void large(Location location, Kind kind) {
         watch(location, kind == Kind.STREAM);
         foreign.adopt(location);
-        large.add(location);
+        if (!busy.contains(location)) {
+            large.add(location);
+        }
     }
 
+    /** After a lost connection Redis may have restarted without its keys, so the next pass decides about deletions. */
     @Override
     public void absent(Location location) {
         watch(location, false);
         if (foreign.contains(location)) {
             failures.record(location, Optional.empty());
-        } else {
+        } else if (!busy.contains(location) && !backlog.needsPass()) {
             largeKeys.forget(location);
             batches.delete(location, outcome -> failures.record(location, outcome.problem()));
         }
@@ -108,7 +121,9 @@ final class Copier implements Found {
 
     @Override
     public void problem(Location location, String cause) {
-        failures.record(location, Optional.of(cause));
+        if (!busy.contains(location)) {
+            failures.record(location, Optional.of(cause));
+        }
     }
 
     /** A full set stays full, because it has missed some. */

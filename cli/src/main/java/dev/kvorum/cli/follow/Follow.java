@@ -43,7 +43,7 @@ public final class Follow implements AutoCloseable {
     private final Set<Integer> databases = new TreeSet<>();
     private final Set<String> told = new TreeSet<>();
     private SilentChanges silent = new SilentChanges("", "", "");
-    private String identity = "";
+    private volatile String identity = "";
     private Phase phase = Phase.COPYING;
     private boolean knowsForeignKeys;
     private boolean hasWarned;
@@ -79,8 +79,8 @@ public final class Follow implements AutoCloseable {
         this.tally = tally;
         this.watcher = watcher;
         this.failures = new Failures(tally::note);
-        this.largeKeys = new LargeKeys(failures);
-        this.copier = new Copier(redis, bucket, largeKeys, failures);
+        this.largeKeys = new LargeKeys(failures, this::isStillFollowed);
+        this.copier = new Copier(redis, bucket, backlog, largeKeys, failures);
     }
 
     /** Also deletes the keys that the bucket had before and that Redis lacks. */
@@ -112,6 +112,11 @@ public final class Follow implements AutoCloseable {
                 keepUp();
             }
         }
+        // An expiry can begin a round at any time, and a round that is cut off leaves its key to expire.
+        while (largeKeys.size() > 0) {
+            report();
+            Session.pause(REST_MS);
+        }
         conclude();
     }
 
@@ -121,6 +126,8 @@ public final class Follow implements AutoCloseable {
         listen();
         passNs = System.nanoTime();
         lookedNs = passNs;
+        // The sweep cannot see a key that a round has read and not yet written.
+        largeKeys.repeatAll(passNs);
         silent = SilentChanges.of(redis);
         total = keys();
         sweep();
@@ -137,13 +144,15 @@ public final class Follow implements AutoCloseable {
             feeds.forEach(Feed::close);
             feeds.clear();
             backlog.beginPass().ifPresent(reason -> tally.note(reason + ", so all keys are copied again"));
-            String former = identity;
-            identity = redis.identity();
-            if (!former.isEmpty() && !former.equals(identity) && keys() < total / 2) {
+            String present = redis.identity();
+            // This waits for a Redis that is still loading its keys.
+            redis.masters().forEach(master -> master.ask("PING"));
+            if (!identity.isEmpty() && !identity.equals(present) && keys() < total / 2) {
                 // A pass would delete what may now be the only copy.
                 throw new TransferException("Redis has restarted with " + keys() + " of its " + total
                         + " keys; the bucket keeps what was copied");
             }
+            identity = present;
             try {
                 for (Session master : redis.masters()) {
                     feeds.add(Feed.open(master, backlog));
@@ -156,6 +165,15 @@ public final class Follow implements AutoCloseable {
                 Session.pause(attempts * 200L);
             }
         }
+    }
+
+    /** Demands a pass if Redis is no longer what the last pass began with. Any thread may ask, with its own source. */
+    private boolean isStillFollowed(RedisSource source) {
+        boolean isSame = source.identity().equals(identity);
+        if (!isSame) {
+            backlog.demandPass("Redis has restarted or moved slots");
+        }
+        return isSame;
     }
 
     private long keys() {
@@ -257,8 +275,7 @@ public final class Follow implements AutoCloseable {
         SilentChanges now = SilentChanges.of(redis);
         feeds.forEach(Feed::checkSettings);
         long keys = keys();
-        if (!redis.identity().equals(identity)) {
-            backlog.demandPass("Redis has restarted or moved slots");
+        if (!isStillFollowed(redis)) {
             return;
         }
         total = keys;
@@ -315,7 +332,7 @@ public final class Follow implements AutoCloseable {
             hasWarned = true;
             tally.note("Redis is still being written; the import ends when all writers have stopped");
         }
-        return isQuiet && redis.identity().equals(identity) && !backlog.needsPass();
+        return isQuiet && isStillFollowed(redis) && !backlog.needsPass();
     }
 
     private void drainUntil(BooleanSupplier isReached) {
@@ -353,7 +370,15 @@ public final class Follow implements AutoCloseable {
                 },
                 _ -> {});
         new Import(bucket, null, own).besideKeys(redis);
+        redis.roomProblem().ifPresent(own::problem);
+        if (redis.masters().stream().anyMatch(Follow::isCutOffReplica)) {
+            own.problem("Redis is a replica without a link to its master, so it may lack changes; name the master");
+        }
         return own.problems();
+    }
+
+    private static boolean isCutOffReplica(Session server) {
+        return server.ask("INFO", "replication").line("master_link_status").equals("down");
     }
 
     private long heardUntilNs() {

@@ -11,6 +11,7 @@ import dev.kvorum.cli.value.Pair;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ final class LargeKeys implements AutoCloseable {
     private static final int LOOK_EVERY_MS = 50;
 
     private final Failures failures;
+    private final Predicate<RedisSource> isStillFollowed;
     private final Shadows shadows = new Shadows();
     private final Map<Location, Job> jobs = new LinkedHashMap<>();
     private @Nullable Throwable failure;
@@ -51,8 +53,10 @@ final class LargeKeys implements AutoCloseable {
         }
     }
 
-    LargeKeys(Failures failures) {
+    /** What was read from a Redis that fails the test is dropped, and left to the next pass. */
+    LargeKeys(Failures failures, Predicate<RedisSource> isStillFollowed) {
         this.failures = failures;
+        this.isStillFollowed = isStillFollowed;
     }
 
     void start(RedisSource redis, Bucket bucket) {
@@ -82,6 +86,10 @@ final class LargeKeys implements AutoCloseable {
             job.againSinceNs = sinceNs;
         }
         return job != null;
+    }
+
+    synchronized void repeatAll(long sinceNs) {
+        jobs.keySet().forEach(location -> repeat(location, sinceNs));
     }
 
     /** Somebody else is about to write this key. */
@@ -162,7 +170,10 @@ final class LargeKeys implements AutoCloseable {
         Database.Whole read =
                 redis.owner(location.database(), location.key()).readWhole(location.key(), () -> isOutdated(job));
         job.readNs = System.nanoTime() - job.startedNs;
-        if (read.pair().isPresent()) {
+        if (!isStillFollowed.test(redis)) {
+            read.pair().ifPresent(Pair::close);
+            return false;
+        } else if (read.pair().isPresent()) {
             Optional<String> problem = write(read.pair().get(), bucket).problem();
             failures.record(location, problem.or(read::problem));
         } else if (isOutdated(job)) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -130,9 +131,12 @@ public final class RedisSource implements AutoCloseable {
         }
     }
 
-    /** Whether keys stay behind although the address names no database. */
-    public boolean exceedsRoom() {
-        return seed.database() < 0 && keyspace().keySet().stream().anyMatch(own -> numberOf(own) < 0);
+    /** A migration fails if a bucket of one database leaves keys behind, unless the address names that database. */
+    public Optional<String> roomProblem() {
+        return room == 1 && seed.database() < 0 && keyspace().keySet().stream().anyMatch(own -> own > 0)
+                ? Optional.of("Redis has keys in several databases, and the bucket has one; use a Redis bucket, or end"
+                        + " the address with /0")
+                : Optional.empty();
     }
 
     public void tellWhatStays(PairSink sink) {

@@ -1,5 +1,8 @@
 package dev.kvorum.cli.value;
 
+import java.util.function.LongPredicate;
+import java.util.stream.StreamSupport;
+
 /**
  * A key with its value, on its way into or out of a bucket. Closing it releases the temporary file of a large value.
  *
@@ -26,8 +29,14 @@ public record Pair(Location location, Elements elements, String contentType, lon
         return new Pair(location, others, contentType, expiresAtMs);
     }
 
-    public boolean isExpiredAt(long nowMs) {
-        return expiresAtMs != NEVER && expiresAtMs <= nowMs;
+    /** Whether the key has expired by then, or all fields of its hash have. */
+    public boolean isGoneAt(long nowMs) {
+        LongPredicate isDue = atMs -> atMs != NEVER && atMs <= nowMs;
+        return isDue.test(expiresAtMs)
+                || (kind() == Kind.HASH
+                        && StreamSupport.stream(elements.spliterator(), false)
+                                .mapToLong(Element::expiresAtMs)
+                                .allMatch(isDue));
     }
 
     public static String tooLong(long stringBytes) {

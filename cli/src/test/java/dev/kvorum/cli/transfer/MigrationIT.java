@@ -171,6 +171,31 @@ class MigrationIT {
     }
 
     @Test
+    void followingFailsIfADatabaseStaysBehindOrRedisHasLostItsMaster() throws Exception {
+        send(redis, "SELECT 2; SET behind 1; SELECT 0; SET arrived new");
+        Path signal = directory.resolve("now");
+        CompletableFuture<Run> following = CompletableFuture.supplyAsync(
+                () -> run("import", "--from", REDIS, "-b", "led", "--follow", "--cut-over", signal.toString()),
+                Thread::startVirtualThread);
+        try (Session led = Servers.bucket("led")) {
+            Servers.await(() -> led.ask("EXISTS", "arrived").number() == 1);
+            // It lacks its own password, so the link stays down.
+            redis.ask("REPLICAOF", Servers.HOST, Servers.REDIS_PORT);
+            Files.createFile(signal);
+            Run run = following.get(60, TimeUnit.SECONDS);
+            assertThat(run).returns(1, Run::code).returns("1 key imported, 2 problems\n", Run::out);
+            assertThat(run.err()).contains("several databases", "without a link to its master");
+        } finally {
+            redis.ask("REPLICAOF", "NO", "ONE");
+        }
+        assertThat(run("import", "--from", REDIS, "-b", "led", "--verify").code())
+                .isOne();
+        assertThat(run("import", "--from", REDIS + "/0", "-b", "led", "--verify")
+                        .code())
+                .isZero();
+    }
+
+    @Test
     void aCheckNamesWhatWouldNotWorkAndCopiesNothing() {
         send(redis, "SET a 1; LPUSH b 1; XGROUP CREATE c g $ MKSTREAM");
         assertThat(fromRedis("--check")).returns(0, Run::code).returns("3 keys checked\n", Run::out);
