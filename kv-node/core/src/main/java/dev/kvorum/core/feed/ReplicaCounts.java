@@ -26,8 +26,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Counts the replicas that hold a client's earlier writes, for {@code WAIT}. The home flushes its journal, and sends its
- * hash of the slots behind the writes that it has sent. A replica with the same hash holds the same objects. If so
+ * Counts the replicas that hold a client's earlier writes, for {@code WAIT}. The home flushes its journal, and sends
+ * its hash of the slots behind the writes that it has sent. A replica with the same hash holds the same objects. If so
  * many agree that they meet every majority, these objects include each write that a majority has synced. Any other
  * write is known to be among them only if this node has been the home since before it.
  */

@@ -18,7 +18,9 @@ import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 
-/** Serves watches, scans, expiry events and {@code WAIT} in one lane: as the door's node, as a leader, and as a replica. */
+/**
+ * Serves watches, scans, expiry events and {@code WAIT} in one lane: as the door's node, as a leader, and as a replica.
+ */
 public final class Watching {
     private static final int LOOK_EVERY_MS = 100;
 

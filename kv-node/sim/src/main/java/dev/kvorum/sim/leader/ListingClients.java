@@ -20,8 +20,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Clients that each keep one key of a bucket with one slot, and replace it by the next of their series in a transaction.
- * Every listing must therefore show exactly one key of each, and none that is older than the last acknowledged (L13).
+ * Clients that each keep one key of a bucket with one slot, and replace it by the next of their series in a
+ * transaction. Every listing must therefore show exactly one key of each, and none that is older than the last
+ * acknowledged (L13).
  */
 final class ListingClients {
 

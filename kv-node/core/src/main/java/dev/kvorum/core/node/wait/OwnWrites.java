@@ -5,7 +5,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Durability;
 
-/** What one connection knows of its writes that not all replicas have confirmed. It has the same size after any number. */
+/** What one connection knows of its writes that not all replicas have confirmed. Its size does not grow. */
 public final class OwnWrites {
 
     private final Unconfirmed held = new Unconfirmed();

@@ -102,7 +102,7 @@ public final class Wait {
 
     /** Ends the command. No further answer of a home may be passed in. */
     public Answer end() {
-        Answer answer = options.answer(isAtHomes(), otherReplicas());
+        Answer answer = options.answer(isAtHomes() ? 1 : 0, otherReplicas());
         writes.onReported();
         if (parts.values().stream().allMatch(part -> holders(part) >= ring.factor())) {
             writes.forget();

@@ -1,4 +1,4 @@
-/** Answers {@code WAIT} and {@code WAITAOF} at the client's node, from the acknowledgements and from what the homes count. */
+/** Answers {@code WAIT} and {@code WAITAOF} at the client's node, from the acknowledgements and the homes' counts. */
 @NullMarked
 package dev.kvorum.core.node.wait;
 

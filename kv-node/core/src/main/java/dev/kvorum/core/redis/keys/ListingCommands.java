@@ -14,7 +14,7 @@ import dev.kvorum.core.version.Kind;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The commands that list or count keys, in a script or a transaction. A node answers them itself when they come alone. */
+/** The commands that list or count keys, in a script or a transaction. Alone, the client's node answers them. */
 public final class ListingCommands {
 
     /** A call of {@code SCAN} that finds few matches ends after so many keys, unless its count is higher. */
@@ -132,7 +132,7 @@ public final class ListingCommands {
             return true;
         }
 
-        /** The cursor names a key that the script has not got yet, because many scripts delete the keys that they get. */
+        /** The cursor names a key that the script has not got yet, because many scripts delete what they get. */
         boolean addUnlessFull(Key key, Kind kind) {
             if (matches < options.count() && passed < Math.max(MAX_PASSED, options.count())) {
                 return add(key, kind);

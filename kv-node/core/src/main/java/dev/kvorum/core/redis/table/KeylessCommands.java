@@ -46,7 +46,7 @@ final class KeylessCommands {
 
     /** No replica has a script's writes before it ends, and the home knows nothing of the connection's earlier ones. */
     private static Answer waitInScript(Words words) {
-        return WaitOptions.of(words).answer(false, 0);
+        return WaitOptions.of(words).answer(0, 0);
     }
 
     private static Answer time(long nowMs) {

@@ -35,9 +35,10 @@ public record WaitOptions(Durability durability, boolean wantsHome, long replica
         return ms;
     }
 
-    public Answer answer(boolean isAtHome, int otherReplicas) {
+    /** The reply. {@code homes} is 1 if the home holds the writes, and otherwise 0. */
+    public Answer answer(int homes, int otherReplicas) {
         return durability == Durability.OS
                 ? Answer.integer(otherReplicas)
-                : Answer.array(Answer.integer(isAtHome ? 1 : 0), Answer.integer(otherReplicas));
+                : Answer.array(Answer.integer(homes), Answer.integer(otherReplicas));
     }
 }
