@@ -24,20 +24,24 @@ final class Following {
     private Follow.@Nullable Phase phase;
     private long shownNs;
     private boolean hasAsked;
+    private boolean hasEnter;
+    private boolean hasToldOfWait;
 
     /** The cut-over is due when the signal file exists, or without one at Enter. */
     Following(Terminal terminal, @Nullable Path signal) {
         if (signal == null && !terminal.streams().err().isTerminal()) {
             throw new MisuseException("without a terminal, --follow needs --cut-over FILE");
         } else if (signal != null && Files.exists(signal)) {
-            throw new MisuseException(signal + " exists already; create it only when the writers have stopped");
+            throw new MisuseException(
+                    signal + " exists already; remove it, and create it again when the writers have stopped");
         }
         this.terminal = terminal;
         this.signal = signal;
     }
 
     boolean isCutOverDue() {
-        return signal == null ? hasAsked && takeInput() : Files.exists(signal);
+        hasEnter = hasEnter || (hasAsked && takeInput());
+        return signal == null ? hasEnter : Files.exists(signal);
     }
 
     /** Whether a line was typed since the last call. */
@@ -61,6 +65,13 @@ final class Following {
             }
             terminal.note("All keys are copied, and changes follow. To cut over, stop the writers and then "
                     + (signal == null ? "press Enter." : "create " + signal + "."));
+        }
+        hasToldOfWait &= !isNew;
+        if (phase == Follow.Phase.COPYING && !hasToldOfWait && isCutOverDue()) {
+            hasToldOfWait = true;
+            terminal.note("The cut-over has to wait for the pass over all keys: about "
+                    + Math.max(0, status.total() - status.copied()) + " of " + status.total() + " remain, and "
+                    + status.waiting() + " changed or large keys are waiting.");
         }
         boolean isDue = isNew || System.nanoTime() - shownNs >= (terminal.isJson() ? JSON_EVERY : LOG_EVERY).toNanos();
         if (!terminal.isJson() && terminal.streams().err().isTerminal()) {

@@ -68,7 +68,7 @@ public final class ImportCommand extends TransferCommand {
     @Nullable
     Path cutOver;
 
-    @Option(names = "--prune", description = "With --follow: delete all keys of the bucket that Redis lacks.")
+    @Option(names = "--prune", description = "With --follow: delete the keys and functions that Redis lacks.")
     boolean prunes;
 
     @Option(names = "--verify", description = "Store nothing; report how the bucket differs from Redis.")
@@ -153,6 +153,9 @@ public final class ImportCommand extends TransferCommand {
     private void fromRedis(Tally tally) throws IOException {
         try (RedisSource redis = redis();
                 OutputStream out = printed()) {
+            if (includesFunctions) {
+                redis.includeFunctions();
+            }
             if (mustBeCluster && !redis.isCluster()) {
                 throw new FailedException("this Redis belongs to no cluster; leave out --cluster");
             } else if (isDry) {
@@ -221,6 +224,11 @@ public final class ImportCommand extends TransferCommand {
     @Override
     String verb() {
         return isDry ? "read" : checks ? "checked" : verifies ? "compared" : "imported";
+    }
+
+    @Override
+    String verdict() {
+        return checks ? ", no problems found" : verifies ? ", no differences" : "";
     }
 
     @Override

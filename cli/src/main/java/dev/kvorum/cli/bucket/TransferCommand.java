@@ -15,15 +15,24 @@ import java.net.Socket;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import picocli.CommandLine.Option;
 
 /** What import and export share: their bucket, their progress line and their summary. */
 abstract class TransferCommand extends BucketCommand implements Callable<Integer> {
+
+    @Option(names = "--functions", description = "Include functions. Default: only with a Redis bucket.")
+    boolean includesFunctions;
 
     /** Moves the keys, and counts them in the tally. */
     abstract void transfer(Tally tally) throws IOException;
 
     /** What has happened to the counted keys, such as "imported". */
     abstract String verb();
+
+    /** What the summary ends with if there was no problem. */
+    String verdict() {
+        return "";
+    }
 
     /** Whether the standard output is taken, so that the summary must go to the standard error. */
     abstract boolean printsPairs();
@@ -54,7 +63,7 @@ abstract class TransferCommand extends BucketCommand implements Callable<Integer
                 .put("problems", tally.problems())
                 .toString();
         Consumer<String> print = printsPairs() ? terminal()::note : terminal()::line;
-        print.accept(terminal().isJson() ? json : summary(tally));
+        print.accept(terminal().isJson() ? json : summary(tally) + (tally.problems() > 0 ? "" : verdict()));
         return tally.problems() > 0 ? 1 : 0;
     }
 
@@ -96,7 +105,12 @@ abstract class TransferCommand extends BucketCommand implements Callable<Integer
 
     final Bucket target() {
         Login login = connection().login();
-        return new Bucket(bucket(), name -> Session.inBucket(name, this::dial, login.user(), login.password()));
+        Bucket target =
+                new Bucket(bucket(), name -> Session.inBucket(name, this::dial, login.user(), login.password()));
+        if (includesFunctions) {
+            target.includeFunctions();
+        }
+        return target;
     }
 
     private synchronized Socket dial() throws IOException {

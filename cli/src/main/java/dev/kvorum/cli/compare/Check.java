@@ -1,7 +1,9 @@
 package dev.kvorum.cli.compare;
 
 import dev.kvorum.cli.destination.Bucket;
+import dev.kvorum.cli.destination.LateExpiries;
 import dev.kvorum.cli.format.Texts;
+import dev.kvorum.cli.resp.Reply;
 import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.source.RedisSource;
 import dev.kvorum.cli.transfer.Tally;
@@ -11,6 +13,8 @@ import dev.kvorum.cli.value.Pair;
 import dev.kvorum.cli.value.PairSink;
 import dev.kvorum.cli.value.StreamPart;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reports what of a Redis would not work in a bucket: its commands, its settings and its keys. */
 public final class Check implements PairSink {
@@ -19,12 +23,14 @@ public final class Check implements PairSink {
     private static final int MAX_ELEMENT_BYTES = 4_202_496;
     private static final long ADVISED_SHARD_BYTES = 1L << 30;
     private static final int MAX_NAMED_KEYS = 100;
+    private static final Pattern NEWER = Pattern.compile("\\w+ (7\\.([3-9]|\\d\\d)|[89]|\\d\\d+)\\.[\\w.-]+");
     private static final String EVENTS = "notify-keyspace-events";
 
     private final RedisSource redis;
     private final Bucket bucket;
     private final Tally tally;
     private final long maxPairBytes;
+    private final LateExpiries lateExpiries = new LateExpiries(this::note);
     private long bytes;
     private long misfits;
 
@@ -55,6 +61,18 @@ public final class Check implements PairSink {
             note(misfits - MAX_NAMED_KEYS + " more keys do not fit");
         }
         checkSize();
+        newerRelease(master.ask("INFO", "server"))
+                .ifPresent(release -> note("the source is " + release + ", and Kvorum implements the commands of Redis"
+                        + " 7.2; newer options may be missing"));
+        note("this check sees the names of commands, but not their options or context, such as SET with IFEQ, INFO in a"
+                + " script or FLUSHDB in MULTI; run the application's own tests against Kvorum");
+    }
+
+    /** Every Valkey calls itself Redis 7.2 too. */
+    static Optional<String> newerRelease(Reply server) {
+        return Stream.of("Valkey " + server.line("valkey_version"), "Redis " + server.line("redis_version"))
+                .filter(NEWER.asMatchPredicate())
+                .findFirst();
     }
 
     /** {@code INFO} shows these also where {@code CONFIG} is forbidden. */
@@ -101,12 +119,13 @@ public final class Check implements PairSink {
     public void pair(long line, Pair pair) {
         if (pair.kind() == Kind.LIBRARY) {
             if (!bucket.allowsScripts()) {
-                redis.missed(this, "the library " + Texts.quoted(pair.key()) + " needs a bucket with scripts");
+                problem("the library " + Texts.quoted(pair.key()) + " needs a bucket with scripts");
             }
             return;
         }
         tally.add(1, 0, 0);
         bytes += pair.key().length + pair.elements().bytes();
+        lateExpiries.warnOf(line, pair);
         misfit(pair).ifPresent(cause -> {
             if (++misfits <= MAX_NAMED_KEYS) {
                 problem(Texts.about(0, pair.location(), cause));
@@ -137,8 +156,13 @@ public final class Check implements PairSink {
             largest = Math.max(largest, pair.kind() == Kind.ZSET ? element.name().length : element.bytes());
             stored += storedBytes(pair.kind(), element);
         }
+        if (bucket.joinsKeysOfSlot() && keyBytes + largest > MAX_ELEMENT_BYTES) {
+            return Optional.of(
+                    "an element has " + (keyBytes + largest) + " bytes with the key, and no bucket takes more than "
+                            + MAX_ELEMENT_BYTES + "; split it, or store it as a string");
+        }
         return bucket.joinsKeysOfSlot()
-                ? excess("an element", keyBytes + largest, Math.min(maxPairBytes, MAX_ELEMENT_BYTES))
+                ? excess("an element", keyBytes + largest, maxPairBytes)
                 : excess("in a quorum bucket it is one value, which", stored, maxPairBytes);
     }
 

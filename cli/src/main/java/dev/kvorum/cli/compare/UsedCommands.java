@@ -57,7 +57,8 @@ final class UsedCommands {
             if (isKnown(command)) {
                 return;
             }
-            String missing = shown(command) + " was called " + count + " times, and the cluster does not have it";
+            String missing = shown(command) + " was called " + (count == 1 ? "once" : count + " times")
+                    + ", and the cluster does not have it";
             if (command.equals("client|tracking")) {
                 tally.note(missing + "; --follow sends it too, but an application must turn client-side caching off");
             } else if (OPERATIONS.matcher(command).matches()) {

@@ -47,6 +47,7 @@ public final class Verify implements PairSink {
     public void run() {
         redis.fitTo(bucket.databases());
         redis.read(RedisSource.Place.START, this, _ -> flush());
+        redis.libraries().ifPresent(this::compareLibraries);
         redis.roomProblem().ifPresent(this::problem);
         for (int i = 0; i < redis.room(); i++) {
             int number = i;
@@ -67,7 +68,6 @@ public final class Verify implements PairSink {
     @Override
     public void pair(long line, Pair pair) {
         if (pair.kind() == Kind.LIBRARY) {
-            library(pair);
             return;
         }
         tally.add(1, 0, 0);
@@ -82,12 +82,23 @@ public final class Verify implements PairSink {
         }
     }
 
-    private void library(Pair library) {
-        if (bucket.database(0).librariesOfBucket().stream()
-                .noneMatch(copy -> copy.location().equals(library.location())
-                        && Comparison.of(library, copy, 0, 0).isEmpty())) {
-            redis.missed(this, "the library " + Texts.quoted(library.key()) + " differs, or is missing in the bucket");
+    private void compareLibraries(List<Pair> originals) {
+        Database.Libraries held = bucket.database(0).libraries();
+        if (held.refusal().isPresent()) {
+            problem("the functions of the bucket cannot be read: "
+                    + held.refusal().get());
+            return;
         }
+        Map<Location, Pair> copies = new LinkedHashMap<>();
+        held.all().forEach(copy -> copies.put(copy.location(), copy));
+        for (Pair original : originals) {
+            Pair copy = copies.remove(original.location());
+            if (copy == null || Comparison.of(original, copy, 0, 0).isPresent()) {
+                problem("the library " + Texts.quoted(original.key())
+                        + (copy == null ? " is missing in the bucket" : " differs"));
+            }
+        }
+        copies.values().forEach(copy -> problem("the library " + Texts.quoted(copy.key()) + " is only in the bucket"));
     }
 
     /** A batch ends with its page, so it lies in one database. */

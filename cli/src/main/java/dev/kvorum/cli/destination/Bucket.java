@@ -31,6 +31,7 @@ public final class Bucket implements AutoCloseable {
     private final Map<String, Boolean> known = new HashMap<>();
     private final ReadWriteLock turns;
     private int databases;
+    private boolean isAskedForFunctions;
 
     /** The opener makes a session in the bucket or database of a name. */
     public Bucket(String name, Function<String, Session> opener) {
@@ -89,6 +90,19 @@ public final class Bucket implements AutoCloseable {
         return databases;
     }
 
+    public void includeFunctions() {
+        isAskedForFunctions = true;
+    }
+
+    public boolean isAskedForFunctions() {
+        return isAskedForFunctions;
+    }
+
+    /** Unless they are asked for, functions are copied only to and from a whole Redis bucket. */
+    public boolean copiesFunctions() {
+        return isAskedForFunctions || databases() > 1;
+    }
+
     public Session session(int database) {
         return sessions.computeIfAbsent(database, _ -> opener.apply(database == 0 ? name : name + ":" + database));
     }
@@ -114,6 +128,11 @@ public final class Bucket implements AutoCloseable {
         return session(0)
                 .attempt("FUNCTION", "LOAD", "REPLACE", library.elements())
                 .error();
+    }
+
+    /** Returns why the library was not deleted, if it was not. */
+    public Optional<String> unload(Pair library) {
+        return session(0).attempt("FUNCTION", "DELETE", library.key()).error();
     }
 
     public boolean hasFieldExpiries() {

@@ -85,6 +85,7 @@ final class Copier implements Found {
         foreign.adopt(location);
         if (!busy.contains(location)) {
             largeKeys.forget(location);
+            failures.warnOfExpiry(pair);
             batches.put(pair, outcome -> failures.record(location, outcome.problem()));
         }
     }

@@ -1,8 +1,10 @@
 package dev.kvorum.cli.follow;
 
+import dev.kvorum.cli.destination.LateExpiries;
 import dev.kvorum.cli.format.Texts;
 import dev.kvorum.cli.resp.TransferException;
 import dev.kvorum.cli.value.Location;
+import dev.kvorum.cli.value.Pair;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +17,17 @@ final class Failures {
     private static final int MAX_KEYS = 10_000;
 
     private final Consumer<String> notes;
+    private final LateExpiries lateExpiries;
     private final Map<Location, String> causes = new LinkedHashMap<>();
 
     Failures(Consumer<String> notes) {
         this.notes = notes;
+        this.lateExpiries = new LateExpiries(notes);
+    }
+
+    /** A shortened expiry is no failure, but the copy is not exact. */
+    void warnOfExpiry(Pair pair) {
+        lateExpiries.warnOf(0, pair);
     }
 
     synchronized void record(Location location, Optional<String> problem) {

@@ -39,6 +39,7 @@ public final class Follow implements AutoCloseable {
     private final Failures failures;
     private final LargeKeys largeKeys;
     private final Copier copier;
+    private final Functions functions;
     private final List<Feed> feeds = new ArrayList<>();
     private final Set<Integer> databases = new TreeSet<>();
     private final Set<String> told = new TreeSet<>();
@@ -81,11 +82,13 @@ public final class Follow implements AutoCloseable {
         this.failures = new Failures(tally::note);
         this.largeKeys = new LargeKeys(failures, this::isStillFollowed);
         this.copier = new Copier(redis, bucket, backlog, largeKeys, failures);
+        this.functions = new Functions(bucket);
     }
 
-    /** Also deletes the keys that the bucket had before and that Redis lacks. */
+    /** Also deletes the keys and functions that the bucket had before and that Redis lacks. */
     public void prune() {
         knowsForeignKeys = true;
+        functions.prune();
     }
 
     /** Returns when the cut-over is due, Redis no longer changes, and all that can be copied is. */
@@ -96,6 +99,7 @@ public final class Follow implements AutoCloseable {
         });
         // What will be missing at the end should be known long before the writers are stopped.
         copyBesideKeys();
+        SilentChanges.blindSpots(redis).forEach(tally::note);
         largeKeys.start(redis, bucket);
         pass();
         boolean isDue = false;
@@ -369,7 +373,9 @@ public final class Follow implements AutoCloseable {
                     }
                 },
                 _ -> {});
-        new Import(bucket, null, own).besideKeys(redis);
+        Import loader = new Import(bucket, null, own);
+        redis.libraries().ifPresent(libraries -> functions.copy(libraries, loader));
+        redis.tellWhatStays(loader);
         redis.roomProblem().ifPresent(own::problem);
         if (redis.masters().stream().anyMatch(Follow::isCutOffReplica)) {
             own.problem("Redis is a replica without a link to its master, so it may lack changes; name the master");

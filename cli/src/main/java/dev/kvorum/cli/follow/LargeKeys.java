@@ -200,6 +200,7 @@ final class LargeKeys implements AutoCloseable {
                                 .pair()
                                 .map(Pair::elements)
                         : Optional.empty());
+        failures.warnOfExpiry(pair);
         LargeWrite write = new LargeWrite(bucket, pair);
         Outcome outcome = held.map(write::update).orElseGet(write::overwrite);
         held.ifPresent(Elements::close);

@@ -2,6 +2,7 @@ package dev.kvorum.cli.follow;
 
 import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.source.RedisSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -27,6 +28,22 @@ record SilentChanges(String inGroups, String inStreams, String inDatabases) {
                 counts(statistics, "xreadgroup|xack|xackdel|xdelex|xclaim|xautoclaim|xnack"),
                 isCounting ? counts(statistics, "xgroup[|\\w]*|xsetid") : Long.toString(System.nanoTime()),
                 counts(statistics, "swapdb|flushdb|flushall"));
+    }
+
+    /** What cannot be noticed on this server, since it hides the figures that would show it. */
+    static List<String> blindSpots(RedisSource redis) {
+        List<String> warnings = new ArrayList<>();
+        if (redis.masters().stream()
+                .map(master -> master.ask("INFO", "persistence"))
+                .anyMatch(info -> info.line("rdb_changes_since_last_save").isEmpty())) {
+            warnings.add("Redis does not show rdb_changes_since_last_save, so running writers go unnoticed; make sure"
+                    + " that all have stopped before the cut-over");
+        }
+        if (redis.masters().stream().anyMatch(master -> !statistics(master).contains("cmdstat_"))) {
+            warnings.add("Redis does not show commandstats, so SWAPDB goes unnoticed, and a flush may too; run neither"
+                    + " before the cut-over");
+        }
+        return warnings;
     }
 
     private static String statistics(Session master) {

@@ -30,7 +30,7 @@ final class Assembly implements AutoCloseable {
     /** Throws {@link FormatException} if the row is malformed. */
     void take(long line, Map<Field, String> row) {
         Pair pair = Row.read(row);
-        String piece = Row.text(row, Field.PIECE, "");
+        String piece = Row.piece(row);
         if (piece.isEmpty()) {
             end();
             sink.pair(line, pair);

@@ -48,11 +48,11 @@ final class Csv {
     }
 
     /** Begins with the byte order mark, without which Excel does not read UTF-8. */
-    static String head() {
-        return "\uFEFF" + cells(field -> GUARD + field);
+    static String head(int databases) {
+        return "\uFEFF" + cells(databases, field -> GUARD + field);
     }
 
-    static String line(Pair pair, String piece) {
+    static String line(Pair pair, String piece, int databases) {
         if (FRAGILE.matcher(pair.contentType()).find()) {
             throw new FormatException("its content type would not stay text in a spreadsheet; export JSON lines");
         }
@@ -60,11 +60,16 @@ final class Csv {
                 pair,
                 piece,
                 bytes -> Texts.of(bytes).filter(FRAGILE.asPredicate().negate()));
-        return cells(field -> row.containsKey(field) ? GUARD + row.get(field) : "");
+        return cells(databases, field -> row.containsKey(field) ? GUARD + row.get(field) : "");
     }
 
-    private static String cells(Function<Field, String> cell) {
-        return WRITTEN.format(Arrays.stream(Field.values()).map(cell).toArray()) + "\r\n";
+    /** With one database, the columns are those that the import of release 0.2.0 accepts. */
+    private static String cells(int databases, Function<Field, String> cell) {
+        Object[] cells = Arrays.stream(Field.values())
+                .filter(field -> field != Field.DATABASE || databases > 1)
+                .map(cell)
+                .toArray();
+        return WRITTEN.format(cells) + "\r\n";
     }
 
     /** The table under this line, if the line is a header. Blanks around cells count unless the header has some. */

@@ -13,8 +13,7 @@ enum Field {
     KIND("kind"),
     KEY_BASE64("keyBase64"),
     VALUE_BASE64("valueBase64"),
-    DATABASE("database"),
-    PIECE("piece");
+    DATABASE("database");
 
     private static final Pattern FILLERS = Pattern.compile("[\\h_'\\uFEFF-]");
 

@@ -16,30 +16,32 @@ public enum PairFormat {
     JSONL,
     CSV;
 
-    /** Up to this size a value is one line, as it was in the files of release 0.2.0. */
+    /** Up to this size a value is one line. That covers release 0.2.0, which exported up to 8 MB by this measure. */
     private static final int MAX_WHOLE_BYTES = 8 << 20;
 
     private static final int PIECE_BYTES = 1 << 20;
     private static final int MAX_UNSORTED = 1_000;
 
-    /** What stands before the first pair. */
-    public String head() {
-        return this == CSV ? Csv.head() : "";
+    /** What stands before the first pair of a file with this many databases. */
+    public String head(int databases) {
+        return this == CSV ? Csv.head(databases) : "";
     }
 
     /**
      * Gives the sink the pair's line with its end, or one for each piece of a large value. Throws {@link
      * FormatException} before the first line if the format cannot hold the pair.
      */
-    public void write(Pair pair, Consumer<String> lines) {
+    public void write(Pair pair, int databases, Consumer<String> lines) {
         if (pair.elements().sizeBytes() <= MAX_WHOLE_BYTES || pair.elements().count() == 1) {
-            lines.accept(line(pair, whole(pair.elements()), ""));
+            lines.accept(line(pair, whole(pair.elements()), "", databases));
             return;
         }
         AtomicLong total = new AtomicLong();
         AtomicLong number = new AtomicLong();
         split(pair.elements(), _ -> total.incrementAndGet());
-        split(pair.elements(), piece -> lines.accept(line(pair, piece, number.incrementAndGet() + " of " + total)));
+        split(
+                pair.elements(),
+                piece -> lines.accept(line(pair, piece, number.incrementAndGet() + " of " + total, databases)));
     }
 
     /** Sorts what a scan has shuffled, so that equal values give equal lines. */
@@ -70,8 +72,8 @@ public enum PairFormat {
         pieces.accept(piece);
     }
 
-    private String line(Pair pair, List<Element> elements, String piece) {
+    private String line(Pair pair, List<Element> elements, String piece, int databases) {
         Pair shown = pair.with(Elements.of(pair.kind(), elements));
-        return this == CSV ? Csv.line(shown, piece) : JsonLines.line(shown, piece);
+        return this == CSV ? Csv.line(shown, piece, databases) : JsonLines.line(shown, piece);
     }
 }

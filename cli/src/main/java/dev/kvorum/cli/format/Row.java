@@ -36,7 +36,7 @@ final class Row {
             throw new FormatException("the key is empty");
         }
         byte[] value = bytes(row, Field.VALUE, Field.VALUE_BASE64);
-        String word = text(row, Field.KIND, "string");
+        String word = kindAndPiece(row)[0];
         Kind kind = Kind.named(word)
                 .orElseThrow(() -> new FormatException(
                         "kind " + Texts.quoted(word) + " is not string, list, set, hash, zset, stream or library"));
@@ -76,9 +76,10 @@ final class Row {
         asText.apply(value)
                 .ifPresentOrElse(
                         text -> row.put(Field.VALUE, text), () -> row.put(Field.VALUE_BASE64, Texts.base64(value)));
-        if (pair.kind() != Kind.STRING) {
-            row.put(Field.KIND, pair.kind().word());
-        } else if (!pair.contentType().equals(Pair.OCTETS)) {
+        if (pair.kind() != Kind.STRING || !piece.isEmpty()) {
+            row.put(Field.KIND, (pair.kind().word() + " " + piece).strip());
+        }
+        if (pair.kind() == Kind.STRING && !pair.contentType().equals(Pair.OCTETS)) {
             row.put(Field.CONTENT_TYPE, pair.contentType());
         }
         if (pair.expiresAtMs() != Pair.NEVER) {
@@ -87,13 +88,21 @@ final class Row {
         if (pair.location().database() != 0) {
             row.put(Field.DATABASE, Integer.toString(pair.location().database()));
         }
-        if (!piece.isEmpty()) {
-            row.put(Field.PIECE, piece);
-        }
         return row;
     }
 
-    static String text(Map<Field, String> row, Field field, String otherwise) {
+    /** Such as {@code 2 of 9}, or empty for a whole value. */
+    static String piece(Map<Field, String> row) {
+        String[] words = kindAndPiece(row);
+        return words.length > 1 ? words[1] : "";
+    }
+
+    /** A reader that knows no pieces refuses such a kind, and so never takes a piece for the whole value. */
+    private static String[] kindAndPiece(Map<Field, String> row) {
+        return text(row, Field.KIND, "string").split(" (?=\\d)", 2);
+    }
+
+    private static String text(Map<Field, String> row, Field field, String otherwise) {
         String text = row.getOrDefault(field, "").replace('\u00A0', ' ').strip();
         return text.isEmpty() ? otherwise : text;
     }

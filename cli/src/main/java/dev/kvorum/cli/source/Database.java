@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one database of one Redis server, or of a bucket. For one thread. */
@@ -25,6 +26,9 @@ public final class Database {
 
     /** Kvorum's cursor before the first slot. Unlike 0, it lists the whole cluster whatever {@code scanScope} says. */
     private static final String START_OF_CLUSTER = Long.toString(1L << 52);
+
+    private static final Pattern NO_FUNCTIONS =
+            Pattern.compile("^ERR (unknown command|nodes_too_old|scripting is not available)");
 
     private final Session session;
     private final int number;
@@ -44,6 +48,9 @@ public final class Database {
 
     /** A key's value unless it is absent or cannot be read, which the caller closes, and what is wrong with it. */
     public record Whole(Optional<Pair> pair, Optional<String> problem) {}
+
+    /** A server's libraries of functions, or why it does not list them. One without the feature has none. */
+    public record Libraries(List<Pair> all, Optional<String> refusal) {}
 
     /** The number is the one that its keys get in their {@link Location}. */
     public Database(Session session, int number, Dialect dialect) {
@@ -111,16 +118,14 @@ public final class Database {
     }
 
     /** The server's libraries of functions, which all its databases share. */
-    Reply libraries() {
-        return session.attempt("FUNCTION", "LIST", "WITHCODE");
+    public Libraries libraries() {
+        Reply listed = session.attempt("FUNCTION", "LIST", "WITHCODE");
+        return new Libraries(
+                listed.items().stream().map(Database::library).toList(),
+                listed.error().filter(NO_FUNCTIONS.asPredicate().negate()));
     }
 
-    /** None if the bucket allows no scripts. */
-    public List<Pair> librariesOfBucket() {
-        return libraries().items().stream().map(Database::library).toList();
-    }
-
-    static Pair library(Reply listed) {
+    private static Pair library(Reply listed) {
         return new Pair(
                 new Location(0, listed.field("library_name").bytes()),
                 Elements.of(

@@ -6,6 +6,7 @@ import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.resp.Slots;
 import dev.kvorum.cli.resp.TransferException;
 import dev.kvorum.cli.resp.Words;
+import dev.kvorum.cli.value.Pair;
 import dev.kvorum.cli.value.PairSink;
 import java.io.IOException;
 import java.net.Socket;
@@ -34,16 +35,24 @@ public final class RedisSource implements AutoCloseable {
 
     private static final Pattern KEYSPACE = Pattern.compile("(?m)^db(\\d{1,9}):keys=(\\d{1,18})");
 
+    /** In place of a database's number: the session that selects one database after the other. */
+    private static final int PROBING = -1;
+
+    private static final int PROBED_DATABASES = 16;
+
     private final RedisAddress seed;
     private final String password;
     private final @Nullable SSLContext trust;
     private final String serverName;
     private final Map<Choice, Session> sessions = new HashMap<>();
     private final Map<Choice, Database> readers = new HashMap<>();
+    private final Map<RedisAddress, Boolean> isKvorum = new HashMap<>();
     private NavigableMap<Long, RedisAddress> slots = new TreeMap<>();
 
     /** How many databases the bucket takes. */
     private int room = 1;
+
+    private boolean copiesFunctions;
 
     private record Choice(RedisAddress node, int number) {}
 
@@ -64,9 +73,15 @@ public final class RedisSource implements AutoCloseable {
         this.serverName = serverName;
     }
 
-    /** Reads as many databases as the bucket has, unless the address names one. */
+    /** Reads as many databases as the bucket has, unless the address names one. A Redis bucket gets functions. */
     public void fitTo(int databasesOfBucket) {
         room = seed.database() < 0 ? databasesOfBucket : 1;
+        copiesFunctions |= databasesOfBucket > 1;
+    }
+
+    /** Reads the functions, whatever the bucket is. */
+    public void includeFunctions() {
+        copiesFunctions = true;
     }
 
     /** How many of the bucket's databases it fills. */
@@ -105,25 +120,53 @@ public final class RedisSource implements AutoCloseable {
                 }
             }
         }
-        readLibraries(sink);
+        libraries().ifPresent(all -> all.forEach(library -> sink.pair(0, library)));
         tellWhatStays(sink);
         if (!identity().equals(before)) {
             sink.problem("Redis has restarted or moved slots meanwhile, so keys may be missing; import again");
         }
     }
 
+    /** The libraries of functions; empty if they are not to be copied, or cannot be read. */
+    public Optional<List<Pair>> libraries() {
+        return copiesFunctions
+                ? Optional.of(listLibraries())
+                        .filter(listed -> listed.refusal().isEmpty())
+                        .map(Database.Libraries::all)
+                : Optional.empty();
+    }
+
     /** Every master of a cluster is meant to have the same. */
-    public void readLibraries(PairSink sink) {
-        RedisAddress master = nodes().getFirst();
-        if (session(master, 0).ask("INFO", "memory").line("number_of_libraries").matches("[1-9].*")) {
-            Reply listed = database(master, 0).libraries();
-            listed.error().ifPresent(error -> missed(sink, "Redis has functions, which cannot be read: " + error));
-            listed.items().forEach(library -> sink.pair(0, Database.library(library)));
+    private Database.Libraries listLibraries() {
+        String count = libraryCount();
+        if (count.equals("0")) {
+            return new Database.Libraries(List.of(), Optional.empty());
+        }
+        Database.Libraries listed = database(nodes().getFirst(), 0).libraries();
+        return !count.isEmpty() && listed.all().isEmpty() && listed.refusal().isEmpty()
+                ? new Database.Libraries(List.of(), Optional.of("FUNCTION LIST is disabled"))
+                : listed;
+    }
+
+    /** Empty for Kvorum, and for Redis before 7. */
+    private String libraryCount() {
+        return masters().getFirst().ask("INFO", "memory").line("number_of_libraries");
+    }
+
+    private void tellOfFunctions(PairSink sink) {
+        Database.Libraries listed = listLibraries();
+        if (listed.refusal().isPresent()) {
+            boolean hasSome = !libraryCount().isEmpty();
+            Consumer<String> report = hasSome && copiesFunctions ? sink::problem : sink::note;
+            report.accept("Redis " + (hasSome ? "has" : "may have") + " functions, which cannot be read: "
+                    + listed.refusal().get());
+        } else if (!copiesFunctions && !listed.all().isEmpty()) {
+            sink.note("Redis has functions, which are left out; add --functions to include them");
         }
     }
 
-    /** Only a copy of the whole server fails for something that belongs to no database. */
-    public void missed(PairSink sink, String message) {
+    /** Only a copy of the whole server fails for a database that is left out. */
+    private void missed(PairSink sink, String message) {
         if (room > 1) {
             sink.problem(message);
         } else {
@@ -139,7 +182,9 @@ public final class RedisSource implements AutoCloseable {
                 : Optional.empty();
     }
 
+    /** Names the functions and databases that are not copied. */
     public void tellWhatStays(PairSink sink) {
+        tellOfFunctions(sink);
         keyspace().forEach((own, keys) -> {
             if (numberOf(own) < 0) {
                 missed(
@@ -151,7 +196,10 @@ public final class RedisSource implements AutoCloseable {
         });
     }
 
-    /** The number of keys in each database that is copied. Beside database 0, it lists only those that have any. */
+    /**
+     * The number of keys in each database that is copied, or 1 if the server does not tell it. Beside database 0, it
+     * lists only those that have any.
+     */
     public SortedMap<Integer, Long> sizes() {
         SortedMap<Integer, Long> sizes = new TreeMap<>(Map.of(0, 0L));
         keyspace().forEach((own, keys) -> sizes.put(numberOf(own), keys));
@@ -166,13 +214,45 @@ public final class RedisSource implements AutoCloseable {
 
     private SortedMap<Integer, Long> keyspace() {
         SortedMap<Integer, Long> keys = new TreeMap<>();
-        for (Session master : masters()) {
-            KEYSPACE.matcher(master.ask("INFO", "keyspace").text())
-                    .results()
-                    .forEach(
-                            line -> keys.merge(Integer.valueOf(line.group(1)), Long.valueOf(line.group(2)), Long::sum));
+        nodes().forEach(node -> keyspace(node).forEach((own, count) -> keys.merge(own, count, Long::sum)));
+        return keys;
+    }
+
+    /** Kvorum omits a database that it cannot count in time, and a proxy may omit the whole section. */
+    private Map<Integer, Long> keyspace(RedisAddress node) {
+        Session master = session(node, 0);
+        String listed = master.ask("INFO", "keyspace").text();
+        Map<Integer, Long> keys = new TreeMap<>();
+        KEYSPACE.matcher(listed)
+                .results()
+                .forEach(line -> keys.put(Integer.valueOf(line.group(1)), Long.valueOf(line.group(2))));
+        boolean mayOmit = !listed.contains("# Keyspace")
+                || isKvorum.computeIfAbsent(
+                        node,
+                        _ -> !master.ask("INFO", "server").line("kvorum_state").isEmpty());
+        for (int own = 0; mayOmit && own < PROBED_DATABASES; own++) {
+            if (!keys.containsKey(own) && mayHaveKeys(node, own)) {
+                keys.put(own, 1L);
+            }
         }
         return keys;
+    }
+
+    /** A database that refuses the scan counts too, so that it is reported. */
+    private boolean mayHaveKeys(RedisAddress node, int own) {
+        String cursor = Database.START;
+        do {
+            Reply reply = session(node, PROBING)
+                    .attempt(List.of(Words.of("SELECT", own), Words.of("SCAN", cursor, "COUNT", 100)));
+            if (reply.item(0).error().isPresent()) {
+                return false;
+            } else if (reply.error().isPresent()
+                    || !reply.item(1).item(1).items().isEmpty()) {
+                return true;
+            }
+            cursor = reply.item(1).item(0).text();
+        } while (!cursor.equals(Database.START));
+        return false;
     }
 
     /** Changes when cursors become invalid: each Redis process orders its keys in its own way. */
@@ -268,7 +348,7 @@ public final class RedisSource implements AutoCloseable {
     }
 
     private Session session(RedisAddress node, int number) {
-        int own = number + Math.max(0, seed.database());
+        int own = number == PROBING ? 0 : number + Math.max(0, seed.database());
         return sessions.computeIfAbsent(
                 new Choice(node, number),
                 _ -> new Session(

@@ -14,6 +14,7 @@ import dev.kvorum.cli.value.PairSink;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 
 /** Writes pairs as lines. A failed write, as on a full disk, throws {@link UncheckedIOException}. */
 public final class Export implements PairSink {
@@ -21,29 +22,42 @@ public final class Export implements PairSink {
     private final OutputStream out;
     private final PairFormat format;
     private final Tally tally;
+    private int databases = 1;
 
-    public Export(OutputStream out, PairFormat format, Tally tally) throws IOException {
+    public Export(OutputStream out, PairFormat format, Tally tally) {
         this.out = out;
         this.format = format;
         this.tally = tally;
-        out.write(format.head().getBytes(UTF_8));
     }
 
-    /** Writes the keys with this prefix of all the bucket's databases, and without a prefix its functions too. */
+    /** Writes a whole file, with the keys that have this prefix in all the bucket's databases. */
     public void from(Bucket bucket, String prefix) {
-        for (int number = 0; number < bucket.databases(); number++) {
+        databases = bucket.databases();
+        write(format.head(databases));
+        for (int number = 0; number < databases; number++) {
             Database database = new Database(bucket.session(number), number, Database.Dialect.BUCKET_WITH_VERSIONS);
             new Walk(database, this).from(Database.START, prefix, _ -> {});
         }
-        if (prefix.isEmpty()) {
-            bucket.database(0).librariesOfBucket().forEach(library -> pair(0, library));
+        if (prefix.isEmpty() || bucket.isAskedForFunctions()) {
+            functions(bucket);
+        }
+    }
+
+    private void functions(Bucket bucket) {
+        Database.Libraries libraries = bucket.database(0).libraries();
+        Consumer<String> report = bucket.isAskedForFunctions() ? this::problem : this::note;
+        libraries.refusal().ifPresent(error -> report.accept("any functions of the bucket are left out: " + error));
+        if (bucket.copiesFunctions()) {
+            libraries.all().forEach(library -> pair(0, library));
+        } else if (!libraries.all().isEmpty()) {
+            note("the bucket has functions, which are left out; add --functions to export them");
         }
     }
 
     @Override
     public void pair(long line, Pair pair) {
         try {
-            format.write(pair, this::write);
+            format.write(pair, databases, this::write);
             tally.add(pair.kind() == Kind.LIBRARY ? 0 : 1, 0, 0);
         } catch (FormatException e) {
             problem(Texts.about(line, pair.location(), String.valueOf(e.getMessage())));

@@ -2,6 +2,7 @@ package dev.kvorum.cli.transfer;
 
 import dev.kvorum.cli.destination.Batches;
 import dev.kvorum.cli.destination.Bucket;
+import dev.kvorum.cli.destination.LateExpiries;
 import dev.kvorum.cli.destination.Outcome;
 import dev.kvorum.cli.format.FileHints;
 import dev.kvorum.cli.format.FormatException;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One run of an import into a bucket. It throws {@link TransferException} if it cannot reach its end. */
@@ -29,7 +29,7 @@ public final class Import implements PairSink {
     private final Batches batches;
     private final long startMs;
     private final long startNs = System.nanoTime();
-    private Consumer<String> missedLibrary = this::problem;
+    private final LateExpiries lateExpiries = new LateExpiries(this::note);
 
     /** With a file for its progress, the import begins where an earlier run has stopped. */
     public Import(Bucket bucket, @Nullable Path progress, Tally tally) {
@@ -60,20 +60,12 @@ public final class Import implements PairSink {
         bucket.clockProblem(redis).ifPresent(problem -> {
             throw new TransferException(problem);
         });
-        missedLibrary = message -> redis.missed(this, message);
         Bookmark.Place start = bookmark.open();
         redis.read(new RedisSource.Place(start.count(), start.mark()), this, place -> {
             batches.flush();
             bookmark.save(new Bookmark.Place(place.index(), place.cursor()));
         });
         bookmark.remove();
-    }
-
-    /** Copies no keys, but the functions, and names the databases that are left out. */
-    public void besideKeys(RedisSource redis) {
-        missedLibrary = message -> redis.missed(this, message);
-        redis.readLibraries(this);
-        redis.tellWhatStays(this);
     }
 
     private Bookmark bookmark(String source) {
@@ -85,19 +77,27 @@ public final class Import implements PairSink {
     public void pair(long line, Pair pair) {
         Location location = pair.location();
         if (pair.kind() == Kind.LIBRARY) {
-            String name = "the library " + Texts.quoted(pair.key());
-            bucket.load(pair)
-                    .ifPresentOrElse(
-                            error -> missedLibrary.accept(name + " is not loaded: " + error),
-                            () -> note(name + " is loaded"));
+            load(pair);
         } else if (location.database() > 0 && location.database() >= bucket.databases()) {
             problem(Texts.about(line, location, bucket.name() + " has no such database; a Redis bucket has 0 to 15"));
         } else {
             if (batches.cannotCount(pair)) {
                 note(Texts.about(line, location, "it is a HyperLogLog, which only nodes of release 0.3.0 can count"));
             }
+            lateExpiries.warnOf(line, pair);
             long expiresAtMs = pair.expiresAtMs();
             batches.put(pair, outcome -> count(line, location, expiresAtMs, outcome));
+        }
+    }
+
+    private void load(Pair library) {
+        String name = "the library " + Texts.quoted(library.key());
+        if (bucket.copiesFunctions()) {
+            bucket.load(library)
+                    .ifPresentOrElse(
+                            error -> problem(name + " is not loaded: " + error), () -> note(name + " is loaded"));
+        } else {
+            note(name + " is left out; add --functions to load it");
         }
     }
 

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Difference(Elements before, Elements after, long toleranceMs) {
 
-    /** A bucket stores a later expiry as this one. */
-    private static final long LATEST_MS = (1L << 47) - 1;
-
     private static final int MAX_PORTION_BYTES = 4 << 20;
 
     /** Learns of the elements, in the order of the values. */
@@ -41,7 +38,7 @@ public record Difference(Elements before, Elements after, long toleranceMs) {
 
     public static boolean isSameExpiry(long oneMs, long otherMs, long toleranceMs) {
         return (oneMs == Pair.NEVER) == (otherMs == Pair.NEVER)
-                && Math.abs(Math.min(oneMs, LATEST_MS) - Math.min(otherMs, LATEST_MS)) <= toleranceMs;
+                && Math.abs(Math.min(oneMs, Pair.LATEST_MS) - Math.min(otherMs, Pair.LATEST_MS)) <= toleranceMs;
     }
 
     public void tell(Sink sink) {

@@ -14,6 +14,9 @@ public record Pair(Location location, Elements elements, String contentType, lon
     public static final long NEVER = -1;
     public static final String OCTETS = "application/octet-stream";
 
+    /** A bucket stores a later expiry as this one. */
+    public static final long LATEST_MS = (1L << 47) - 1;
+
     /** The highest {@code maxPairBytes} of a bucket. */
     public static final int MAX_STRING_BYTES = 67_117_056;
 
@@ -37,6 +40,14 @@ public record Pair(Location location, Elements elements, String contentType, lon
                         && StreamSupport.stream(elements.spliterator(), false)
                                 .mapToLong(Element::expiresAtMs)
                                 .allMatch(isDue));
+    }
+
+    /** Whether the key, or a field of its hash, expires later than a bucket can store. */
+    public boolean expiresTooLate() {
+        return expiresAtMs > LATEST_MS
+                || (kind() == Kind.HASH
+                        && StreamSupport.stream(elements.spliterator(), false)
+                                .anyMatch(field -> field.expiresAtMs() > LATEST_MS));
     }
 
     public static String tooLong(long stringBytes) {

@@ -267,9 +267,21 @@ class PairReaderTest {
     }
 
     @Test
+    void oneDatabaseHasTheColumnsAndWholeLinesOfTheFormerRelease() {
+        assertThat(PairFormat.CSV.head(1).replaceAll("[\uFEFF\"']", ""))
+                .isEqualTo("key,value,expiresAt,contentType,kind,keyBase64,valueBase64\r\n");
+        List<Element> eightMegabytes =
+                Collections.nCopies(8_000, new Element("x".repeat(984).getBytes(UTF_8)));
+        List<String> lines = new ArrayList<>();
+        PairFormat.CSV.write(pair(new byte[] {'k'}, Kind.LIST, eightMegabytes), 1, lines::add);
+        assertThat(lines.stream().map(line -> line.substring(line.lastIndexOf("'list"))))
+                .containsExactly("'list\",\"\",\"\"\r\n");
+    }
+
+    @Test
     void aKeyThatLacksAPieceIsSkipped() throws IOException {
-        String head = "key,value,kind,piece\n";
-        List<String> rows = List.of("k,[1],list,1 of 3\n", "k,[2],list,2 of 3\n", "k,[3],list,3 of 3\n");
+        String head = "key,value,kind\n";
+        List<String> rows = List.of("k,[1],list 1 of 3\n", "k,[2],list 2 of 3\n", "k,[3],list 3 of 3\n");
         assertThat(read(head + String.join("", rows)).lines())
                 .isEqualTo(json("{`key`:`k`,`value`:[`1`,`2`,`3`],`kind`:`list`}\n"));
         for (int missing = 1; missing <= 3; missing++) {
@@ -335,12 +347,12 @@ class PairReaderTest {
     }
 
     private static String written(PairFormat format, List<Pair> pairs) {
-        return format.head() + String.join("", lines(format, pairs));
+        return format.head(16) + String.join("", lines(format, pairs));
     }
 
     private static List<String> lines(PairFormat format, List<Pair> pairs) {
         List<String> lines = new ArrayList<>();
-        pairs.forEach(pair -> format.write(pair, lines::add));
+        pairs.forEach(pair -> format.write(pair, 16, lines::add));
         return lines;
     }
 

@@ -115,6 +115,15 @@ class RedisSourceIT {
         assertThat(run.code()).isOne();
     }
 
+    @Test
+    void aDatabaseThatKvorumDoesNotListIsFoundAndUnreadableFunctionsAreNamed() {
+        replies.putAll(Map.of("INFO keyspace", "+# Keyspace", "INFO server", "+kvorum_state:serving"));
+        replies.putAll(Map.of("SELECT 5", "+OK", "FUNCTION", "-NOPERM no"));
+        assertThat(importFrom("localhost").err())
+                .containsOnlyOnce("end the address with")
+                .contains("/5", "may have functions");
+    }
+
     private void announceAddress() {
         replies.put("INFO cluster", "+cluster_enabled:1");
         replies.put("CLUSTER SLOTS", "*1|*3|:0|:16383|*2|+127.0.0.1|:" + server.getLocalPort());

@@ -104,7 +104,7 @@ class MigrationIT {
         send(bucket, "FLUSHALL; FUNCTION FLUSH");
         assertThat(run("import", "-b", "redis", "--from", file).out()).isEqualTo("10 keys imported\n");
 
-        assertThat(fromRedis("--verify")).isEqualTo(new Run(0, "10 keys compared\n", ""));
+        assertThat(fromRedis("--verify")).isEqualTo(new Run(0, "10 keys compared, no differences\n", ""));
         for (String stream : List.of("s", "trimmed", "empty")) {
             assertThat(full(bucket, stream)).isEqualTo(full(redis, stream));
         }
@@ -113,6 +113,7 @@ class MigrationIT {
 
         send(bucket, "ZINCRBY scores 1 m7; XACK s g 3-0; SETRANGE long 1400000 y; DEL queue; SET more 1");
         send(bucket, "PEXPIRE empty 90000; HPEXPIRE fields 90000 FIELDS 1 f1; SET expiring 1 PX 500");
+        bucket.ask("FUNCTION", "LOAD", LIBRARY.replace("shop", "more").replace("one", "two"));
         Run verified = fromRedis("--verify");
         assertThat(verified.code()).isOne();
         assertThat(verified.err().lines().map(line -> line.replaceAll("\"|at 2\\S+ ", "")))
@@ -121,6 +122,7 @@ class MigrationIT {
                         "key s: the pending entry 3-0 of the group g is missing in the bucket",
                         "key long: its value differs",
                         "key queue: it is missing in the bucket",
+                        "the library more is only in the bucket",
                         "key more: it is only in the bucket",
                         "key empty: it expires never in Redis, and in the bucket",
                         "key fields: the field f1 differs");
@@ -130,6 +132,7 @@ class MigrationIT {
     void followingEndsWithAllChangesAlsoTheSilentAndTheMissedOnes() throws Exception {
         fill();
         send(bucket, "SET before 1; SET shared 1");
+        redis.ask("FUNCTION", "LOAD", LIBRARY);
         CompletableFuture<Run> following = follow();
         Random random = new Random(1);
         for (int round = 0; round < 3; round++) {
@@ -144,10 +147,12 @@ class MigrationIT {
         send(redis, "MULTI; CLIENT KILL TYPE normal; DEL shared; EXEC");
         Servers.await(() -> bucket.ask("EXISTS", "shared").number() == 0);
         arrives("again");
-        send(redis, "XACK s g 2-0; XGROUP CREATE empty new $; XSETID empty 9-9");
+        send(redis, "XACK s g 2-0; XGROUP CREATE empty new $; XSETID empty 9-9; FUNCTION DELETE shop");
+        send(redis, "SET late 1 PXAT 999999999999999");
 
         Run run = cutOver(following);
-        assertThat(run.err()).contains("the connection to Redis was lost", "1 keys that the bucket had before");
+        assertThat(run.err())
+                .contains("the connection to Redis was lost", "1 keys that the bucket had before", "is shortened");
         assertThat(fromRedis("--verify").err()).isEqualTo("key \"before\": it is only in the bucket\n");
         for (String read : List.of("LRANGE queue 0 -1", "ZRANGE scores 0 -1", "XRANGE log - +")) {
             assertThat(flat(send(bucket, read))).isEqualTo(flat(send(redis, read)));
@@ -198,16 +203,52 @@ class MigrationIT {
     @Test
     void aCheckNamesWhatWouldNotWorkAndCopiesNothing() {
         send(redis, "SET a 1; LPUSH b 1; XGROUP CREATE c g $ MKSTREAM");
-        assertThat(fromRedis("--check")).returns(0, Run::code).returns("3 keys checked\n", Run::out);
+        assertThat(fromRedis("--check")).returns(0, Run::code).returns("3 keys checked, no problems found\n", Run::out);
 
         send(redis, "DUMP a; CONFIG SET maxmemory 1gb maxmemory-policy allkeys-lru notify-keyspace-events Ex");
         send(redis, "SET " + "k".repeat(9_000) + " 1; SETRANGE wide 20000 x; SELECT 2; SET c 1; SELECT 0");
+        redis.ask("RPUSH", "b", new byte[4_300_000]);
         Run checked = fromRedis("--check");
-        assertThat(checked.out()).isEqualTo("6 keys checked, 4 problems\n");
-        assertThat(checked.err()).contains("DUMP was called 1 times", "maxBytes", "events xE", "9000 bytes");
+        assertThat(checked.out()).isEqualTo("6 keys checked, 5 problems\n");
+        assertThat(checked.err()).contains("DUMP was called once", "own tests", "maxBytes", "events xE", "9000 bytes");
+        assertThat(checked.err()).contains("no bucket takes more than 4202496").doesNotContain("maxPairBytes");
         assertThat(run("import", "--from", REDIS, "--check", "-b", "led").err())
                 .contains("key \"wide\": it has 20005 bytes", "several databases");
         assertThat(bucket.ask("DBSIZE").number()).isZero();
+    }
+
+    @Test
+    void outsideAWholeRedisBucketFunctionsAreCopiedOnlyOnRequest() {
+        redis.ask("FUNCTION", "LOAD", LIBRARY);
+        send(redis, "SET late 1 PXAT 999999999999999; SET later 1 PXAT 9999999999999999");
+        Run imported = run("import", "--from", REDIS, "-b", "redis:2");
+        assertThat(imported.code()).isZero();
+        assertThat(imported.err()).contains("add --functions").containsOnlyOnce("is shortened to 6429-");
+        assertThat(bucket.ask("FUNCTION", "LIST").items()).isEmpty();
+
+        run("import", "--from", REDIS, "-b", "redis:2", "--functions");
+        Run exported = run("export", "-b", "redis:2", "--format", "csv");
+        assertThat(exported.out()).hasLineCount(3).doesNotContain("database", "library");
+        assertThat(exported.err()).contains("add --functions");
+        assertThat(run("export", "-b", "redis:2", "--functions").out()).contains("\"kind\":\"library\"");
+        for (String plain : List.of("first", "staged")) {
+            assertThat(run("export", "-b", plain).err()).isEqualTo("0 keys exported\n");
+        }
+    }
+
+    @Test
+    void aServerThatHidesItsWritesIsNamedAtTheStart() {
+        String node = "redis://" + Servers.HOST + ":6379";
+        Run run = run(
+                "import",
+                "--from",
+                node,
+                "-b",
+                "redis",
+                "--follow",
+                "--cut-over",
+                directory.resolve("now").toString());
+        assertThat(run.err()).containsOnlyOnce("running writers go unnoticed");
     }
 
     private void fill() {
