@@ -7,6 +7,7 @@ import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.server.door.EventReader;
 import dev.kvorum.testkit.Http;
@@ -63,6 +64,7 @@ class BucketDoorsIT {
             nodes.found(node, weak);
         }
         nodes.awaitLinked();
+        nodes.awaitFeature(Feature.EXTENDED_COMMANDS);
         nodes.awaitFirstHomes();
     }
 

@@ -66,9 +66,9 @@ class CommandPathsPropertyIT {
     private static final int MAX_PAIR_BYTES = BucketTraits.PAIR_STANDARD_BYTES;
     private static final Pattern LARGE_INTEGER = Pattern.compile("(?<=:)-?\\d{16,}");
 
-    /** A blocking command waits only when it comes alone. PUBLISH and TIME then do not go to the store. */
+    /** A blocking command waits only when it comes alone. The others then do not go to the store as a command. */
     private static final Pattern DIFFERS_ALONE =
-            Pattern.compile("B[LRZ].*|PUBLISH|TIME|PFSELFTEST|DBSIZE|KEYS|RANDOMKEY|SCAN|WAIT.*");
+            Pattern.compile("B[LRZ].*|PUBLISH|TIME|PFSELFTEST|DBSIZE|KEYS|RANDOMKEY|SCAN|SELECT|WAIT.*");
 
     /** Any other error must fail only its own command, at {@code EXEC}. */
     private static final Pattern ABORTS_MULTI =
@@ -150,9 +150,11 @@ class CommandPathsPropertyIT {
                         && !DIFFERS_ALONE.matcher(spec.name()).matches())
                 .forEach(spec -> missing.add(spec.name()));
         for (int turn = 0; turn < 1_000 || (turn < 10_000 && !missing.isEmpty()); turn++) {
-            List<String> command = turn % 100 == 0
-                    ? List.of("XINFO", "STREAM", commands.keys("stream").getFirst())
-                    : commands.next();
+            List<String> command = switch (turn % 100) {
+                case 0 -> List.of("XINFO", "STREAM", commands.keys("stream").getFirst());
+                case 1 -> List.of("MOVE", commands.keys("hash").getFirst(), "1");
+                default -> turn % 5 == 0 ? commands.nextNewer() : commands.next();
+            };
             if (!DIFFERS_ALONE.matcher(command.getFirst()).matches()) {
                 compare(command, "turn " + turn);
                 missing.remove(command.getFirst());
@@ -183,9 +185,9 @@ class CommandPathsPropertyIT {
             }
         }
         Stream<String> drawn = FORMS.stream().flatMap(form -> Stream.of(form.split(" ", -1)[0].split("[|]", -1)));
-        // The reply to TIME depends on the clock that is asked, and that to WAIT on the connection.
+        // The reply to TIME depends on the clock that is asked, and WAIT and SELECT concern the connection.
         assertThat(translated)
-                .hasSameElementsAs(Stream.concat(drawn, Stream.of("WAIT", "WAITAOF", "TIME"))
+                .hasSameElementsAs(Stream.concat(drawn, Stream.of("WAIT", "WAITAOF", "SELECT", "TIME"))
                         .toList());
     }
 

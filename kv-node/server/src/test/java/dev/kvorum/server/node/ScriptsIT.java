@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -28,6 +29,7 @@ class ScriptsIT extends OnRealNodes {
         nodes.buckets.add(BucketSettings.named("locks").with(new BucketTraits(false, false, 10_240, true)));
         nodes.buckets.add(BucketSettings.led("slots").with(new BucketTraits(false, true, 10_240, true)));
         nodes.foundAll();
+        nodes.awaitFeature(Feature.EXTENDED_COMMANDS);
         nodes.awaitFirstHomes();
         LoopbackNodes.awaitTrue(
                 "the slot has a leader", () -> ask(0, "redis", "EXISTS|n").equals(":0"));
