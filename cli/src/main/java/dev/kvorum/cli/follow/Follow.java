@@ -151,7 +151,7 @@ public final class Follow implements AutoCloseable {
             String present = redis.identity();
             // This waits for a Redis that is still loading its keys.
             redis.masters().forEach(master -> master.ask("PING"));
-            if (!identity.isEmpty() && !identity.equals(present) && keys() < total / 2) {
+            if (!identity.isEmpty() && !identity.equals(present) && 2 * keys() < total) {
                 // A pass would delete what may now be the only copy.
                 throw new TransferException("Redis has restarted with " + keys() + " of its " + total
                         + " keys; the bucket keeps what was copied");

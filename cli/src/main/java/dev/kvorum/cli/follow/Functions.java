@@ -2,6 +2,7 @@ package dev.kvorum.cli.follow;
 
 import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.format.Texts;
+import dev.kvorum.cli.source.Database;
 import dev.kvorum.cli.value.Location;
 import dev.kvorum.cli.value.Pair;
 import dev.kvorum.cli.value.PairSink;
@@ -27,7 +28,12 @@ final class Functions {
     /** Deletes first, because a function may have moved to another library, and its name must be unique. */
     void copy(List<Pair> libraries, PairSink loader) {
         List<Location> present = libraries.stream().map(Pair::location).toList();
-        for (Pair held : bucket.database(0).libraries().all()) {
+        Database.Libraries inBucket = bucket.database(0).libraries();
+        if (prunes || !present.containsAll(copied)) {
+            inBucket.refusal()
+                    .ifPresent(error -> loader.problem("libraries that Redis lacks cannot be deleted: " + error));
+        }
+        for (Pair held : inBucket.all()) {
             if (!present.contains(held.location()) && (prunes || copied.contains(held.location()))) {
                 String name = "the library " + Texts.quoted(held.key());
                 bucket.unload(held)

@@ -53,6 +53,7 @@ public final class RedisSource implements AutoCloseable {
     private int room = 1;
 
     private boolean copiesFunctions;
+    private boolean mustCopyFunctions;
 
     private record Choice(RedisAddress node, int number) {}
 
@@ -82,6 +83,7 @@ public final class RedisSource implements AutoCloseable {
     /** Reads the functions, whatever the bucket is. */
     public void includeFunctions() {
         copiesFunctions = true;
+        mustCopyFunctions = true;
     }
 
     /** How many of the bucket's databases it fills. */
@@ -157,7 +159,7 @@ public final class RedisSource implements AutoCloseable {
         Database.Libraries listed = listLibraries();
         if (listed.refusal().isPresent()) {
             boolean hasSome = !libraryCount().isEmpty();
-            Consumer<String> report = hasSome && copiesFunctions ? sink::problem : sink::note;
+            Consumer<String> report = mustCopyFunctions || (hasSome && copiesFunctions) ? sink::problem : sink::note;
             report.accept("Redis " + (hasSome ? "has" : "may have") + " functions, which cannot be read: "
                     + listed.refusal().get());
         } else if (!copiesFunctions && !listed.all().isEmpty()) {
