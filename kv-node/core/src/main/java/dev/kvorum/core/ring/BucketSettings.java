@@ -117,6 +117,11 @@ public record BucketSettings(
                 "use 0 or none, a Redis bucket has the numbers 0 to 15 for its own databases");
         Checks.require(mode == Mode.LEADER || !traits.oneSlot(), "oneSlot of bucket " + name, true, "use mode leader");
         Checks.require(
+                mode == Mode.LEADER || traits.crossSlot() == CrossSlot.OFF,
+                "crossSlot of bucket " + name,
+                true,
+                "use mode leader");
+        Checks.require(
                 mode == Mode.LEADER || traits.maxPairBytes() <= BucketTraits.MAX_PAIR_BYTES,
                 "maxPairBytes of bucket " + name,
                 traits.maxPairBytes(),
@@ -182,6 +187,11 @@ public record BucketSettings(
         return traits.oneSlot();
     }
 
+    /** Whether its keys spread over all slots, and any of them can still change together. */
+    public boolean crossSlot() {
+        return traits.crossSlot() != CrossSlot.OFF;
+    }
+
     /** Whether this is a Redis bucket. Its {@link #DATABASES} share its slot, so one leader serves them all. */
     public boolean isRedis() {
         return traits.redis();
@@ -238,6 +248,9 @@ public record BucketSettings(
 
     /** The feature that a build must know to read the binary form; null if every build can. */
     public @Nullable Feature neededFeature() {
+        if (crossSlot()) {
+            return Feature.CROSS_SLOT;
+        }
         if (isRedis()) {
             return Feature.DATABASES;
         }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param scripts whether clients may run Lua
  * @param redis whether the bucket has 16 databases, and presents itself as a single Redis server. Fixed
  * @param cacheLimit null if no key is ever evicted
+ * @param crossSlot whether it is off is fixed
  */
 public record BucketTraits(
         boolean oneSlot,
@@ -21,7 +22,8 @@ public record BucketTraits(
         int maxPairBytes,
         boolean scripts,
         boolean redis,
-        @Nullable CacheLimit cacheLimit) {
+        @Nullable CacheLimit cacheLimit,
+        CrossSlot crossSlot) {
 
     public static final int PAIR_STANDARD_BYTES = 10_240;
 
@@ -47,6 +49,8 @@ public record BucketTraits(
 
     private static final int WITH_LIMIT = 2;
     private static final int IS_REDIS = 4;
+    private static final int CROSS_SLOT = 8;
+    private static final int ORDER_BY_KEY = 16;
 
     public BucketTraits {
         Checks.requireRange("maxPairBytes", maxPairBytes, PAIR_STANDARD_BYTES, MAX_LEADER_PAIR_BYTES);
@@ -55,6 +59,22 @@ public record BucketTraits(
                 "redis",
                 true,
                 "use oneSlot, scripts and a maxPairBytes of " + MAX_LEADER_PAIR_BYTES + ", or leave those out");
+        Checks.require(
+                crossSlot == CrossSlot.OFF || !(oneSlot || splitTransactions),
+                "crossSlot",
+                true,
+                "leave out oneSlot, redis and splitTransactions, because its transactions are atomic on any keys");
+    }
+
+    /** The traits of a bucket whose programs stay in one slot. */
+    public BucketTraits(
+            boolean oneSlot,
+            boolean splitTransactions,
+            int maxPairBytes,
+            boolean scripts,
+            boolean redis,
+            @Nullable CacheLimit cacheLimit) {
+        this(oneSlot, splitTransactions, maxPairBytes, scripts, redis, cacheLimit, CrossSlot.OFF);
     }
 
     /** The traits of a bucket that is neither a cache nor a Redis bucket. */
@@ -63,7 +83,11 @@ public record BucketTraits(
     }
 
     public BucketTraits limitedTo(CacheLimit limit) {
-        return new BucketTraits(oneSlot, splitTransactions, maxPairBytes, scripts, redis, limit);
+        return new BucketTraits(oneSlot, splitTransactions, maxPairBytes, scripts, redis, limit, crossSlot);
+    }
+
+    public BucketTraits with(CrossSlot other) {
+        return new BucketTraits(oneSlot, splitTransactions, maxPairBytes, scripts, redis, cacheLimit, other);
     }
 
     static BucketTraits read(WireReader in) {
@@ -73,14 +97,18 @@ public record BucketTraits(
         int flags = in.getByte();
         CacheLimit limit =
                 (flags & WITH_LIMIT) == 0 ? null : new CacheLimit(in.getVar(), in.getEnum(EvictionPolicy.values()));
-        return new BucketTraits(
+        var traits = new BucketTraits(
                 oneSlot, splitTransactions, maxPairBytes, (flags & SCRIPTS) != 0, (flags & IS_REDIS) != 0, limit);
+        CrossSlot order = (flags & ORDER_BY_KEY) == 0 ? CrossSlot.ORDER_BY_CONNECTION : CrossSlot.ORDER_BY_KEY;
+        return (flags & CROSS_SLOT) == 0 ? traits : traits.with(order);
     }
 
     void write(WireWriter out) {
         out.putByte(oneSlot ? 1 : 0).putByte(splitTransactions ? 1 : 0);
-        out.putInt(maxPairBytes)
-                .putByte((scripts ? SCRIPTS : 0) | (redis ? IS_REDIS : 0) | (cacheLimit == null ? 0 : WITH_LIMIT));
+        int flags = (scripts ? SCRIPTS : 0) | (redis ? IS_REDIS : 0) | (cacheLimit == null ? 0 : WITH_LIMIT);
+        flags |= crossSlot == CrossSlot.OFF ? 0 : CROSS_SLOT;
+        flags |= crossSlot == CrossSlot.ORDER_BY_KEY ? ORDER_BY_KEY : 0;
+        out.putInt(maxPairBytes).putByte(flags);
         if (cacheLimit != null) {
             out.putVar(cacheLimit.maxBytes()).putEnum(cacheLimit.policy());
         }

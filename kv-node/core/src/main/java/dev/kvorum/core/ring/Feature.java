@@ -68,10 +68,12 @@ public enum Feature {
     /** Consumer groups, expiries of hash fields, HyperLogLogs, geo commands, scans in scripts, and WAIT. */
     EXTENDED_COMMANDS(15),
     /** Redis buckets, which have 16 databases. */
-    DATABASES(15);
+    DATABASES(15),
+    /** Buckets whose transactions span slots, and backups that close all shards for them. */
+    CROSS_SLOT(16);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 15;
+    public static final int KNOWN_LEVEL = 16;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;

@@ -1,0 +1,10 @@
+package dev.kvorum.core.ring;
+
+/** Whether the programs of a bucket may span slots, and if so, which commands of a pipeline keep their order. */
+public enum CrossSlot {
+    OFF,
+    /** All commands of a connection take effect in their order, as in Redis. */
+    ORDER_BY_CONNECTION,
+    /** Only commands on the same key do, while transactions and scripts keep their place among all. */
+    ORDER_BY_KEY
+}
