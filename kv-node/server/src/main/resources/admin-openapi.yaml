@@ -488,6 +488,8 @@ components:
         sloppy: {type: boolean}
         database: {type: integer, format: int64, minimum: 0, maximum: 15}
         oneSlot: {type: boolean}
+        crossSlot: {type: boolean}
+        pipelineOrder: {type: string, enum: [connection, key]}
         splitTransactions: {type: boolean}
         scripts: {type: boolean}
         redis: {type: boolean}

@@ -7,6 +7,7 @@ import dev.kvorum.core.ring.BucketSettings.Conflict;
 import dev.kvorum.core.ring.BucketSettings.Mode;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Level;
@@ -137,7 +138,19 @@ public final class BootstrapJson {
                 fields.has("maxPairBytes") ? fields.integer("maxPairBytes") : defaults.maxPairBytes(),
                 fields.has("scripts") ? fields.bool("scripts") : defaults.scripts(),
                 defaults.redis(),
-                cacheLimit(fields));
+                cacheLimit(fields),
+                crossSlot(fields));
+    }
+
+    private static CrossSlot crossSlot(JsonFields fields) {
+        boolean isOn = fields.has("crossSlot") && fields.bool("crossSlot");
+        if (!fields.has("pipelineOrder")) {
+            return isOn ? CrossSlot.ORDER_BY_CONNECTION : CrossSlot.OFF;
+        }
+        if (!isOn) {
+            throw new IllegalArgumentException("pipelineOrder needs crossSlot; set that to true, or leave it out");
+        }
+        return fields.parsed("pipelineOrder", CrossSlot::ofOrder);
     }
 
     private static @Nullable CacheLimit cacheLimit(JsonFields fields) {

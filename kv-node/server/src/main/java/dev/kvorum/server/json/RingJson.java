@@ -3,6 +3,7 @@ package dev.kvorum.server.json;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
@@ -91,6 +92,12 @@ public final class RingJson {
         }
         if (traits.redis()) {
             json.name("redis").value(true);
+        }
+        if (traits.crossSlot() != CrossSlot.OFF) {
+            json.name("crossSlot").value(true);
+        }
+        if (traits.crossSlot() == CrossSlot.ORDER_BY_KEY) {
+            json.field("pipelineOrder", "key");
         }
         CacheLimit limit = traits.cacheLimit();
         if (limit != null) {

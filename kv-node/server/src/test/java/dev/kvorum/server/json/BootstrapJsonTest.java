@@ -3,6 +3,7 @@ package dev.kvorum.server.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.server.door.FakeNode;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,19 @@ class BootstrapJsonTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            '"crossSlot":false' | OFF
+            '"crossSlot":true' | ORDER_BY_CONNECTION
+            '"crossSlot":true,"pipelineOrder":"connection"' | ORDER_BY_CONNECTION
+            '"crossSlot":true,"pipelineOrder":"key"' | ORDER_BY_KEY
+            """)
+    void crossSlotIsReadAndWrittenWithItsOrder(String fields, CrossSlot expected) {
+        var document = read(DOCUMENT.replaceFirst("\"mode\":\"quorum\"", "\"mode\":\"leader\"," + fields));
+        assertThat(document.buckets().getFirst().traits().crossSlot()).isEqualTo(expected);
+        assertThat(BootstrapJson.read(BootstrapJson.write(document))).isEqualTo(document);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             '"generation":1,' | '' | 'generation is missing'
             '"shards":16' | '"shards":"16"' | 'shards must be a whole number'
             '"shards":16' | '"shards":17' | 'shards is 17; use a power of two'
@@ -44,6 +58,10 @@ class BootstrapJsonTest {
             '"weight":1' | '"weight":0' | 'weight of node node-0 is 0'
             '"http":8080' | '"http":6379' | 'ports.resp is 6379; that is ports.http, use another'
             '"sloppy":false' | '"sloppy":"no"' | 'buckets[0].sloppy must be true or false'
+            '"sloppy"' | '"crossSlot":true,"sloppy"' | 'crossSlot of bucket default is true; use mode leader'
+            '"sloppy"' | '"crossSlot":true,"redis":true,"sloppy"' | 'leave out oneSlot, redis and splitTransactions'
+            '"sloppy"' | '"pipelineOrder":"key","sloppy"' | 'pipelineOrder needs crossSlot'
+            '"sloppy"' | '"crossSlot":true,"pipelineOrder":"any","sloppy"' | 'use connection or key'
             '"generation":1' | '"generation":1,"era":2' | 'era is not a known field'
             '"voters":[' | '"voters":[7,' | 'voters[0] must be a string'
             '"voters":[' | '"voters":["ab",' | 'voters[0]: a node id has 40 hex digits'

@@ -11,6 +11,7 @@ import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Feature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +135,10 @@ final class Buckets {
             return "oneSlot of bucket " + before.name() + " stays " + before.oneSlot()
                     + " as declared; declare another bucket and copy";
         }
+        if (before.crossSlot() != after.crossSlot()) {
+            return "crossSlot of bucket " + before.name() + " stays " + before.crossSlot()
+                    + " as declared; declare another bucket and copy";
+        }
         return after.maxPairBytes() < before.maxPairBytes()
                 ? "maxPairBytes of bucket " + before.name() + " is " + before.maxPairBytes()
                         + " and may only rise: larger values may be stored already"
@@ -201,6 +206,8 @@ final class Buckets {
                 + (bucket.hasDatabase() ? ", database " + bucket.database() : "")
                 + (bucket.isRedis() ? ", redis" : "")
                 + (bucket.oneSlot() ? ", oneSlot" : "")
+                + (bucket.crossSlot() ? ", crossSlot" : "")
+                + (bucket.traits().crossSlot() == CrossSlot.ORDER_BY_KEY ? ", pipelineOrder key" : "")
                 + (bucket.splitTransactions() ? ", splitTransactions" : "")
                 + (bucket.maxPairBytes() > BucketTraits.PAIR_STANDARD_BYTES
                         ? ", maxPairBytes " + bucket.maxPairBytes()

@@ -11,6 +11,7 @@ import dev.kvorum.core.ring.BucketSettings.Conflict;
 import dev.kvorum.core.ring.BucketSettings.Mode;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
@@ -146,6 +147,22 @@ class LeaderBucketsTest {
                 .isEqualTo(RefusalCode.BAD_REQUEST);
         cluster.apply(new DeclareBucket(LOCKS));
         assertThat(cluster.stored().buckets()).endsWith(LOCKS);
+    }
+
+    @Test
+    void crossSlotWaitsForLevelSixteenAndOnlyItsOrderChanges() {
+        BucketSettings spread = BucketSettings.led("spread");
+        BucketTraits byConnection = BucketTraits.STANDARD.with(CrossSlot.ORDER_BY_CONNECTION);
+        BucketSettings byKey = spread.with(byConnection.with(CrossSlot.ORDER_BY_KEY));
+        cluster.enable(Feature.DATABASES);
+        cluster.apply(new DeclareBucket(LOCKS));
+        assertThat(cluster.refusal(new DeclareBucket(byKey))).isEqualTo(RefusalCode.BUILD_TOO_OLD);
+        cluster.enable(Feature.CROSS_SLOT);
+        cluster.apply(new DeclareBucket(spread.with(byConnection)));
+        cluster.apply(new AlterBucket(byKey));
+        assertThat(cluster.refusal(new AlterBucket(spread))).isEqualTo(RefusalCode.BUCKET_FIXED);
+        assertThat(cluster.refusal(new AlterBucket(LOCKS.with(byConnection)))).isEqualTo(RefusalCode.BUCKET_FIXED);
+        assertThat(cluster.stored().buckets()).containsExactly(DEFAULT, LOCKS, byKey);
     }
 
     private static void assertExcluded(String field, Conflict conflict, Level read, Level write, boolean sloppy) {
