@@ -42,8 +42,11 @@ public final class IdentityFile {
     /** The format that may hold consumer groups, expiries of hash fields, and sets of Redis databases. */
     public static final int EXTENDED_COMMANDS = 11;
 
+    /** The format that may hold buckets with crossSlot, and their intents and decisions in the journals. */
+    public static final int CROSS_SLOT = 12;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = EXTENDED_COMMANDS;
+    public static final int FORMAT = CROSS_SLOT;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;
