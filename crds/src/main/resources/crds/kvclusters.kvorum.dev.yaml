@@ -315,6 +315,11 @@ spec:
                       - "lww"
                       - "siblings"
                       type: "string"
+                    crossSlot:
+                      description: "Keeps transactions and scripts atomic on any keys,\
+                        \ while the keys spread over all nodes. Requires mode: leader,\
+                        \ and excludes oneSlot, redis and splitTransactions. Immutable."
+                      type: "boolean"
                     database:
                       description: "The Redis database number for SELECT. 0 is the\
                         \ bucket named default, unless another bucket has it."
@@ -371,6 +376,15 @@ spec:
                         \ so a transaction or script may use any of them. Suits about\
                         \ 1 GB. Requires mode: leader. Immutable."
                       type: "boolean"
+                    pipelineOrder:
+                      description: "Which pipelined commands keep their order with\
+                        \ crossSlot: all of a connection (connection, the default,\
+                        \ as in Redis), or only those on the same key (key), which\
+                        \ is faster."
+                      enum:
+                      - "connection"
+                      - "key"
+                      type: "string"
                     read:
                       anyOf:
                       - type: "integer"
@@ -466,6 +480,18 @@ spec:
                       \ ' + self.name + '; add mode: leader'"
                     rule: "!has(self.oneSlot) || !self.oneSlot || (has(self.mode)\
                       \ && self.mode == 'leader') || (has(self.redis) && self.redis)"
+                  - fieldPath: ".crossSlot"
+                    messageExpression: "'spec.buckets has crossSlot: true for bucket\
+                      \ ' + self.name + '; use it with mode: leader, and without oneSlot,\
+                      \ redis and splitTransactions'"
+                    rule: "!has(self.crossSlot) || !self.crossSlot || (has(self.mode)\
+                      \ && self.mode == 'leader' && !(has(self.oneSlot) && self.oneSlot)\
+                      \ && !(has(self.redis) && self.redis) && !(has(self.splitTransactions)\
+                      \ && self.splitTransactions))"
+                  - fieldPath: ".pipelineOrder"
+                    messageExpression: "'spec.buckets has a pipelineOrder for bucket\
+                      \ ' + self.name + ', which needs crossSlot: true; remove it'"
+                    rule: "!has(self.pipelineOrder) || (has(self.crossSlot) && self.crossSlot)"
                   - fieldPath: ".maxPairBytes"
                     messageExpression: "'spec.buckets has maxPairBytes above 131072\
                       \ for bucket ' + self.name + '; lower it, or use a bucket with\
@@ -2239,6 +2265,9 @@ spec:
                       description: "The bucket's conflict rule."
                       maxLength: 16
                       type: "string"
+                    crossSlot:
+                      description: "True if its transactions may span slots."
+                      type: "boolean"
                     id:
                       description: "The ID for the annotation kvorum.dev/delete-buckets.\
                         \ Unset while the nodes are too old."
@@ -2504,8 +2533,8 @@ spec:
           rule: "oldSelf.spec.autoscaling.mode != 'Auto' || self.spec.autoscaling.mode\
             \ == 'Auto' || !has(oldSelf.status) || !has(oldSelf.status.replicas) ||\
             \ self.spec.replicas == oldSelf.status.replicas"
-        - message: "spec.buckets changes the mode, conflict, oneSlot or redis of a\
-            \ bucket, or lowers its maxPairBytes; keep the values in status.buckets,\
+        - message: "spec.buckets changes the mode, conflict, oneSlot, crossSlot or\
+            \ redis of a bucket, or lowers its maxPairBytes; keep the values in status.buckets,\
             \ or add another bucket and copy the keys"
           rule: "!has(oldSelf.status) || !has(oldSelf.status.buckets) || self.spec.buckets.all(b,\
             \ oldSelf.status.buckets.all(o, o.name != b.name || ((has(b.redis) &&\
@@ -2513,14 +2542,16 @@ spec:
             \ && b.mode == 'leader') == (has(o.mode) && o.mode == 'leader') && (has(b.conflict)\
             \ && b.conflict == 'lww') == (has(o.conflict) && o.conflict == 'lww')\
             \ && (has(b.oneSlot) && b.oneSlot) == (has(o.oneSlot) && o.oneSlot) &&\
-            \ (has(b.maxPairBytes) ? b.maxPairBytes : 10240) >= (has(o.maxPairBytes)\
+            \ (has(b.crossSlot) && b.crossSlot) == (has(o.crossSlot) && o.crossSlot)\
+            \ && (has(b.maxPairBytes) ? b.maxPairBytes : 10240) >= (has(o.maxPairBytes)\
             \ ? o.maxPairBytes : 10240)))) || oldSelf.spec.buckets.exists(o, o.name\
             \ == b.name && (has(b.redis) && b.redis ? has(o.redis) && o.redis : !(has(o.redis)\
             \ && o.redis) && (has(b.mode) && b.mode == 'leader') == (has(o.mode) &&\
             \ o.mode == 'leader') && (has(b.conflict) && b.conflict == 'lww') == (has(o.conflict)\
             \ && o.conflict == 'lww') && (has(b.oneSlot) && b.oneSlot) == (has(o.oneSlot)\
-            \ && o.oneSlot) && (has(b.maxPairBytes) ? b.maxPairBytes : 10240) >= (has(o.maxPairBytes)\
-            \ ? o.maxPairBytes : 10240))))"
+            \ && o.oneSlot) && (has(b.crossSlot) && b.crossSlot) == (has(o.crossSlot)\
+            \ && o.crossSlot) && (has(b.maxPairBytes) ? b.maxPairBytes : 10240) >=\
+            \ (has(o.maxPairBytes) ? o.maxPairBytes : 10240))))"
         - message: "spec.redis declares the bucket redis, but the cluster has another\
             \ kind of bucket with that name; keep your former manifest, which still\
             \ works, or add {name: NEW, redis: true} to its spec.buckets and copy\

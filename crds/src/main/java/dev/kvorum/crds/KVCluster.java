@@ -56,8 +56,8 @@ import org.jspecify.annotations.NullUnmarked;
         value = "!has(oldSelf.status) || !has(oldSelf.status.buckets) || self.spec.buckets.all(b,"
                 + " oldSelf.status.buckets.all(o, o.name != b.name || (" + Bucket.KEEPS_FINAL_FIELDS + "))"
                 + " || oldSelf.spec.buckets.exists(o, o.name == b.name && " + Bucket.KEEPS_FINAL_FIELDS + "))",
-        message = "spec.buckets changes the mode, conflict, oneSlot or redis of a bucket, or lowers its maxPairBytes;"
-                + " keep the values in status.buckets, or add another bucket and copy the keys")
+        message = "spec.buckets changes the mode, conflict, oneSlot, crossSlot or redis of a bucket, or lowers its"
+                + " maxPairBytes; keep the values in status.buckets, or add another bucket and copy the keys")
 // The operator of release 0.2.0 wrote no buckets into the status, and its example has a bucket named redis.
 @ValidationRule(
         value = "!has(self.spec.redis) || !self.spec.redis || (has(oldSelf.spec.redis) && oldSelf.spec.redis)"

@@ -69,6 +69,24 @@ class SpecRulesTest {
     }
 
     @Test
+    void crossSlotNeedsAPlainLeaderBucketAndAnOrderNeedsCrossSlot() {
+        String crossing = "mode: leader, crossSlot: true, ";
+        assertThat(broken("buckets: [{name: default, " + crossing + "pipelineOrder: key}]"))
+                .isEmpty();
+        for (String wrong : List.of(
+                "crossSlot: true",
+                "mode: leader, pipelineOrder: key",
+                crossing + "oneSlot: true",
+                crossing + "redis: true",
+                crossing + "splitTransactions: true")) {
+            assertThat(broken("buckets: [{name: default, " + wrong + "}]"))
+                    .singleElement()
+                    .asString()
+                    .contains("crossSlot: true");
+        }
+    }
+
+    @Test
     void environmentCannotReplaceTheOperatorsVariablesOrNameOneTwice() {
         assertThat(broken("pod: {env: [{name: KV_NODE_TLS, value: jdk}, {name: TZ}]}"))
                 .isEmpty();

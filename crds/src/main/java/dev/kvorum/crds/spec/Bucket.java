@@ -52,6 +52,17 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".oneSlot",
         messageExpression = "'spec.buckets has oneSlot: true for bucket ' + self.name + '; add mode: leader'")
 @ValidationRule(
+        value = "!has(self.crossSlot) || !self.crossSlot || (has(self.mode) && self.mode == 'leader'"
+                + " && !(has(self.oneSlot) && self.oneSlot) && !(has(self.redis) && self.redis)"
+                + " && !(has(self.splitTransactions) && self.splitTransactions))",
+        fieldPath = ".crossSlot",
+        messageExpression =
+                "'spec.buckets has crossSlot: true for bucket ' + self.name + '" + RedisRules.CANNOT_CROSS + "'")
+@ValidationRule(
+        value = "!has(self.pipelineOrder) || (has(self.crossSlot) && self.crossSlot)",
+        fieldPath = ".pipelineOrder",
+        messageExpression = "'spec.buckets has a pipelineOrder for bucket ' + self.name + '" + RedisRules.ORDERED + "'")
+@ValidationRule(
         value = "!has(self.maxPairBytes) || self.maxPairBytes <= 131072 || " + Bucket.HAS_A_LEADER,
         fieldPath = ".maxPairBytes",
         messageExpression = "'spec.buckets has maxPairBytes above 131072 for bucket ' + self.name + '; lower it, or"
@@ -138,7 +149,17 @@ public record Bucket(
         @JsonPropertyDescription("Makes the bucket a Redis: 16 databases with scripts and values of 64 MiB."
                 + " It implies mode: leader and oneSlot. Immutable.")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        Boolean redis) {
+        Boolean redis,
+
+        @JsonPropertyDescription("Keeps transactions and scripts atomic on any keys, while the keys spread over all"
+                + " nodes. Requires mode: leader, and excludes oneSlot, redis and splitTransactions. Immutable.")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        Boolean crossSlot,
+
+        @JsonPropertyDescription("Which pipelined commands keep their order with crossSlot: all of a connection"
+                + " (connection, the default, as in Redis), or only those on the same key (key), which is faster.")
+        @Nullable
+        PipelineOrder pipelineOrder) {
 
     /** The name of the bucket that {@code spec.redis} declares. */
     public static final String CLUSTER_REDIS = "redis";
@@ -161,6 +182,7 @@ public record Bucket(
                     + " && (has(b.mode) && b.mode == 'leader') == (has(o.mode) && o.mode == 'leader')"
                     + " && (has(b.conflict) && b.conflict == 'lww') == (has(o.conflict) && o.conflict == 'lww')"
                     + " && (has(b.oneSlot) && b.oneSlot) == (has(o.oneSlot) && o.oneSlot)"
+                    + " && (has(b.crossSlot) && b.crossSlot) == (has(o.crossSlot) && o.crossSlot)"
                     + " && (has(b.maxPairBytes) ? b.maxPairBytes : 10240)"
                     + " >= (has(o.maxPairBytes) ? o.maxPairBytes : 10240))";
 
@@ -176,6 +198,7 @@ public record Bucket(
         mode = Objects.requireNonNullElse(mode, redis ? Mode.LEADER : Mode.QUORUM);
         conflict = Objects.requireNonNullElse(conflict, Conflict.SIBLINGS);
         sloppy = Objects.requireNonNullElse(sloppy, false);
+        crossSlot = Objects.requireNonNullElse(crossSlot, false);
     }
 
     /** The entry {@code {name: NAME, redis: true}}. */
@@ -184,8 +207,9 @@ public record Bucket(
     }
 
     private static Bucket plain(String name, Mode mode, boolean redis) {
+        Conflict conflict = Conflict.SIBLINGS;
         return new Bucket(
-                name, mode, Conflict.SIBLINGS, null, null, false, null, null, null, null, null, null, null, redis);
+                name, mode, conflict, null, null, false, null, null, null, null, null, null, null, redis, false, null);
     }
 
     Bucket withDatabase(int number) {
@@ -203,7 +227,9 @@ public record Bucket(
                 scripts,
                 maxBytes,
                 evictionPolicy,
-                redis);
+                redis,
+                crossSlot,
+                pipelineOrder);
     }
 
     /** How the replicas of a key agree. */
@@ -212,6 +238,14 @@ public record Bucket(
         QUORUM,
         @JsonProperty("leader")
         LEADER
+    }
+
+    /** Which commands of a pipeline take effect in the order in which they were sent. */
+    public enum PipelineOrder {
+        @JsonProperty("connection")
+        CONNECTION,
+        @JsonProperty("key")
+        KEY
     }
 
     /** Which keys a cache may evict, named as in Redis. */

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The rules on Redis buckets, for the CRD and for {@link SpecRules}. */
+/** The rules on Redis buckets and on {@code crossSlot}, for the CRD and for {@link SpecRules}. */
 final class RedisRules {
 
     static final String NAME_TAKEN = "spec.redis declares the bucket redis, but spec.buckets has one of that name"
@@ -15,6 +15,8 @@ final class RedisRules {
     static final String CONTRADICTED = ", which implies mode: leader, oneSlot: true, scripts: true and"
             + " maxPairBytes: 67117056; remove these fields";
     static final String NUMBERED = ", which has 16 databases of its own; set database to 0, or remove it";
+    static final String CANNOT_CROSS = "; use it with mode: leader, and without oneSlot, redis and splitTransactions";
+    static final String ORDERED = ", which needs crossSlot: true; remove it";
     static final String GRANTS_NOTHING =
             "spec.security.userNamespaces has an entry that grants nothing; list its" + " buckets, or add redis: true";
 
@@ -35,12 +37,25 @@ final class RedisRules {
             if (bucket.redis() && Objects.requireNonNullElse(bucket.database(), 0) != 0) {
                 broken.add("bucket " + bucket.name() + " has redis: true" + NUMBERED);
             }
+            if (bucket.crossSlot() && !canCrossSlots(bucket)) {
+                broken.add("bucket " + bucket.name() + " has crossSlot: true" + CANNOT_CROSS);
+            }
+            if (!bucket.crossSlot() && bucket.pipelineOrder() != null) {
+                broken.add("bucket " + bucket.name() + " has a pipelineOrder" + ORDERED);
+            }
         }
         if (Security.of(spec).userNamespaces().stream()
                 .anyMatch(namespace -> namespace.buckets().isEmpty() && !namespace.redis())) {
             broken.add(GRANTS_NOTHING);
         }
         return broken;
+    }
+
+    private static boolean canCrossSlots(Bucket bucket) {
+        return bucket.mode() == Bucket.Mode.LEADER
+                && !bucket.redis()
+                && !Boolean.TRUE.equals(bucket.oneSlot())
+                && !Boolean.TRUE.equals(bucket.splitTransactions());
     }
 
     private static boolean isContradicted(Bucket bucket) {

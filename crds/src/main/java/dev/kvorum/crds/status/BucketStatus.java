@@ -35,7 +35,11 @@ public record BucketStatus(
         int maxPairBytes,
 
         @JsonPropertyDescription("True for a Redis bucket.") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        boolean redis) {
+        boolean redis,
+
+        @JsonPropertyDescription("True if its transactions may span slots.")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean crossSlot) {
 
     public static final int MAX_LISTED = 128;
 }

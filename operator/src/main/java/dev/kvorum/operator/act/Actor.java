@@ -100,11 +100,11 @@ public class Actor {
         return new Outcome(done.all(), failure);
     }
 
-    /** Only an attempt shows whether all nodes know Redis buckets. Until they do, the plan says that it waits. */
+    /** Only an attempt shows whether all nodes know a kind of bucket. Until they do, the plan says that it waits. */
     private static boolean awaitsUpdate(Action action, NodeAdminException e) {
         return action instanceof Action.DeclareBucket declare
-                && declare.bucket().hasDatabases()
-                && e.isTooOldForRedis();
+                && declare.bucket().awaitedLevel() > 0
+                && e.isTooOldForBucket();
     }
 
     /**

@@ -117,7 +117,7 @@ public record BootstrapDocument(
 
     /**
      * A bucket with its settings. {@code read} and {@code write} say how many replicas a request waits for:
-     * {@code one}, {@code quorum}, {@code all} or a number. The last eight fields are null at their defaults, because
+     * {@code one}, {@code quorum}, {@code all} or a number. The last ten fields are null at their defaults, because
      * older nodes refuse fields that they do not know.
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -136,7 +136,12 @@ public record BootstrapDocument(
             @Nullable Boolean scripts,
             @Nullable Long maxBytes,
             @Nullable String evictionPolicy,
-            @Nullable Boolean redis) {
+            @Nullable Boolean redis,
+            @Nullable Boolean crossSlot,
+            @Nullable String pipelineOrder) {
+
+        private static final int REDIS_LEVEL = 15;
+        private static final int CROSS_SLOT_LEVEL = 16;
 
         public Bucket(
                 String name,
@@ -146,11 +151,25 @@ public record BootstrapDocument(
                 Object write,
                 boolean sloppy,
                 @Nullable Integer database) {
-            this(name, mode, conflict, read, write, sloppy, database, null, null, null, null, null, null, null);
+            this(
+                    name, mode, conflict, read, write, sloppy, database, null, null, null, null, null, null, null, null,
+                    null);
         }
 
         public boolean hasDatabases() {
             return Boolean.TRUE.equals(redis);
+        }
+
+        public boolean spansSlots() {
+            return Boolean.TRUE.equals(crossSlot);
+        }
+
+        /** The feature level for which a bucket of this kind waits, or 0. */
+        public int awaitedLevel() {
+            if (spansSlots()) {
+                return CROSS_SLOT_LEVEL;
+            }
+            return hasDatabases() ? REDIS_LEVEL : 0;
         }
 
         public Bucket withoutDatabase() {
@@ -168,7 +187,9 @@ public record BootstrapDocument(
                     scripts,
                     maxBytes,
                     evictionPolicy,
-                    redis);
+                    redis,
+                    crossSlot,
+                    pipelineOrder);
         }
     }
 }

@@ -59,10 +59,11 @@ public final class NodeAdminException extends RuntimeException {
         return status == 400;
     }
 
-    /** Whether a Redis bucket was refused because the answering node, or another, is of a release without them. */
-    public boolean isTooOldForRedis() {
+    /** Whether a bucket was refused because the answering node, or another, does not know redis or crossSlot. */
+    public boolean isTooOldForBucket() {
+        String unknown = ".*(redis|crossSlot|pipelineOrder) is (no field of this document|not a known field).*";
         return code.equals("nodes_too_old")
-                || (isMalformed() && String.valueOf(getMessage()).contains("redis is no field of this document"));
+                || (isMalformed() && String.valueOf(getMessage()).matches(unknown));
     }
 
     boolean isNotFound() {

@@ -54,8 +54,8 @@ public final class FakeAuthority {
     void declare(long session, Bucket bucket) {
         answer();
         judge(session);
-        if (bucket.hasDatabases() && isOld) {
-            throw new NodeAdminException("a Redis bucket needs a higher feature level", 409, "nodes_too_old");
+        if ((bucket.hasDatabases() || bucket.spansSlots()) && isOld) {
+            throw new NodeAdminException("the bucket needs a higher feature level", 409, "nodes_too_old");
         }
         for (Bucket known : buckets) {
             if (known.name().equals(bucket.name())) {

@@ -54,6 +54,8 @@ class LeadersAndHomesTest {
                 null,
                 null,
                 null,
+                null,
+                null,
                 null);
         for (String traits : List.of(
                 "oneSlot: true, splitTransactions: true, maxPairBytes: 20000",

@@ -32,8 +32,6 @@ public final class Buckets {
     /** The settings of a bucket that are compared, by their names in the spec. */
     private static final Map<String, Function<Bucket, Object>> SETTINGS = new LinkedHashMap<>();
 
-    private static final int REDIS_LEVEL = 15;
-
     /** Leaves room for the next step in the message of a condition. */
     private static final int MAX_NAMED = 8;
 
@@ -46,6 +44,8 @@ public final class Buckets {
         SETTINGS.put("sloppy", Bucket::sloppy);
         SETTINGS.put("database", bucket -> bucket.database() == null ? "none" : bucket.database());
         SETTINGS.put("oneSlot", Buckets::hasOneSlot);
+        SETTINGS.put("crossSlot", Bucket::spansSlots);
+        SETTINGS.put("pipelineOrder", bucket -> Objects.requireNonNullElse(bucket.pipelineOrder(), "connection"));
         SETTINGS.put("splitTransactions", bucket -> Boolean.TRUE.equals(bucket.splitTransactions()));
         SETTINGS.put("maxPairBytes", Buckets::pairBytes);
         SETTINGS.put("scripts", bucket -> Boolean.TRUE.equals(bucket.scripts()));
@@ -66,23 +66,24 @@ public final class Buckets {
                 : Founding.buckets(seen.spec()).stream()
                         .filter(bucket -> !held.containsKey(bucket.name()))
                         .map(bucket ->
-                                bucket.hasDatabases() && isTaken(bucket, held) ? bucket.withoutDatabase() : bucket)
+                                bucket.awaitedLevel() > 0 && isTaken(bucket, held) ? bucket.withoutDatabase() : bucket)
                         .toList();
     }
 
-    /** Says which Redis buckets cannot exist yet. The first attempt that finds all nodes updated raises the level. */
+    /** Says which buckets cannot exist yet. The first attempt that finds all nodes updated raises the level. */
     public static Optional<Finding> waitingFinding(Observed seen) {
         int level = seen.reports().mapToInt(NodeReport::featureLevel).max().orElse(0);
-        String names = fresh(seen).stream()
-                .filter(Bucket::hasDatabases)
-                .map(Bucket::name)
-                .collect(Collectors.joining(", "));
-        return level >= REDIS_LEVEL || names.isEmpty()
+        List<Bucket> waiting = fresh(seen).stream()
+                .filter(bucket -> bucket.awaitedLevel() > level)
+                .toList();
+        int needed = waiting.stream().mapToInt(Bucket::awaitedLevel).max().orElse(0);
+        String names = waiting.stream().map(Bucket::name).collect(Collectors.joining(", "));
+        return waiting.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Finding(
                         ConditionType.UPDATE_AVAILABLE,
                         Reason.BUCKETS_WAIT,
-                        "these Redis buckets need feature level " + REDIS_LEVEL + ", and are created as soon as all"
+                        "these buckets need feature level " + needed + ", and are created as soon as all"
                                 + " nodes run release 0.3.0 or later: " + names
                                 + "; update spec.image if it is older"));
     }
@@ -97,12 +98,12 @@ public final class Buckets {
         Stream<Bucket> listed = Founding.buckets(seen.spec()).stream()
                 .filter(asked -> held.containsKey(asked.name()) && canBecome(held.get(asked.name()), asked, factor))
                 .map(asked -> mustLetGo(asked, held) ? asked.withoutDatabase() : asked);
-        // A bucket that has left the spec keeps its database number only until a listed one asks for it. A Redis
-        // bucket must exist first: while old nodes refuse it, anonymous clients would write to the bucket default.
+        // A bucket that has left the spec keeps its database number only until a listed one asks for it. One that
+        // awaits a level must exist first: while old nodes refuse it, anonymous clients would write to bucket default.
         Stream<Bucket> yielding = held.values().stream()
                 .filter(bucket -> !isListed(seen, bucket) && bucket.database() != null)
-                .filter(bucket -> seen.spec().allBuckets().stream()
-                        .filter(asked -> !asked.redis() || isHeldAsRedis(asked.name(), held))
+                .filter(bucket -> Founding.buckets(seen.spec()).stream()
+                        .filter(asked -> asked.awaitedLevel() == 0 || isHeldAsAsked(asked, held))
                         .anyMatch(asked -> Objects.equals(asked.database(), bucket.database())))
                 .map(Bucket::withoutDatabase);
         return Stream.concat(yielding, listed).toList();
@@ -112,8 +113,9 @@ public final class Buckets {
         return seen.spec().allBuckets().stream().anyMatch(asked -> asked.name().equals(bucket.name()));
     }
 
-    private static boolean isHeldAsRedis(String name, Map<String, Bucket> held) {
-        return held.containsKey(name) && held.get(name).hasDatabases();
+    private static boolean isHeldAsAsked(Bucket asked, Map<String, Bucket> held) {
+        Bucket bucket = held.get(asked.name());
+        return bucket != null && bucket.awaitedLevel() == asked.awaitedLevel();
     }
 
     /** Whether a KVUser asks for the bucket. While the KVUsers are not known, the status keeps its answer. */
@@ -146,7 +148,8 @@ public final class Buckets {
                         bucket.conflict(),
                         hasOneSlot(bucket),
                         pairBytes(bucket),
-                        bucket.hasDatabases()))
+                        bucket.hasDatabases(),
+                        bucket.spansSlots()))
                 .toList();
     }
 
@@ -213,6 +216,7 @@ public final class Buckets {
                 && !isOther(Bucket::conflict, held, asked)
                 && held.hasDatabases() == asked.hasDatabases()
                 && hasOneSlot(held) == hasOneSlot(asked)
+                && held.spansSlots() == asked.spansSlots()
                 && pairBytes(held) <= pairBytes(asked)
                 && isAtMost(asked.write(), held.write(), factor);
     }

@@ -139,7 +139,9 @@ public final class Founding {
                         ? null
                         : Quantity.getAmountInBytes(new Quantity(maxBytes)).longValue(),
                 maxBytes == null ? null : word(policy).replace('_', '-'),
-                unless(false, bucket.redis()));
+                unless(false, bucket.redis()),
+                unless(false, bucket.crossSlot()),
+                bucket.pipelineOrder() == Bucket.PipelineOrder.KEY ? "key" : null);
     }
 
     private static <T> @Nullable T unless(T standard, @Nullable T value) {

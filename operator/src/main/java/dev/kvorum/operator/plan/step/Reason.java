@@ -76,7 +76,7 @@ public enum Reason {
     OPERATOR_CHANGED(
             "This operator version has a newer pod template. Pods get it with the next change that restarts them."),
     BUCKETS_FIXED("The spec changes an immutable bucket setting, which stays as it is."),
-    BUCKETS_WAIT("A Redis bucket is created as soon as all nodes run a release that supports it."),
+    BUCKETS_WAIT("A bucket with redis or crossSlot is created as soon as all nodes run a release that supports it."),
     BUCKETS_UNLISTED(
             "A bucket was removed from the spec or has lost its KVUser, and keeps its data until you delete it."
                     + " Ready is not affected."),

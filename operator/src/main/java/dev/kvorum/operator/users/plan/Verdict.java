@@ -40,7 +40,7 @@ public record Verdict(UserReason reason, String message) {
 
     /** Why a node has not created a user's own Redis. */
     public static Verdict ofRedis(NodeAdminException failure) {
-        return failure.isTooOldForRedis()
+        return failure.isTooOldForBucket()
                 ? UserReason.NODES_TOO_OLD.because("spec.redis needs feature level 15, and waits until all nodes run"
                         + " release 0.3.0 or later; update the cluster's image")
                 : of(failure);

@@ -47,7 +47,7 @@ class RedisBucketsTest {
     void aSpecWithoutRedisIsStoredAndSentAsBefore() {
         ground.runUntilIdle();
         assertThat(Serialization.asJson(List.of(ground.cluster(), authority().buckets())))
-                .doesNotContain("redis");
+                .doesNotContain("redis", "crossSlot", "pipelineOrder");
     }
 
     @Test
@@ -66,6 +66,34 @@ class RedisBucketsTest {
         assertThat(held("redis").database()).isZero();
         assertThat(held("old").database()).isNull();
         assertThat(ground.condition(READY).status()).isEqualTo("True");
+    }
+
+    @Test
+    void crossSlotWaitsForNewNodesBeforeItTakesDatabaseZero() {
+        ground.apply("redis: true");
+        authority().lowerFeatureLevel();
+        ground.nodes.keys.raiseFeatureLevel(15);
+        ground.apply("redis: false\nbuckets: [{name: default}, {name: a, mode: leader, crossSlot: true, database: 0}]");
+        ground.assertCondition(READY, "SpecWaits", "need feature level 16", "spec.image");
+        ground.assertCondition(DEGRADED, "Healthy", "nothing");
+        assertThat(held("redis").database()).isZero();
+
+        authority().raiseFeatureLevel();
+        ground.runUntilIdle().runUntilIdle();
+        assertThat(held("a").database()).isZero();
+        assertThat(held("redis").database()).isNull();
+    }
+
+    @Test
+    void crossSlotStaysWhileItsOrderChanges() {
+        String spec = "buckets: [{name: default, mode: leader, crossSlot: %s}]";
+        ground.apply(spec.formatted("true, pipelineOrder: key"));
+        assertThat(Serialization.asJson(held("default"))).endsWith("\"crossSlot\":true,\"pipelineOrder\":\"key\"}");
+        ground.apply(spec.formatted("true, pipelineOrder: connection"));
+        assertThat(Serialization.asJson(held("default"))).endsWith("\"crossSlot\":true}");
+        ground.apply(spec.formatted("false"));
+        ground.assertCondition(READY, "SpecWaits", "default (crossSlot true, requested false)");
+        assertThat(ground.cluster().getStatus().buckets()).singleElement().matches(BucketStatus::crossSlot);
     }
 
     @Test

@@ -94,22 +94,28 @@ record Manifest(Path file, List<ObjectNode> objects, JsonNode cluster) {
     private static boolean isInForce(JsonNode asked, JsonNode held) {
         if (!asked.path("mode").asText("quorum").equals(Json.text(held, "mode"))
                 || !agree("oneSlot", asked, held)
+                || !agree("crossSlot", asked, held)
                 || !agree("redis", asked, held)
                 || pairBytes(asked) < pairBytes(held)) {
             throw new FailedException(
-                    "bucket " + Json.text(held, "name") + " exists with another mode, oneSlot or redis,"
+                    "bucket " + Json.text(held, "name") + " exists with another mode, oneSlot, crossSlot or redis,"
                             + " or a higher maxPairBytes; name another bucket,"
                             + " or delete all data with ./kvorum down --purge");
         }
         return pairBytes(asked) == pairBytes(held)
                 && asked.path("database").asInt(-1) == held.path("database").asInt(-1)
                 && asked.has("maxBytes") == held.has("maxBytes")
+                && order(asked).equals(order(held))
                 && agree("scripts", asked, held)
                 && agree("splitTransactions", asked, held);
     }
 
     private static boolean agree(String flag, JsonNode asked, JsonNode held) {
         return asked.path(flag).asBoolean() == held.path(flag).asBoolean();
+    }
+
+    private static String order(JsonNode bucket) {
+        return bucket.path("pipelineOrder").asText("connection");
     }
 
     private static int pairBytes(JsonNode bucket) {

@@ -8,6 +8,7 @@ import dev.kvorum.local.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,17 @@ class ManifestTest {
             assertThatThrownBy(() -> manifest.isInForce(Json.parseObject(HELD.replace(lacking, "other\":"))))
                     .hasMessageStartingWith("bucket redis exists with another");
         }
+    }
+
+    @Test
+    void crossSlotMustMatchAndItsOrderIsAwaited(@TempDir Path directory) throws Exception {
+        Manifest manifest = Manifest.read(Files.writeString(
+                directory.resolve("some.yaml"),
+                "kind: KVCluster\nspec: {buckets: [{name: a, mode: leader, crossSlot: true}]}"));
+        Predicate<String> isInForce = fields ->
+                manifest.isInForce(Json.parseObject("{\"buckets\":[{\"name\":\"a\",\"mode\":\"leader\"" + fields + "}]}"));
+        assertThat(isInForce).accepts(",\"crossSlot\":true").rejects(",\"crossSlot\":true,\"pipelineOrder\":\"key\"");
+        assertThatThrownBy(() -> isInForce.test("")).hasMessageStartingWith("bucket a exists with another");
     }
 
     @Test
