@@ -460,8 +460,8 @@ final class DraftKeyspace implements Keyspace {
     }
 
     @Override
-    public boolean hasOneSlot() {
-        return cells.bucket.oneSlot();
+    public boolean reachesAllKeys() {
+        return cells.bucket.oneSlot() || cells.bucket.crossSlot();
     }
 
     @Override

@@ -68,6 +68,7 @@ public final class BlockedCommand {
     private Answer atDeadline = Answer.NIL_ARRAY;
     private int pinnedKeys;
     private int present;
+    private boolean triesAllKeys;
     private boolean isTrying;
     private boolean hasJoined;
     private boolean hasDoubted;
@@ -116,6 +117,11 @@ public final class BlockedCommand {
         if (!spec.onlyReads() && topics.stream().allMatch(hasLine)) {
             pausedUntilMs = nowMs + GIVE_WAY_MS;
         }
+    }
+
+    /** Makes each try one request for all keys, so that it never sees a half of a transaction that fills several. */
+    public void tryKeysTogether() {
+        triesAllKeys = topics.size() > 1;
     }
 
     public void onWake(Topic key) {
@@ -192,12 +198,20 @@ public final class BlockedCommand {
     }
 
     private Try attempt(int index) {
-        present = index;
+        present = triesAllKeys ? 0 : index;
         isTrying = true;
-        due.clear(index);
+        due.clear(present, triesAllKeys ? topics.size() : present + 1);
         RequestId id =
-                series == null ? null : new RequestId(series.seriesHigh(), series.seriesLow(), numbers[index], 0);
-        return new Try(blocking.alone(words, index), id);
+                series == null ? null : new RequestId(series.seriesHigh(), series.seriesLow(), numbers[present], 0);
+        return new Try(triesAllKeys ? words : blocking.alone(words, index), id);
+    }
+
+    /** Keeps a key of another kind, or with too long an answer, from hiding the others. */
+    private void tryKeysApart() {
+        if (triesAllKeys) {
+            triesAllKeys = false;
+            due.set(0, topics.size());
+        }
     }
 
     private void onAnswer(Answer answer) {
@@ -210,11 +224,12 @@ public final class BlockedCommand {
             end = waitsOn ? null : new End(answer);
             // The error has left a receipt, which would answer all further pops with that id.
             numbers[present] += topics.size();
+            tryKeysApart();
         } else if (pinnedKeys < topics.size()) {
             words = blocking.pinned(words, pinnedKeys++, answer);
         } else if (!answer.equals(Answer.NIL) && !answer.equals(Answer.NIL_ARRAY)) {
             read = read == null ? answer : joined(read, answer);
-            end = isOfStreams() ? null : new End(answer);
+            end = isOfStreams() && !triesAllKeys ? null : new End(answer);
         }
     }
 
@@ -231,6 +246,8 @@ public final class BlockedCommand {
             // The reply may be too large only for a receipt.
             series = null;
             due.set(present);
+        } else if (failed.code() == ErrorCode.VALUE_TOO_LARGE && triesAllKeys) {
+            tryKeysApart();
         } else if (isUnknown || !PASSING.contains(failed.code())) {
             end = new Fail(failed);
         } else if (pinnedKeys < topics.size()) {

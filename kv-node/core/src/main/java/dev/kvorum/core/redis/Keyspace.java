@@ -144,7 +144,8 @@ public interface Keyspace {
     /** Whether the user has the rights on the keys or the channel that a command names. */
     boolean allows(Spec spec, Words words);
 
-    boolean hasOneSlot();
+    /** Whether a program may use any keys of the bucket together. */
+    boolean reachesAllKeys();
 
     /** The bucket's keys, for the command with this name. Fails unless the bucket has one slot. */
     KeyListing listing(String command);

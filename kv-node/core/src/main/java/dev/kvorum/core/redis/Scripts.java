@@ -8,9 +8,11 @@ import java.util.function.BooleanSupplier;
 /** What a lane gives the scripts of one bucket. */
 public record Scripts(ScriptEngine engine, ScriptTexts texts, BooleanSupplier killAll) {
 
+    public static final Answer NOT_BUSY = Answer.error("NOTBUSY No scripts in execution right now.");
+
     /** The answer to {@code SCRIPT KILL}, after stopping the bucket's scripts that run long on this node. */
     public Answer kill() {
-        return killAll.getAsBoolean() ? Answer.OK : Answer.error("NOTBUSY No scripts in execution right now.");
+        return killAll.getAsBoolean() ? Answer.OK : NOT_BUSY;
     }
 
     /** The refusal in a bucket that allows no scripts. After "unknown command", Redisson would retry for ever. */

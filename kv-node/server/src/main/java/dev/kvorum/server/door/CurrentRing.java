@@ -89,6 +89,15 @@ public final class CurrentRing {
             return settings.oneSlot();
         }
 
+        public boolean crossSlot() {
+            return settings.crossSlot();
+        }
+
+        /** Whether any of its keys can change together, as in a single Redis. */
+        public boolean isOneUnit() {
+            return oneSlot() || crossSlot();
+        }
+
         public boolean splitTransactions() {
             return settings.splitTransactions();
         }

@@ -131,6 +131,9 @@ record BatchItem(Target target, Operation operation, Options options) {
     }
 
     private void version(String context, @Nullable String etag, ClientReply reply, JsonText json) {
+        if (!target.hasVersion(reply)) {
+            return;
+        }
         json.field("context", context);
         if (etag != null) {
             json.field("etag", etag);

@@ -65,7 +65,14 @@ public record Target(CurrentRing.Bucket bucket, byte[] key, boolean isReadable) 
 
     /** The ETag after a put. It needs the right to read, because it also covers siblings that others have written. */
     public @Nullable String etag(Operation operation, ClientReply.Written written) {
-        return operation instanceof Operation.Put && isReadable ? Etag.of(written.digest()) : null;
+        return operation instanceof Operation.Put && isReadable && hasVersion(written)
+                ? Etag.of(written.digest())
+                : null;
+    }
+
+    /** False if the reply shows a change of a transaction across slots, which has no revision, ETag or context yet. */
+    public boolean hasVersion(ClientReply reply) {
+        return !bucket.crossSlot() || reply.revision() != 0;
     }
 
     /** The ETag on which a condition has failed; null if the key has no value. */

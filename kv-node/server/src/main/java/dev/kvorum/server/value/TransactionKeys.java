@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.SequencedSet;
 
 /**
- * The keys of one transaction: of one slot in a leader bucket, or one key of a quorum bucket. It refuses at the door
- * what the home would refuse, before that is kept in memory or forwarded.
+ * The keys of one transaction: of one slot in a leader bucket, any with {@code crossSlot}, or one key of a quorum
+ * bucket. It refuses at the door what the home would refuse, before that is kept in memory or forwarded.
  */
 public final class TransactionKeys {
 
@@ -39,7 +39,7 @@ public final class TransactionKeys {
     /** Whether two keys can change atomically, given the bucket of the first. */
     public static boolean isShared(CurrentRing.Bucket bucket, Key one, Key other) {
         return bucket.isLed()
-                ? one.slot() == other.slot() && one.baseBucket() == other.baseBucket()
+                ? (bucket.crossSlot() || one.slot() == other.slot()) && one.baseBucket() == other.baseBucket()
                 : one.equals(other);
     }
 
@@ -136,8 +136,9 @@ public final class TransactionKeys {
     private String remedy(String what) {
         return bucket.isLed()
                 ? "the keys of a " + what + " must be in one slot; give them the same {hash tag},"
-                        + " or use a bucket with oneSlot: true"
+                        + " or use a bucket with crossSlot: true or oneSlot: true"
                 : "a " + what + " in quorum bucket " + bucket.name() + " has one key; send one for each key,"
-                        + " or use a bucket with mode: leader and keys with the same {hash tag}, or with oneSlot: true";
+                        + " or use a bucket with mode: leader and keys with the same {hash tag},"
+                        + " or with crossSlot: true or oneSlot: true";
     }
 }

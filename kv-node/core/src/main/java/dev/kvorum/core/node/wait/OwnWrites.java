@@ -4,6 +4,7 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.SlotRange;
 
 /** What one connection knows of its writes that not all replicas have confirmed. Its size does not grow. */
 public final class OwnWrites {
@@ -35,6 +36,12 @@ public final class OwnWrites {
         long weakSinceMs = syncedReplicas > factor / 2 ? Unconfirmed.NEVER : sentMs;
         held.add(first, last, replicas, weakSinceMs);
         synced.add(first, last, syncedReplicas, weakSinceMs);
+    }
+
+    /** For a write that may have crossed slots. Its reply counts the replicas of the coordinator's shard only. */
+    public void onDecided(SlotRange slots, int factor) {
+        held.add(slots.first(), slots.end() - 1, factor / 2 + 1, Unconfirmed.NEVER);
+        synced.add(slots.first(), slots.end() - 1, factor / 2 + 1, Unconfirmed.NEVER);
     }
 
     /** For a write that may or may not have taken effect. */

@@ -29,7 +29,8 @@ public final class StoredString {
     private static Answer answer(@Nullable Sibling value, long revision) {
         if (value != null && value.kind() == Kind.CHUNKED) {
             ChunkedString string = ChunkedString.open(value.value());
-            return string.streamed(0, string.length(), revision);
+            // A change across slots has no revision yet.
+            return string.streamed(0, string.length(), revision == 0 ? Long.MAX_VALUE : revision);
         }
         return Answer.bulk(value != null && value.kind().isString() ? value.value() : null);
     }

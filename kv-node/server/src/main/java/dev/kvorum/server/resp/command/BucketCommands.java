@@ -49,7 +49,7 @@ final class BucketCommands {
     void select(RespConnection connection, Arguments arguments) {
         long number = arguments.number(1);
         Session session = connection.session();
-        String kept = session.isSingleServer() ? session.selection().bucket() : null;
+        String kept = session.keepsToDatabases() ? session.selection().bucket() : null;
         if (number == 0) {
             session.select(new Selection(kept, BucketSettings.NO_DATABASE, 0));
         } else {
@@ -83,7 +83,7 @@ final class BucketCommands {
         if (bucket == null) {
             String reason = "; no bucket has database: " + number + (isInRange ? BucketTraits.REDIS_REMEDY : "");
             throw new Refusal(
-                    "ERR DB index is out of range" + (connection.session().isSingleServer() ? "" : reason));
+                    "ERR DB index is out of range" + (connection.session().keepsToDatabases() ? "" : reason));
         }
         return bucket;
     }

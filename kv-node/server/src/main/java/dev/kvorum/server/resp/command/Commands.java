@@ -89,7 +89,8 @@ public final class Commands implements Interpreter {
         Handler usage = calls.handler(Objects.requireNonNull(Specs.named("MEMORY")));
         handlers.put("memory", (client, arguments) -> tools.reports.memory(client, arguments, usage));
         all.addAll(channels.commands());
-        ScriptCommands.NAMES.forEach(name -> handlers.put(name, new ScriptCommands(keys, node.scripts())::run));
+        ScriptCommands scripts = new ScriptCommands(keys, node.scripts(), tools.scripts);
+        ScriptCommands.NAMES.forEach(name -> handlers.put(name, scripts::run));
         Specs.all().forEach(spec -> all.add(derived(spec, handlers, calls)));
         all.addAll(ofBuckets(buckets, new VersionCommands(keys)));
         all.addAll(ofTransactions(new Transactions(keys)));

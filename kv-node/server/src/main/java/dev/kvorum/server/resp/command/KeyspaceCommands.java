@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Commands that list or count keys. By default {@code SCAN} covers the whole cluster, because a node cannot know which
  * other nodes its client will ask (decision 0011). Counts cover the whole cluster at the single endpoint, and elsewhere
- * the node's home slots, because cluster clients add them up. A bucket with one slot is counted whole everywhere,
+ * the node's home slots, because cluster clients add them up. A bucket that is one unit is counted whole everywhere,
  * because it is meant for plain clients.
  */
 final class KeyspaceCommands {
@@ -122,7 +122,7 @@ final class KeyspaceCommands {
 
     private void count(RespConnection connection, int first, int last) {
         VisibleKeys visible = visible(connection);
-        if (visible.bucket().oneSlot()) {
+        if (visible.bucket().isOneUnit()) {
             ClusterWalk walk = walk(connection);
             answerAlone(connection, () -> walk.count(first, last).map(Reply::number));
             return;
@@ -143,7 +143,7 @@ final class KeyspaceCommands {
         boolean isOfNode = connection.loop().config().scansOnlyNode()
                 && !client.isAtEndpoint()
                 && !ScanCursor.isOne(cursor)
-                && !keys.bucket(connection).oneSlot();
+                && !keys.bucket(connection).isOneUnit();
         boolean isOnTrial = cursor == 0
                 ? !client.isAtEndpoint() && HomeWalkers.mayBeOne(client, options)
                 : HomeWalkers.isTrial(cursor) && HomeWalkers.hasChecked(client, cursor);
@@ -207,7 +207,7 @@ final class KeyspaceCommands {
                 .compose(page -> chosen(page, options, walk));
         answer(
                 connection,
-                walk.visible().bucket().oneSlot() ? connection.pipeline().alone(scan) : scan.get());
+                walk.visible().bucket().isOneUnit() ? connection.pipeline().alone(scan) : scan.get());
     }
 
     private ClusterWalk walk(RespConnection connection) {

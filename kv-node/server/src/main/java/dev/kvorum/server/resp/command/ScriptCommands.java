@@ -16,16 +16,19 @@ import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.tools.ClusterScripts;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.script.NodeScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Remembers the scripts that pass this node, and forwards their texts in place of their SHA-1. An unknown SHA-1 goes to
- * the home as it is, because the script may have been loaded there through another node.
+ * the home as it is, because the script may have been loaded there through another node. With {@code crossSlot}, all
+ * nodes are asked for it first.
  */
 final class ScriptCommands {
 
@@ -38,10 +41,12 @@ final class ScriptCommands {
 
     private final KeyCommands keys;
     private final NodeScripts scripts;
+    private final ClusterScripts cluster;
 
-    ScriptCommands(KeyCommands keys, NodeScripts scripts) {
+    ScriptCommands(KeyCommands keys, NodeScripts scripts, ClusterScripts cluster) {
         this.keys = keys;
         this.scripts = scripts;
+        this.cluster = cluster;
     }
 
     void run(RespConnection connection, Arguments arguments) {
@@ -54,8 +59,12 @@ final class ScriptCommands {
                 bucket,
                 (words.is(0, "SCRIPT") && words.is(1, "FLUSH")) || isKill(words) ? Access.WRITE : Access.READ)) {
             connection.refuse("NOPERM this user has no permissions to run this command in bucket " + bucket.name());
+        } else if (isKill(words) && !connection.session().isQueueing() && bucket.crossSlot()) {
+            cluster.kill(connection, bucket.number());
         } else if (isKill(words) && !connection.session().isQueueing() && scripts.kill(bucket.number())) {
             connection.session().reply(Reply.of(Answer.OK));
+        } else if (words.is(0, "SCRIPT") && bucket.crossSlot()) {
+            scriptOfCluster(connection, bucket, words);
         } else if (words.is(0, "SCRIPT")) {
             script(connection, bucket, words);
         } else if (words.is(0, "FUNCTION")) {
@@ -63,7 +72,7 @@ final class ScriptCommands {
         } else if (words.name().startsWith("FCALL")) {
             forward(connection, bucket, words);
         } else if (words.name().startsWith("EVALSHA")) {
-            evalsha(connection, bucket, words);
+            withText(connection, bucket, words, 1, () -> evalsha(connection, bucket, words));
         } else if (words.get(1).length > BucketTraits.MAX_PAIR_BYTES) {
             connection.refuse("ERR value_too_large a script has at most " + BucketTraits.MAX_PAIR_BYTES + " bytes");
         } else {
@@ -95,6 +104,30 @@ final class ScriptCommands {
                     .on(spec.places());
         }
         connection.session().call(bucket, spec, words);
+    }
+
+    private void withText(RespConnection connection, CurrentRing.Bucket bucket, Words words, int shaAt, Runnable rest) {
+        String sha = words.text(shaAt);
+        if (bucket.crossSlot() && scripts.texts(bucket.number()).get(sha) == null) {
+            cluster.fetch(connection, bucket.number(), sha, words.sizeBytes(), rest);
+        } else {
+            rest.run();
+        }
+    }
+
+    private void scriptOfCluster(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
+        if (words.is(1, "EXISTS") && words.size() > 2) {
+            List<String> shas =
+                    IntStream.range(2, words.size()).mapToObj(words::text).toList();
+            cluster.exists(connection, bucket.number(), shas);
+        } else if (words.is(1, "SHOW") && words.size() == 3) {
+            withText(connection, bucket, words, 2, () -> script(connection, bucket, words));
+        } else if (words.is(1, "FLUSH")
+                && scripts.texts(bucket.number()).flush(words).equals(Answer.OK)) {
+            cluster.flush(connection, bucket.number());
+        } else {
+            script(connection, bucket, words);
+        }
     }
 
     private void evalsha(RespConnection connection, CurrentRing.Bucket bucket, Words words) {

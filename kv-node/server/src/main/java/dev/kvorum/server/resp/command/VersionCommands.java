@@ -144,7 +144,7 @@ final class VersionCommands {
                         newest == null ? Reply.NOTHING : type(newest),
                         Reply.of(KeyShape.TTL_MS.of(newest, read.nowHlcMs(), null)),
                         Reply.array(several.stream().map(VersionCommands::type).toList()),
-                        newest == null
+                        newest == null || !target.hasVersion(read)
                                 ? Reply.NOTHING
                                 : Reply.bulk(Etag.of(read.object().digest())),
                         Reply.number(target.revision(read)),
@@ -161,7 +161,7 @@ final class VersionCommands {
         return Reply.map(
                 OF_WRITE,
                 List.of(
-                        Reply.bulk(target.context(written)),
+                        target.hasVersion(written) ? Reply.bulk(target.context(written)) : Reply.NOTHING,
                         etag != null ? Reply.bulk(etag) : Reply.NOTHING,
                         Reply.number(target.revision(written)),
                         Reply.number(written.result().existed() ? 1 : 0),

@@ -58,6 +58,10 @@ public final class ManyKeysReply extends PendingReply {
     /** For the first place of each request, the place behind its last key. Null if each key is a request. */
     private int @Nullable [] ends;
 
+    /** With {@code crossSlot}, a command of several parts is first tried as this one program. Null after that. */
+    private Operation.@Nullable Program whole;
+
+    private boolean triesWhole;
     private @Nullable Transaction watching;
     private ClientReply.@Nullable Failed failure;
     private boolean applied;
@@ -104,7 +108,7 @@ public final class ManyKeysReply extends PendingReply {
      */
     void joinUnits() {
         List<Step> steps = Session.steps(bucket, keys, operations);
-        if (total != Total.VALUES) {
+        if (total != Total.VALUES && !bucket.crossSlot()) {
             // Within a slot, keyspace events come in the order of the arguments. But the receipt of an id holds a hash
             // of the steps, so a retry must order them as the nodes of release 0.2.0 do.
             Comparator<Key> order = options.id() == null ? Comparator.comparingInt(Key::slot) : Key.STORE_ORDER;
@@ -117,6 +121,11 @@ public final class ManyKeysReply extends PendingReply {
         Arrays.setAll(keys, place -> steps.get(place).key().bytes());
         Arrays.setAll(operations, place -> steps.get(place).operation());
         ends = found;
+        if (bucket.crossSlot() && found[0] < keys.length) {
+            var all = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
+            Bounds limits = Bounds.wide(connection.loop().budget().commandBytes());
+            whole = keys.length <= limits.keys() && all.sizeBytes() <= limits.changeBytes() ? all : null;
+        }
     }
 
     private int endOfProgram(List<Step> steps, int from) {
@@ -134,9 +143,9 @@ public final class ManyKeysReply extends PendingReply {
         return end;
     }
 
-    /** With one slot, the client has not chosen the unit by a tag. But a slot has only one receipt for an id. */
+    /** The client has not chosen such a unit by a tag. But a slot has only one receipt for an id. */
     private boolean maySplitUnit() {
-        return bucket.oneSlot() && options.id() == null;
+        return bucket.isOneUnit() && options.id() == null;
     }
 
     /**
@@ -152,6 +161,7 @@ public final class ManyKeysReply extends PendingReply {
     void abandon() {
         Arrays.fill(keys, BEGUN);
         Arrays.fill(operations, READ);
+        whole = null;
         begun = keys.length;
         holding.release();
     }
@@ -182,7 +192,12 @@ public final class ManyKeysReply extends PendingReply {
             // submit further keys.
             beginning = true;
             while (begun < keys.length
+                    && !triesWhole
                     && connection.pipeline().mayBegin(begun - ended, keys.length, total == Total.VALUES)) {
+                if (whole != null) {
+                    tryWhole(whole);
+                    continue;
+                }
                 int from = begun;
                 begun = ends == null ? from + 1 : ends[from];
                 if (begun == from + 1) {
@@ -194,6 +209,28 @@ public final class ManyKeysReply extends PendingReply {
             beginning = false;
         }
         return begun == keys.length;
+    }
+
+    /** Only the leaders know whether the values fit into one request. If they do not, the parts begin. */
+    private void tryWhole(Operation.Program program) {
+        whole = null;
+        triesWhole = true;
+        ClientRequest request = request(program.steps().getFirst().key(), program);
+        Requests store = connection.loop().requests().admitted();
+        connection.pipeline().submitProgram(bucket, Pipeline.Kind.PART, request, program.keys(), store, reply -> {
+            triesWhole = false;
+            if (begun == 0 && !Portions.isTooLarge(reply)) {
+                begun = keys.length;
+                for (int place = 0; place < keys.length; place++) {
+                    hand(place);
+                    take(place, program.steps().get(place).key(), replyToStep(reply, place));
+                }
+            }
+        });
+    }
+
+    private static ClientReply replyToStep(ClientReply reply, int step) {
+        return reply instanceof ClientReply.Ran ran ? ran.steps().get(step) : reply;
     }
 
     private void beginOne(int place) {
@@ -218,7 +255,7 @@ public final class ManyKeysReply extends PendingReply {
         if (watching == null && !listOpen) {
             connection.pipeline().submitJoined(request, sink);
         } else {
-            connection.pipeline().submit(request, patient(request, sink));
+            connection.pipeline().submitBeside(request, patient(request, sink));
         }
     }
 
@@ -230,16 +267,16 @@ public final class ManyKeysReply extends PendingReply {
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
         PrimitiveIterator.OfInt places = IntStream.range(from, to).iterator();
         Requests admitted = this::submitUnlessInVain;
-        Key inSlot = steps.getFirst().key();
-        Requests store =
-                maySplitUnit() ? Portions.of(admitted, step -> take(places.nextInt(), inSlot, step)) : admitted;
-        connection.pipeline().submitProgram(request(inSlot, program), program.keys(), store, reply -> {
+        ReplySink next = reply -> {
+            int place = places.nextInt();
+            take(place, steps.get(place - from).key(), replyToStep(reply, place - from));
+        };
+        Requests store = maySplitUnit() ? Portions.of(admitted, next) : admitted;
+        Pipeline.Kind kind = steps.size() == keys.length ? Pipeline.Kind.COMMAND : Pipeline.Kind.PART;
+        ClientRequest request = request(steps.getFirst().key(), program);
+        connection.pipeline().submitProgram(bucket, kind, request, program.keys(), store, reply -> {
             while (places.hasNext()) {
-                int place = places.nextInt();
-                take(
-                        place,
-                        inSlot,
-                        reply instanceof ClientReply.Ran ran ? ran.steps().get(place - from) : reply);
+                next.reply(reply);
             }
         });
     }

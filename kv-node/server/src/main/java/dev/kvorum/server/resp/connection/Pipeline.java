@@ -9,11 +9,15 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
+import dev.kvorum.server.resp.order.ConnectionOrder;
+import dev.kvorum.server.resp.order.ConnectionOrder.Place;
+import dev.kvorum.server.resp.order.Footprint;
 import dev.kvorum.server.resp.order.JoinedRequest;
 import dev.kvorum.server.resp.order.KeyOrder;
 import dev.kvorum.server.resp.order.KeyOrder.Former;
@@ -38,11 +42,22 @@ public final class Pipeline {
     private static final ClientReply STOPPED = ClientReply.Failed.notApplied(
             ErrorCode.QUORUM_UNAVAILABLE, "the connection closes because another of its commands has failed");
 
+    /** How a request on several keys, or one that calls functions, stands to its neighbours with {@code crossSlot}. */
+    enum Kind {
+        COMMAND,
+        /** A part of a command that is too large for one request. It travels alone. */
+        PART,
+        TRANSACTION,
+        /** A transaction that watches keys or shows versions, and so travels alone. */
+        LONE_TRANSACTION
+    }
+
     private final RespLoop loop;
     private final Requests admitted;
     private final RespConnection connection;
     private final Caller caller;
     private final KeyOrder order = new KeyOrder();
+    private final ConnectionOrder acrossKeys = new ConnectionOrder();
     private final OwnWrites writes = new OwnWrites();
 
     /**
@@ -90,13 +105,40 @@ public final class Pipeline {
     }
 
     /** Asks the gate whether the present command may run. If this returns false, the command has been refused. */
-    public boolean admit(Operation first) {
+    boolean admit(CurrentRing.Bucket bucket, Operation first) {
         if (caller.admit(connection.turnNs() / 1_000_000)) {
             return true;
         }
         loop.meter().finished(first, Gate.REFUSAL, connection.turnNs(), System.nanoTime());
+        if (!first.onlyReads()) {
+            onOverloaded(bucket);
+        }
         connection.reply(BUSY);
         return false;
+    }
+
+    /** The present command, which may be a write, is refused for the node's load. */
+    void onOverloaded(CurrentRing.Bucket bucket) {
+        if (isInOrder(bucket)) {
+            acrossKeys.onRefused(Gate.REFUSAL, System.nanoTime());
+        }
+    }
+
+    private static boolean isInOrder(CurrentRing.Bucket bucket) {
+        return bucket.settings().traits().crossSlot() == CrossSlot.ORDER_BY_CONNECTION;
+    }
+
+    /** Like {@link Listening#runAlone}, for a command that must have no effect behind a write that has failed. */
+    public void writeAlone(CurrentRing.Bucket bucket, Runnable command) {
+        boolean wasBroken = acrossKeys.isBroken(connection.turnNs());
+        long breaks = acrossKeys.breaks();
+        connection.listening().runAlone(() -> {
+            if (isInOrder(bucket) && (wasBroken || acrossKeys.breaks() != breaks)) {
+                connection.listening().end(connection.session().failure(acrossKeys.refusal()));
+            } else {
+                command.run();
+            }
+        });
     }
 
     /** Runs a command on the whole bucket after the connection's earlier requests, and before its later commands. */
@@ -120,7 +162,7 @@ public final class Pipeline {
     public Future<ClientReply> ask(ClientRequest request) {
         long startNs = System.nanoTime();
         Promise<ClientReply> answer = Promise.promise();
-        submitJoined(request, reply -> {
+        submitJoined(request, placeByKey(request), reply -> {
             answered(request.key(), request.operation(), reply, startNs);
             answer.complete(reply);
         });
@@ -132,11 +174,42 @@ public final class Pipeline {
         beginUnfinished();
     }
 
-    /** Submits a request when the connection's earlier ones on the same key have ended. */
+    private CrossSlot crossSlotOf(Key key) {
+        CurrentRing founded = connection.session().founded();
+        return founded == null
+                ? CrossSlot.OFF
+                : founded.buckets().get(key.baseBucket()).traits().crossSlot();
+    }
+
+    /** Null in a bucket without {@code crossSlot}. */
+    private @Nullable Place placeOf(ClientRequest request) {
+        return switch (crossSlotOf(request.key())) {
+            case OFF -> acrossKeys.covers(request.key()) ? Place.BY_KEY : null;
+            case ORDER_BY_CONNECTION -> Place.FIXED;
+            case ORDER_BY_KEY -> Footprint.isOpen(request.operation()) ? Place.FIXED : Place.BY_KEY;
+        };
+    }
+
+    private @Nullable Place placeByKey(ClientRequest request) {
+        return placeOf(request) == null ? null : Place.BY_KEY;
+    }
+
+    /** Submits a request when the connection's earlier ones on the same key have ended, or as its bucket orders it. */
     void submit(ClientRequest request, ReplySink sink) {
+        submit(request, placeOf(request), sink);
+    }
+
+    /** Like {@link #submit}, for one of a command's reads, which need no order among themselves. */
+    void submitBeside(ClientRequest request, ReplySink sink) {
+        submit(request, placeByKey(request), sink);
+    }
+
+    private void submit(ClientRequest request, @Nullable Place place, ReplySink sink) {
         open++;
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
-        if (KeyOrder.hasOneLine(request.key())) {
+        if (place != null && !acrossKeys.take(request.key(), place, connection.turnNs())) {
+            await(place, Set.of(KeyOrder.lineOf(request.key())), turn(request, admitted, sink));
+        } else if (KeyOrder.hasOneLine(request.key())) {
             order.awaitAll(Set.of(KeyOrder.lineOf(request.key())), turn(request, admitted, sink));
         } else if (!order.take(request.key())) {
             order.await(
@@ -152,26 +225,59 @@ public final class Pipeline {
 
     /** Like {@link #submit}, for a reply that shows no version. The request may share one with its neighbours. */
     void submitJoined(ClientRequest request, ReplySink sink) {
-        boolean mayJoin = request.operation() instanceof Operation.Call || KeyOrder.hasOneLine(request.key());
-        if (!mayJoin || request.id() != null || request.explain()) {
-            submit(request, sink);
+        submitJoined(request, placeOf(request), sink);
+    }
+
+    private void submitJoined(ClientRequest request, @Nullable Place place, ReplySink sink) {
+        boolean gains = place == Place.FIXED
+                || request.operation() instanceof Operation.Call
+                || KeyOrder.hasOneLine(request.key());
+        if (!gains || !mayJoin(request, place)) {
+            submit(request, place, sink);
             return;
         }
         open++;
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
         Key line = KeyOrder.lineOf(request.key());
-        if (order.take(line)) {
+        if (place != null && !acrossKeys.take(request.key(), place, connection.turnNs())) {
+            KeyOrder.Turn alone = turn(request, admitted, sink);
+            await(place, Set.of(line), place == Place.FIXED ? joined(request, sink, alone, acrossKeys.last()) : alone);
+        } else if (order.take(line)) {
             admitted.submit(signed(request), sink);
         } else {
-            order.await(
-                    line,
-                    new JoinedRequest(
-                            request.from(System.identityHashCode(this)),
-                            sink,
-                            admitted,
-                            turn(request, admitted, sink),
-                            order.last(line)));
+            order.await(line, joined(request, sink, turn(request, admitted, sink), order.last(line)));
         }
+    }
+
+    /** {@code FUNCTION} runs at a hidden key, which no program on other keys may name. */
+    private static boolean mayJoin(ClientRequest request, @Nullable Place place) {
+        return request.id() == null
+                && !request.explain()
+                && (place == null || !request.key().isHidden());
+    }
+
+    private void await(Place place, Set<Key> lines, KeyOrder.Turn turn) {
+        acrossKeys.await(place, turn, due -> order.awaitAll(lines, due));
+    }
+
+    private KeyOrder.Turn joined(
+            ClientRequest request, ReplySink sink, KeyOrder.Turn alone, KeyOrder.@Nullable Turn before) {
+        return new JoinedRequest(request.from(System.identityHashCode(this)), sink, this::sendJoined, alone, before);
+    }
+
+    private void sendJoined(ClientRequest request, ReplySink sink) {
+        CurrentRing founded = Objects.requireNonNull(connection.session().founded());
+        CurrentRing.Bucket bucket =
+                founded.bucket(founded.buckets().get(request.key().baseBucket()).name());
+        LibraryFetch fetch = bucket == null ? null : fetchFor(bucket, request, admitted);
+        (fetch == null ? admitted : fetch).submit(request, sink);
+    }
+
+    private @Nullable LibraryFetch fetchFor(CurrentRing.Bucket bucket, ClientRequest request, Requests store) {
+        return LibraryFetch.isNeeded(bucket, request.operation())
+                ? new LibraryFetch(
+                        bucket, loop.budget().clients(), loop.requests().admitted(), store)
+                : null;
     }
 
     private WaitingRead readBehind(ClientRequest request, ReplySink sink) {
@@ -189,19 +295,28 @@ public final class Pipeline {
 
     void onBytesArrived() {
         arrivals++;
+        if (!connection.hasInput()) {
+            acrossKeys.onPause();
+        }
     }
 
     /**
      * Hands a program to {@code store} when the connection's earlier requests on all its keys have ended. Unlike after
-     * {@link #submit}, the sink does not call {@link #answered}.
+     * {@link #submit}, the sink does not call {@link #answered}. One that joins its neighbours bypasses {@code store}.
      */
-    void submitProgram(ClientRequest request, Set<Key> keys, Requests store, ReplySink sink) {
+    void submitProgram(
+            CurrentRing.Bucket bucket, Kind kind, ClientRequest request, Set<Key> named, Requests store, ReplySink sink) {
+        LibraryFetch fetch = fetchFor(bucket, request, store);
+        boolean isTransaction = kind == Kind.TRANSACTION || kind == Kind.LONE_TRANSACTION;
+        Place place = isTransaction && bucket.crossSlot() ? Place.FIXED : placeOf(request);
+        Set<Key> keys =
+                place == Place.FIXED ? Set.of(request.key()) : fetch == null ? named : fetch.lines(request, named);
         long startNs = connection.turnNs();
         open += keys.size();
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
         Key first = KeyOrder.lineOf(request.key());
         Set<Key> lines = KeyOrder.hasOneLine(first) ? Set.of(first) : keys;
-        order.awaitAll(lines, turn(request, store, reply -> {
+        ReplySink ending = reply -> {
             try {
                 noteIfWrite(request.key(), request.operation(), reply, startNs);
                 sink.reply(reply);
@@ -211,25 +326,23 @@ public final class Pipeline {
             }
             open -= keys.size() - 1;
             end(request.key(), request.operation(), reply, startNs);
-        }));
-    }
-
-    /** The same for a request that may call functions. */
-    void submitProgram(
-            CurrentRing.Bucket bucket, ClientRequest request, Set<Key> keys, Requests store, ReplySink sink) {
-        if (LibraryFetch.isNeeded(bucket, request.operation())) {
-            var fetch = new LibraryFetch(
-                    bucket, loop.budget().clients(), loop.requests().admitted(), store);
-            submitProgram(request, fetch.lines(request, keys), fetch, sink);
+        };
+        KeyOrder.Turn alone = turn(request, fetch == null ? store : fetch, ending);
+        if (place == null || acrossKeys.take(request.key(), place, startNs)) {
+            order.awaitAll(lines, alone);
+        } else if (place == Place.FIXED && (kind == Kind.COMMAND || kind == Kind.TRANSACTION) && mayJoin(request, place)) {
+            await(place, lines, joined(request, ending, alone, acrossKeys.last()));
         } else {
-            submitProgram(request, keys, store, sink);
+            await(place, lines, alone);
         }
     }
 
     private KeyOrder.Turn turn(ClientRequest request, Requests store, ReplySink sink) {
         long readNs = connection.turnNs();
         return former -> {
-            if (former == Former.TIMED_OUT && System.nanoTime() - readNs > request.timeoutMs() * 1_000_000L) {
+            if (former == Former.BROKEN && !request.operation().onlyReads()) {
+                sink.reply(acrossKeys.refusal());
+            } else if (former != Former.ANSWERED && System.nanoTime() - readNs > request.timeoutMs() * 1_000_000L) {
                 sink.reply(ClientReply.Failed.notApplied(
                         ErrorCode.TIMEOUT,
                         "timed out waiting for an earlier command of this connection on the same key"));
@@ -264,8 +377,14 @@ public final class Pipeline {
     public void noteIfWrite(Key key, Operation operation, ClientReply reply, long startNs) {
         CurrentRing founded =
                 operation.onlyReads() ? null : loop.commands().node().founded();
-        if (founded != null) {
-            writes.onReply(key.slot(), reply, founded.ring().factor(), startNs / 1_000_000);
+        if (founded == null) {
+            return;
+        }
+        int factor = founded.ring().factor();
+        if (reply.failure() == null && crossSlotOf(key) != CrossSlot.OFF) {
+            Footprint.forEachWritten(key, operation, reply, slots -> writes.onDecided(slots, factor));
+        } else {
+            writes.onReply(key.slot(), reply, factor, startNs / 1_000_000);
         }
     }
 
@@ -285,6 +404,14 @@ public final class Pipeline {
         caller.answered(nowNs / 1_000_000, Gate.bytesOf(key.bytes(), operation), reply);
         try {
             order.pass(KeyOrder.lineOf(key), endOf(reply));
+            if (acrossKeys.covers(key)) {
+                if (reply instanceof ClientReply.Failed failed
+                        && !operation.onlyReads()
+                        && crossSlotOf(key) == CrossSlot.ORDER_BY_CONNECTION) {
+                    acrossKeys.onFailed(failed, nowNs);
+                }
+                acrossKeys.pass(endOf(reply));
+            }
             beginUnfinished();
             beginAlone();
             closeIfIdle();

@@ -301,7 +301,7 @@ public final class RespConnection {
         }
     }
 
-    private boolean hasInput() {
+    boolean hasInput() {
         return !input.isEmpty() || parser.isInCommand();
     }
 
@@ -366,7 +366,7 @@ public final class RespConnection {
     /** Replies to the present command with an error, and counts it as refused. */
     public void refuse(String line) {
         loop.meter().refused(line);
-        session.onRefusal();
+        session.onRefusal(line);
         files.releasePresent();
         reply(Reply.error(line));
     }

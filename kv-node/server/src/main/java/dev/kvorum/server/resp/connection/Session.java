@@ -11,6 +11,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
@@ -135,6 +136,13 @@ public final class Session {
     public boolean isSingleServer() {
         CurrentRing founded = founded();
         CurrentRing.Bucket bucket = founded == null ? null : find(founded, selection.bucket);
+        return (bucket != null && bucket.crossSlot()) || keepsToDatabases();
+    }
+
+    /** Whether {@code SELECT} chooses only among the databases of the connection's bucket. */
+    public boolean keepsToDatabases() {
+        CurrentRing founded = founded();
+        CurrentRing.Bucket bucket = founded == null ? null : find(founded, selection.bucket);
         return founded != null && bucket != null && founded.isSingleServer(bucket);
     }
 
@@ -210,7 +218,12 @@ public final class Session {
         }
     }
 
-    void onRefusal() {
+    void onRefusal(String line) {
+        CurrentRing founded = line.equals(RespConnection.NO_ROOM) ? founded() : null;
+        CurrentRing.Bucket bucket = founded == null ? null : bucket(founded);
+        if (bucket != null) {
+            connection.pipeline().onOverloaded(bucket);
+        }
         if (isQueueing()) {
             transaction().spoil();
         }
@@ -231,8 +244,18 @@ public final class Session {
             connection.listening().end(reply);
             return;
         }
+        resume(() -> transaction().queue(reply));
+    }
+
+    /** Carries out the rest of a command that has held the connection. That rest replies as any command does. */
+    public void resume(Runnable rest) {
         try {
-            transaction().queue(reply);
+            // A closed connection has lost its transaction, outside of which the command must not run.
+            if (connection.loop().connections().contains(connection)) {
+                rest.run();
+            }
+        } catch (CommandError error) {
+            connection.refuse(error.line());
         } catch (Refusal refusal) {
             connection.refuse(refusal.line());
         } catch (Refused tooLarge) {
@@ -248,7 +271,7 @@ public final class Session {
             throw new Refusal("ERR bad_request a command after MULTI has no levels, context, id or explanation"
                     + " of its own; use KV.LEVEL before MULTI, and KV.ONCE or KV.EXPLAIN with EXEC");
         }
-        return isQueueing() || connection.pipeline().admit(first);
+        return isQueueing() || connection.pipeline().admit(bucket, first);
     }
 
     /** Submits an operation on one key, unless the event loop is overloaded. */
@@ -260,6 +283,9 @@ public final class Session {
         Shape shape = form.at(named);
         if (isQueueing()) {
             transaction().queue(bucket, List.of(new Step(named, operation)), answers -> shape.of(answers.getFirst()));
+            if (shape.showsVersion()) {
+                transaction().onVersionShown();
+            }
             return;
         }
         ClientRequest request = options()
@@ -327,7 +353,7 @@ public final class Session {
             });
         } else {
             Requests store = connection.loop().requests().admitted();
-            connection.pipeline().submitProgram(unit.bucket(), request, unit.keys(), store, answer -> {
+            connection.pipeline().submitProgram(unit.bucket(), Pipeline.Kind.COMMAND, request, unit.keys(), store, answer -> {
                 holding.release();
                 reply.show(answer);
                 reply.ended(System.nanoTime());

@@ -62,6 +62,7 @@ public final class Transaction {
     private boolean queueing;
     private boolean spoiled;
     private boolean watches;
+    private boolean showsVersions;
     private boolean submitted;
 
     Transaction(RespConnection connection) {
@@ -121,6 +122,10 @@ public final class Transaction {
         connection.reply(QUEUED);
     }
 
+    void onVersionShown() {
+        showsVersions = true;
+    }
+
     void queue(Reply known) {
         if (!spoiled) {
             replyBytes += known.sizeBytes();
@@ -171,7 +176,7 @@ public final class Transaction {
         }
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
         connection.session().options().chosen().check(unit.bucket());
-        if (connection.pipeline().admit(program)) {
+        if (connection.pipeline().admit(unit.bucket(), program)) {
             submit(unit, program);
         }
     }
@@ -212,11 +217,12 @@ public final class Transaction {
         int timeoutMs = connection.loop().config().requestTimeoutMs();
         Options options = connection.session().options();
         Parts parts = new Parts(all, steps, sink);
+        Pipeline.Kind kind = watches || showsVersions ? Pipeline.Kind.LONE_TRANSACTION : Pipeline.Kind.TRANSACTION;
         for (Parts.Part part : parts.all()) {
             Operation.Program program = part.program();
             Set<Key> keys = watches ? all.keys() : program.keys();
             ClientRequest request = options.request(all.bucket(), part.key(), program, timeoutMs);
-            connection.pipeline().submitProgram(all.bucket(), request, keys, this::send, answer -> {
+            connection.pipeline().submitProgram(all.bucket(), kind, request, keys, this::send, answer -> {
                 boolean fits = parts.all().size() == 1 || holding.tryResize(holding.bytes() + answer.heapBytes());
                 parts.onReply(part, fits ? answer : RespOutput.noRoomFor(program));
             });

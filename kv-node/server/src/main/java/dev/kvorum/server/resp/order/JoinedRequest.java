@@ -8,6 +8,7 @@ import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
+import dev.kvorum.server.value.TransactionKeys;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,9 @@ public final class JoinedRequest implements KeyOrder.Turn {
     private static final int MAX_WEIGHT = 128;
     private static final int MAX_BYTES = 262_144;
 
+    /** Up to so many requests cost less one after another than as a transaction across their slots. */
+    private static final int MAX_APART = 4;
+
     private final ClientRequest request;
     private final ReplySink sink;
     private final Requests store;
@@ -29,7 +33,7 @@ public final class JoinedRequest implements KeyOrder.Turn {
     private @Nullable ClientReply known;
 
     /**
-     * Lines up a request that has no id, context or explanation.
+     * Lines up a request that has no id, context, explanation or watched key.
      *
      * @param alone submits this request by itself
      * @param before the last command in the line, if any
@@ -45,6 +49,7 @@ public final class JoinedRequest implements KeyOrder.Turn {
         this.store = store;
         this.alone = alone;
         if (before instanceof JoinedRequest former
+                && former.request.key().baseBucket() == request.key().baseBucket()
                 && former.request.levels().equals(request.levels())
                 && former.request.timeoutMs() == request.timeoutMs()) {
             former.next = this;
@@ -57,17 +62,15 @@ public final class JoinedRequest implements KeyOrder.Turn {
             sink.reply(known);
             return;
         }
-        List<JoinedRequest> all = former == KeyOrder.Former.TIMED_OUT ? List.of() : gather();
+        List<JoinedRequest> all = former == KeyOrder.Former.ANSWERED ? worthJoining(gather()) : List.of();
         if (all.size() < 2) {
             alone.begin(former);
             return;
         }
-        List<Step> steps = all.stream()
-                .map(each -> new Step(each.request.key(), each.request.operation()))
-                .toList();
+        List<Step> steps = stepsOf(all);
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
         store.submit(
-                new ClientRequest(request.key(), program, request.levels(), null, 0, request.timeoutMs())
+                new ClientRequest(steps.getFirst().key(), program, request.levels(), null, 0, request.timeoutMs())
                         .from(request.connection()),
                 reply -> onReply(all, reply));
     }
@@ -87,16 +90,47 @@ public final class JoinedRequest implements KeyOrder.Turn {
         return all;
     }
 
+    private List<JoinedRequest> worthJoining(List<JoinedRequest> all) {
+        if (all.size() > MAX_APART || !all.stream().allMatch(each -> each.isInSlotOf(each))) {
+            return all;
+        }
+        return all.stream().takeWhile(each -> each.isInSlotOf(this)).toList();
+    }
+
+    private boolean isInSlotOf(JoinedRequest other) {
+        return Footprint.isWithin(other.request.key().slot(), request);
+    }
+
+    /** A step without keys runs at a key of the others, or else the pipelines of all clients would lock its own. */
+    private static List<Step> stepsOf(List<JoinedRequest> all) {
+        List<Step> steps = new ArrayList<>();
+        all.forEach(each -> steps.addAll(Footprint.steps(each.request.key(), each.request.operation())));
+        steps.stream()
+                .flatMap(step -> TransactionKeys.keysOf(step).stream())
+                .findFirst()
+                .ifPresent(first -> steps.replaceAll(step -> step.key().slot() != first.slot()
+                                && TransactionKeys.keysOf(step).isEmpty()
+                        ? new Step(first, step.operation())
+                        : step));
+        return steps;
+    }
+
     /** One request, or only their sum, may have passed a limit. If nothing was applied, each therefore tries alone. */
     private void onReply(List<JoinedRequest> all, ClientReply reply) {
         boolean isRefused = reply instanceof ClientReply.Failed failed
                 && failed.outcome() == Outcome.NOT_APPLIED
                 && failed.code() != ErrorCode.TIMEOUT;
-        for (int at = 0; at < all.size(); at++) {
-            all.get(at).next = null;
-            if (!isRefused) {
-                all.get(at).known =
-                        reply instanceof ClientReply.Ran ran ? ran.steps().get(at) : reply;
+        int at = 0;
+        for (JoinedRequest each : all) {
+            each.next = null;
+            if (!(reply instanceof ClientReply.Ran ran)) {
+                each.known = isRefused ? null : reply;
+            } else if (each.request.operation() instanceof Operation.Program program) {
+                int from = at;
+                at += program.steps().size();
+                each.known = new ClientReply.Ran(ran.end(), ran.steps().subList(from, at), ran.achieved());
+            } else {
+                each.known = ran.steps().get(at++);
             }
         }
         begin(KeyOrder.Former.ANSWERED);

@@ -25,7 +25,9 @@ public final class KeyOrder {
          * The previous command on the key timed out. The connection's next command on that key then fails without being
          * run, if it has itself been queued for longer than the request timeout.
          */
-        TIMED_OUT
+        TIMED_OUT,
+        /** An earlier write has broken the {@link ConnectionOrder}. A write fails, and a read as after a timeout. */
+        BROKEN
     }
 
     /** A command that waits until the connection's earlier commands on the same key have ended. */

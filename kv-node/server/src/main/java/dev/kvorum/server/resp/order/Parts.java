@@ -6,6 +6,7 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.value.TransactionKeys;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ public final class Parts {
 
     private final Map<Object, Part> byUnit = new LinkedHashMap<>();
     private final Map<Integer, ClientReply> replies = new TreeMap<>();
-    private final boolean isLed;
+    private final CurrentRing.Bucket bucket;
     private final ReplySink sink;
     private ClientReply.@Nullable Failed failure;
     private boolean mayBeApplied;
@@ -37,7 +38,7 @@ public final class Parts {
 
     /** A step without keys, such as {@code PUBLISH}, runs with the step before it, or else in the first unit. */
     public Parts(TransactionKeys all, List<Step> steps, ReplySink sink) {
-        this.isLed = all.bucket().isLed();
+        this.bucket = all.bucket();
         this.sink = sink;
         // A retry may come without its WATCH, and must still have the same key.
         Part part = partOf(Stream.concat(
@@ -78,8 +79,8 @@ public final class Parts {
     }
 
     private Part partOf(Key key) {
-        return byUnit.computeIfAbsent(
-                isLed ? key.slot() : key, _ -> new Part(key, new ArrayList<>(), new ArrayList<>()));
+        Object unit = bucket.crossSlot() ? bucket.name() : bucket.isLed() ? key.slot() : key;
+        return byUnit.computeIfAbsent(unit, _ -> new Part(key, new ArrayList<>(), new ArrayList<>()));
     }
 
     private ClientReply whole() {

@@ -68,7 +68,7 @@ public final class Portions {
         }
     }
 
-    private static boolean isTooLarge(ClientReply reply) {
+    public static boolean isTooLarge(ClientReply reply) {
         return reply instanceof ClientReply.Failed failed
                 && failed.code() == ErrorCode.VALUE_TOO_LARGE
                 && failed.outcome() == Outcome.NOT_APPLIED;

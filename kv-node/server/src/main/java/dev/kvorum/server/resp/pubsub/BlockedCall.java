@@ -81,8 +81,11 @@ public final class BlockedCall {
         connection.admission().visitor().chargeTokens(whole.operation().weight() - 1);
         // In a quorum bucket, receipts with elements in them would use up the room that a key has for ids.
         RequestId series = bucket.isLed() ? new RequestId(IDS.nextLong(), IDS.nextLong(), 0, 0) : null;
-        connection.listening().runAlone(() -> {
+        connection.pipeline().writeAlone(bucket, () -> {
             var command = new BlockedCommand(Clock.nowMs(), Topic.bucketOf(bucket.keyNumber()), spec, words, series);
+            if (bucket.crossSlot()) {
+                command.tryKeysTogether();
+            }
             new BlockedCall(Subscriber.of(connection, node), command, one -> request(connection, bucket, one))
                     .begin(words);
         });

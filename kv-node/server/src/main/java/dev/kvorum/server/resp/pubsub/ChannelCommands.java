@@ -124,8 +124,9 @@ public final class ChannelCommands {
         Runnable publish =
                 () -> node.broker().publish(message, connection.loop().context(), answer);
         connection
-                .listening()
-                .runAlone(
+                .pipeline()
+                .writeAlone(
+                        buckets.apply(connection),
                         message.content().length <= Budget.LARGE_VALUE_BYTES
                                 ? publish
                                 : Subscriber.of(connection, node).whenLinksAreFree(message, publish));

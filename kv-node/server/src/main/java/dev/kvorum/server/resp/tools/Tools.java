@@ -23,6 +23,7 @@ public final class Tools {
     public final ReportCommands reports;
     public final SlowCommands slowCommands;
     public final Monitors monitors;
+    public final ClusterScripts scripts;
 
     private final List<RespLoop> loops = new CopyOnWriteArrayList<>();
 
@@ -35,6 +36,7 @@ public final class Tools {
         this.reports = new ReportCommands(node, inquiries, statistics);
         this.slowCommands = new SlowCommands(node.access().slowLog(), inquiries);
         this.monitors = new Monitors(node, inquiries);
+        this.scripts = new ClusterScripts(node, inquiries);
     }
 
     /** Adds a loop that has started. May be called from any thread. */

@@ -10,6 +10,7 @@ import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.thread.Clock;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -123,14 +124,19 @@ public final class Inquiries {
      * reply is shaped too, while the work runs on this one.
      */
     public <T> void answer(RespConnection connection, Supplier<Future<T>> work, Function<T, Reply> shape) {
+        hold(connection, work, done -> connection
+                .session()
+                .end(done.succeeded() ? shape.apply(done.result()) : error(done.cause())));
+    }
+
+    /** Like {@link #answer}, but the caller must end the command, which holds its connection until then. */
+    public <T> void hold(RespConnection connection, Supplier<Future<T>> work, Consumer<AsyncResult<T>> ending) {
         connection
                 .listening()
                 .runAlone(() -> execute(() -> attempt(work)
                         .onComplete(done -> execute(connection.loop().context(), () -> {
                             try {
-                                connection
-                                        .session()
-                                        .end(done.succeeded() ? shape.apply(done.result()) : error(done.cause()));
+                                ending.accept(done);
                             } catch (Throwable bug) {
                                 connection.fail(bug);
                             }

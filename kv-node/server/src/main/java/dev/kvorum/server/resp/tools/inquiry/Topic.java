@@ -8,7 +8,9 @@ public enum Topic {
     COUNTERS(4, 300, LateNode.LEFT_OUT),
     KEYS(5, 1_000, LateNode.LEFT_OUT),
     SLOW_COMMANDS(6, 1_000, LateNode.ASKED_AGAIN),
-    MONITORED_COMMANDS(7, 1_000, LateNode.LEFT_OUT);
+    MONITORED_COMMANDS(7, 1_000, LateNode.LEFT_OUT),
+    FIND_SCRIPTS(8, 1_000, LateNode.ASKED_AGAIN),
+    END_SCRIPTS(9, 1_000, LateNode.AWAITED);
 
     /** What happens to a live node that has not answered in that time. */
     enum LateNode {

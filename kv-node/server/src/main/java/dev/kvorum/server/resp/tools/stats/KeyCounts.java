@@ -94,7 +94,7 @@ final class KeyCounts {
     }
 
     private KeyCount countOf(Scope scope, VisibleKeys keys) {
-        if (scope == Scope.NODE && !keys.bucket().oneSlot()) {
+        if (scope == Scope.NODE && !keys.bucket().isOneUnit()) {
             return ofHomeSlots.of(keys);
         }
         return (inquiries.others(Scope.CLUSTER).contains(home(keys)) ? fromHome : ofCluster).of(keys);
