@@ -70,6 +70,10 @@ final class Cell {
         return tree != null && tree.size() == 0 && !hasExpiringFields() ? Kind.TOMBSTONE : kind;
     }
 
+    private DraftPages pages() {
+        return cells.pagesOf(key);
+    }
+
     private boolean hasExpiringFields() {
         return expiring != null && expiring.size() > 0;
     }
@@ -138,7 +142,7 @@ final class Cell {
     byte[] read(int from, int to) {
         ChunkedString chunked = chunked();
         cells.spendInPassing((to - from) / 8);
-        return chunked == null ? Arrays.copyOfRange(value, from, to) : cells.read(chunked, from, to);
+        return chunked == null ? Arrays.copyOfRange(value, from, to) : cells.read(key, chunked, from, to);
     }
 
     void put(byte[] string) {
@@ -147,7 +151,7 @@ final class Cell {
             become(
                     Kind.CHUNKED,
                     Change.CONTENT_TYPE,
-                    ChunkedString.EMPTY.written(cells.pages, 0, string).toValue());
+                    ChunkedString.EMPTY.written(pages(), 0, string).toValue());
         } else {
             become(Kind.BYTES, Change.CONTENT_TYPE, string);
         }
@@ -166,8 +170,8 @@ final class Cell {
         cells.requireFit("key and value", (long) key.bytes().length + length);
         // A brief run thus ends before it makes many chunks.
         cells.spend(cells.bounds.isWide() ? 0 : length - (chunked == null ? 0 : chunked.length()));
-        ChunkedString former = chunked != null ? chunked : ChunkedString.EMPTY.written(cells.pages, 0, piece);
-        byte[] links = former.written(cells.pages, offset, part).toValue();
+        ChunkedString former = chunked != null ? chunked : ChunkedString.EMPTY.written(pages(), 0, piece);
+        byte[] links = former.written(pages(), offset, part).toValue();
         onChange(exists(), 0);
         become(Kind.CHUNKED, Change.CONTENT_TYPE, links);
     }
@@ -209,8 +213,12 @@ final class Cell {
     }
 
     void moveTo(Cell target) {
-        giveTo(target, isCollection() ? opened() : null);
+        if (target.key.slot() == key.slot()) {
+            giveTo(target, isCollection() ? opened() : null);
         target.expiring = expiring;
+        } else {
+            copyTo(target);
+        }
         delete();
     }
 
@@ -220,9 +228,9 @@ final class Cell {
                     + sizeBytes() + ": use RENAME, or scan it and write it in parts");
         }
         ChunkedString chunked = chunked();
-        byte[] links = chunked == null ? null : chunked.copy(cells.pages).toValue();
-        giveTo(target, isCollection() ? opened().copy() : null);
-        target.expiring = expiring == null ? null : expiring.copy();
+        byte[] links = chunked == null ? null : chunked.copy(pages(), target.pages()).toValue();
+        giveTo(target, isCollection() ? opened().copy(target.pages()) : null);
+        target.expiring = expiring == null ? null : expiring.copy(target.pages());
         if (links != null) {
             target.value = links;
         }
@@ -253,7 +261,7 @@ final class Cell {
 
     private Tree expiringTree() {
         if (expiring == null) {
-            expiring = PagedTree.open(NOTHING, cells.pages);
+            expiring = PagedTree.open(NOTHING, pages());
         }
         return new CellTree(cells, this, expiring);
     }
@@ -265,13 +273,13 @@ final class Cell {
             byte[] elements = value;
             if (kind == Kind.MAP && ExpiringHash.isFormOf(value)) {
                 ExpiringHash hash = ExpiringHash.of(value);
-                expiring = PagedTree.open(hash.expiring(), cells.pages);
+                expiring = PagedTree.open(hash.expiring(), pages());
                 firstFieldMs = hash.firstMs();
                 lastFieldMs = hash.lastMs();
                 changeId = hash.changeId();
                 elements = hash.lasting();
             }
-            tree = PagedTree.open(elements, cells.pages);
+            tree = PagedTree.open(elements, pages());
         }
         return tree;
     }

@@ -10,6 +10,7 @@ import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,11 @@ final class Cells {
 
     final BucketSettings bucket;
     final Bounds bounds;
+    
+    /** Those of the first key's slot. */
     final DraftPages pages;
+
+    private final Map<Integer, DraftPages> otherPages = new HashMap<>(0);
     boolean isReadOnly;
 
     /** A key of the database to which the names in the present command refer. */
@@ -65,7 +70,11 @@ final class Cells {
         this.selected = first;
         this.bounds = draft.effort.bounds;
         this.bucket = draft.host.settings(first);
-        this.pages = new DraftPages(this);
+        this.pages = new DraftPages(this, first, new DraftPages.Reads());
+    }
+
+    DraftPages pagesOf(Key key) {
+        return key.slot() == first.slot() ? pages : otherPages.computeIfAbsent(key.slot(), _ -> pages.inSlotOf(key));
     }
 
     Cells anew() {
@@ -154,7 +163,8 @@ final class Cells {
             throw new CommandError(error);
         }
         Key key = selected.beside(name);
-        if (key.isHidden() || (bucket.isLed() ? key.slot() != first.slot() : !key.equals(first))) {
+        boolean isInReach = bucket.isLed() ? key.slot() == first.slot() || draft.keys.span() != null : key.equals(first);
+        if (key.isHidden() || !isInReach) {
             throw new ProgramAborted(Programs.CROSS_SLOT);
         }
         return key;
@@ -183,10 +193,11 @@ final class Cells {
 
     /**
      * Ends a run that lacks a key or page. After a few such runs it lets the run go on instead, only to learn what else
-     * it lacks. Otherwise a loop over n keys would run n times.
+     * it lacks. Otherwise a loop over n keys would run n times. Across slots each run costs a trip, so it guesses at once.
      */
     void guess() {
-        if (draft.effort.misses < MISSES_BEFORE_GUESSING || guessedKeys > bounds.guessedKeys()) {
+        boolean isEarly = draft.effort.misses < MISSES_BEFORE_GUESSING && draft.keys.span() == null;
+        if (isEarly || guessedKeys > bounds.guessedKeys()) {
             throw new NotLoaded();
         }
         hasGuessed = true;
@@ -203,9 +214,7 @@ final class Cells {
         return hasGuessed;
     }
 
-    int hiddenBucket() {
-        return first.hidden(new byte[0]).bucket();
-    }
+    
 
     void beginCommand() {
         commandSteps = 0;
@@ -249,11 +258,11 @@ final class Cells {
     }
 
     /** Copies a part of a string into memory. */
-    byte[] read(ChunkedString string, int from, int to) {
+    byte[] read(Key key, ChunkedString string, int from, int to) {
         // A brief run thus ends before it allocates much.
         spend(bounds.isWide() ? 0 : to - from);
         keepForCommand(to - from);
-        byte[] part = string.read(pages, from, to);
+        byte[] part = string.read(pagesOf(key), from, to);
         keepForCommand(from - to);
         return part;
     }
@@ -276,7 +285,7 @@ final class Cells {
         }
         changing.putIfAbsent(cell, existed);
         draft.onChange(cell.key);
-        revision = Math.max(revision, draft.keys.unique());
+        revision = Math.max(revision, draft.keys.revision());
     }
 
     boolean hasOpenChanges() {

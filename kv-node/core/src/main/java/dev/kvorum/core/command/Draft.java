@@ -41,6 +41,16 @@ public final class Draft {
         /** A number that no other request that changes this slot gets. */
         long unique();
 
+        /** The timestamp of the request's changes. */
+        default long revision() {
+            return unique();
+        }
+
+        /** Null if the run must stay in the slot of its first key. */
+        default @Nullable Span span() {
+            return null;
+        }
+
         /** See {@link Programs.Times}. */
         default long shownUpTo() {
             return Long.MAX_VALUE;
@@ -188,7 +198,8 @@ public final class Draft {
 
     private boolean holds(Watched watched, long horizonMs) {
         Key key = watched.key();
-        return watched.isUnchanged(keys.object(key), nowMs, horizonMs)
+        Span span = keys.span();
+        return watched.isUnchanged(keys.object(key), nowMs, span == null ? horizonMs : span.horizonMs().applyAsLong(key))
                 && !(hasExpiredFields(key) && keyspace(key).hasExpiredSince(key, watched.sinceMs()));
     }
 
@@ -222,7 +233,7 @@ public final class Draft {
     }
 
     DraftPages pages(Key inSlot) {
-        return keyspace(inSlot).cells.pages;
+        return keyspace(inSlot).cells.pagesOf(inSlot);
     }
 
     /** The object of a loaded key, with the changes so far. */

@@ -91,6 +91,6 @@ final class DraftAnswers implements AnswerList {
         if (part.size() > 0) {
             file.add(part.toBytes());
         }
-        return new Answer.Streamed(type, count, 0, cells.hiddenBucket(), Long.MAX_VALUE, file.endList(firstPart));
+        return new Answer.Streamed(type, count, 0, cells.pages.hiddenBucket(), Long.MAX_VALUE, file.endList(firstPart));
     }
 }

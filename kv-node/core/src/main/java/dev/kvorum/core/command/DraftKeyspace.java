@@ -266,16 +266,17 @@ final class DraftKeyspace implements Keyspace {
         requireRead(key);
         ChunkedString chunked = cell(key).chunked();
         return chunked != null && to - from > chunked.chunkBytes()
-                ? shown(chunked, from, to)
+                ? shown(cell(key).key, chunked, from, to)
                 : Answer.bulk(read(key, from, to));
     }
 
-    private Answer shown(ChunkedString string, int from, int to) {
+    private Answer shown(Key key, ChunkedString string, int from, int to) {
         if (isInScript) {
-            return Answer.bulk(cells.read(string, from, to));
+            return Answer.bulk(cells.read(key, string, from, to));
         }
-        cells.pages.onShown();
-        return string.streamed(from, to, Long.MAX_VALUE).in(cells.hiddenBucket());
+        DraftPages pages = cells.pagesOf(key);
+        pages.onShown();
+        return string.streamed(from, to, Long.MAX_VALUE).in(pages.hiddenBucket());
     }
 
     @Override
@@ -311,7 +312,7 @@ final class DraftKeyspace implements Keyspace {
         Answer answer = shape.of(shown, draft.nowMs, result);
         if (answer instanceof Answer.Streamed && shown != null) {
             ChunkedString string = ChunkedString.open(shown.value());
-            return shown(string, 0, string.length());
+            return shown(cell.key, string, 0, string.length());
         }
         spend(Answer.sizeBytes(answer) / 8);
         return answer;

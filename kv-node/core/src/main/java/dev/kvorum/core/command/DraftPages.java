@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The pages of one run, as hidden keys of its slot. */
+/** The pages of one run in one slot, as hidden keys. */
 final class DraftPages implements Pages {
 
     private static final byte[] ABSENT = {};
@@ -22,11 +22,17 @@ final class DraftPages implements Pages {
     /** About the heap for a page's key, object and offsets. */
     private static final int PAGE_BYTES = 512;
 
+    /** The pages that the run has read in all its slots. */
+    static final class Reads {
+        final Set<Key> keys = new LinkedHashSet<>();
+        long bytes;
+    }
+
     private final Cells cells;
+    private final Key inSlot;
     private final Draft draft;
     private final @Nullable Spill spill;
-    private final Set<Key> read = new LinkedHashSet<>();
-    private long readBytes;
+    private final Reads read;
     private int made;
 
     /** What closes each tree that has pages in memory. */
@@ -40,10 +46,21 @@ final class DraftPages implements Pages {
     /** Pages from this number on were made after the last answer that may name chunks. */
     private int firstUnshown;
 
-    DraftPages(Cells cells) {
+    DraftPages(Cells cells, Key inSlot, Reads read) {
+        this.inSlot = inSlot;
+        this.read = read;
         this.cells = cells;
         this.draft = cells.draft;
         this.spill = draft.host.spill();
+    }
+
+    /** A run that spans slots never spills. */
+    DraftPages inSlotOf(Key other) {
+        return new DraftPages(cells, other, read);
+    }
+
+    int hiddenBucket() {
+        return inSlot.hidden(ABSENT).bucket();
     }
 
     @Override
@@ -60,7 +77,7 @@ final class DraftPages implements Pages {
             Sibling value = draft.object(key).newest(draft.nowMs);
             page = value == null ? ABSENT : value.value();
         }
-        if (read.add(key) && page != null) {
+        if (read.keys.add(key) && page != null) {
             expect(page.length + (cells.bounds.isWide() ? (long) PAGE_BYTES : 0));
         }
         return page;
@@ -68,8 +85,8 @@ final class DraftPages implements Pages {
 
     @Override
     public void expect(long bytes) {
-        readBytes += bytes;
-        if (read.size() > cells.bounds.pages() || readBytes > cells.bounds.pageBytes()) {
+        read.bytes += bytes;
+        if (read.keys.size() > cells.bounds.pages() || read.bytes > cells.bounds.pageBytes()) {
             throw new LimitPassed("a command or transaction may read at most " + cells.bounds.pages() + " pages and "
                     + cells.bounds.pageBytes() + " bytes of collections: use smaller ranges, or a scan");
         }
@@ -135,7 +152,7 @@ final class DraftPages implements Pages {
         if (spill != null && heldBytes > spill.memoryBytes) {
             open.forEach(Runnable::run);
             open.clear();
-            read.clear();
+            read.keys.clear();
             draft.effort.keep(-heldBytes);
             heldBytes = 0;
             moveTo(spill.pages());
@@ -182,6 +199,6 @@ final class DraftPages implements Pages {
     }
 
     private Key key(PageId id) {
-        return cells.first.hidden(id.name());
+        return inSlot.hidden(id.name());
     }
 }

@@ -65,6 +65,12 @@ public final class Effort {
         }
     }
 
+    /** The same with new limits, for a run whose keys come from other nodes. Its deadline bounds all runs. */
+    public void repeat(Effort earlier) {
+        seed = earlier.seed;
+        misses = earlier.misses;
+    }
+
     /**
      * Lets a run also pass its limit on work by taking too long. Code that is not compiled yet is fifty times slower.
      */

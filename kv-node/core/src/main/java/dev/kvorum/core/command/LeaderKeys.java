@@ -39,6 +39,7 @@ final class LeaderKeys implements Draft.Keys {
 
     final long revision;
     private final long shownUpTo;
+    private final @Nullable Span span;
 
     LeaderKeys(Function<Key, @Nullable KvObject> loaded, Programs.Times times, Effort effort) {
         this.effort = effort;
@@ -46,6 +47,7 @@ final class LeaderKeys implements Draft.Keys {
         this.loaded = loaded;
         this.revision = times.revision();
         this.shownUpTo = times.shownUpTo();
+        this.span = times.span();
         this.nowMs = Hlc.millis(revision);
     }
 
@@ -67,7 +69,17 @@ final class LeaderKeys implements Draft.Keys {
 
     @Override
     public long unique() {
+        return span == null ? revision : span.unique();
+    }
+
+    @Override
+    public long revision() {
         return revision;
+    }
+
+    @Override
+    public @Nullable Span span() {
+        return span;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.Changes;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Dot;
@@ -54,7 +55,8 @@ public final class Orphans {
         return id != null && id.number() < 0;
     }
 
-    private static @Nullable PageId pageOf(Key key) {
+    /** Null unless the key is a page, a chunk or an orphan list. */
+    public static @Nullable PageId pageOf(Key key) {
         return key.isHidden() ? PageId.named(key.bytes()) : null;
     }
 
@@ -89,7 +91,20 @@ public final class Orphans {
     /** Ends a run, and adds the lists to its changes. */
     static Programs.Done listed(
             Map<Key, KvObject> changed, @Nullable SpilledPages spilled, ClientReply reply, LeaderKeys keys) {
-        List<PageId> orphans = keys.hasSeenCollection && !changed.isEmpty() ? find(changed, spilled, keys) : List.of();
+        if (keys.hasSeenCollection && keys.span() != null) {
+            for (Map<Key, KvObject> ofSlot : Changes.grouped(changed, Key::slot).values()) {
+                addLists(ofSlot, null, keys);
+                changed.putAll(ofSlot);
+            }
+        } else if (keys.hasSeenCollection && !changed.isEmpty()) {
+            addLists(changed, spilled, keys);
+        }
+        return new Programs.Done(changed, reply);
+    }
+
+    /** The changes are those of one slot. */
+    private static void addLists(Map<Key, KvObject> changed, @Nullable SpilledPages spilled, LeaderKeys keys) {
+        List<PageId> orphans = find(changed, spilled, keys);
         if (orphans.size() > keys.bounds.orphans()) {
             throw Draft.tooLarge("change", keys.bounds.changeBytes());
         }
@@ -103,8 +118,7 @@ public final class Orphans {
                     changed,
                     keys);
         }
-        return new Programs.Done(changed, reply);
-    }
+        }
 
     private static void list(
             List<PageId> orphans, int firstNumber, long dueMs, Map<Key, KvObject> changed, LeaderKeys keys) {
@@ -113,7 +127,7 @@ public final class Orphans {
             Edit edit = new Edit(Kind.LIST, "", links, dueMs, Edit.Basis.NONE, 0);
             // No page has a negative number.
             Key list =
-                    changed.keySet().iterator().next().hidden(new PageId(keys.revision, ~(firstNumber + from)).name());
+                    changed.keySet().iterator().next().hidden(new PageId(keys.unique(), ~(firstNumber + from)).name());
             changed.put(list, keys.holding(edit.sibling(new Dot(0, keys.revision), keys.revision)));
         }
     }
@@ -132,7 +146,7 @@ public final class Orphans {
             PageId id = pageOf(key);
             if (id != null && object.newest(keys.nowMs) == null) {
                 orphans.remove(id);
-            } else if (id != null && id.revision() == keys.revision) {
+            } else if (id != null && id.revision() == keys.unique()) {
                 orphans.add(id);
             }
         });
@@ -148,7 +162,7 @@ public final class Orphans {
     /** As far as its links matter. A chunk has none, and a new page has had none. */
     private static KvObject former(Key key, LeaderKeys keys) {
         PageId id = pageOf(key);
-        return id != null && (id.isChunk() || id.revision() == keys.revision) ? KvObject.ABSENT : keys.stored(key);
+        return id != null && (id.isChunk() || id.revision() == keys.unique()) ? KvObject.ABSENT : keys.stored(key);
     }
 
     private static boolean haveSameLinks(@Nullable Sibling one, @Nullable Sibling other) {

@@ -64,8 +64,14 @@ public final class Programs {
      * @param revision the shard's time for this request, above that of all earlier changes
      * @param decidedHlc the time of the last decided round
      * @param shownUpTo no answer has named a chunk that was made after this time, so such a chunk may change in place
+     * @param span null if the run must stay in the slot of its first key
      */
-    public record Times(long revision, long decidedHlc, long horizonMs, long shownUpTo) {
+    public record Times(long revision, long decidedHlc, long horizonMs, long shownUpTo, @Nullable Span span) {
+
+        public Times(long revision, long decidedHlc, long horizonMs, long shownUpTo) {
+            this(revision, decidedHlc, horizonMs, shownUpTo, null);
+        }
+
 
         /** For a run that changes no chunk of an earlier run in place. */
         public Times(long revision, long decidedHlc, long horizonMs) {
@@ -101,7 +107,7 @@ public final class Programs {
     private static Run runWithin(
             ClientRequest request, Function<Key, @Nullable KvObject> loaded, Times times, Host host, Effort effort) {
         Failed refusal =
-                isProgram(request.operation()) ? refusal(request.key(), request.operation(), effort.bounds) : null;
+                isProgram(request.operation()) ? refusal(request.key(), request.operation(), effort.bounds, times.span() != null) : null;
         if (refusal != null) {
             return unchanged(refusal.equals(CROSS_SLOT) ? refusal : effort.passed(refusal));
         }
@@ -175,15 +181,38 @@ public final class Programs {
     }
 
     /** The keys that are known before the operation runs, each once. */
-    static Collection<Key> named(Key first, Operation operation) {
+    public static Collection<Key> named(Key first, Operation operation) {
         if (operation instanceof Operation.Call call) {
             return new LinkedHashSet<>(call.keys());
         }
         return operation instanceof Operation.Program program ? program.keys() : List.of(first);
     }
 
-    /** Why the program can run in no bucket, whatever its keys hold; null if it can. */
+    /** Whether the operation names a key outside this slot. */
+    public static boolean leaves(int slot, Operation operation) {
+        if (operation instanceof Operation.Program program) {
+            return program.steps().stream().anyMatch(step -> step.key().slot() != slot || leaves(slot, step.operation()))
+                    || program.watched().stream().anyMatch(watched -> watched.key().slot() != slot);
+        }
+        for (Key key : operation instanceof Operation.Call call ? call.keys() : List.<Key>of()) {
+            if (key.slot() != slot) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Why the program cannot run in one slot, whatever its keys hold; null if it can. */
     public static @Nullable Failed refusal(Key first, Operation program, Bounds bounds) {
+        return refusal(first, program, bounds, false);
+    }
+
+    /** The same for a bucket with {@code crossSlot}. */
+    public static @Nullable Failed refusalAcrossSlots(Key first, Operation program, Bounds bounds) {
+        return refusal(first, program, bounds, true);
+    }
+
+    private static @Nullable Failed refusal(Key first, Operation program, Bounds bounds, boolean spansSlots) {
         if (program.weight() > bounds.steps()) {
             return tooMany(bounds);
         }
@@ -196,7 +225,7 @@ public final class Programs {
         for (Key key : named) {
             boolean isOfBucket = key.baseBucket() == first.baseBucket()
                     && (key.isHidden() == first.isHidden() || Orphans.isAnchor(first));
-            if (key.slot() != first.slot() || !isOfBucket) {
+            if ((key.slot() != first.slot() && !spansSlots) || !isOfBucket) {
                 return CROSS_SLOT;
             }
         }
@@ -252,6 +281,8 @@ public final class Programs {
         if (reply instanceof ClientReply.Value value) {
             reply = new ClientReply.Value(value.object(), value.nowHlcMs(), value.achieved(), times.decidedHlc());
         }
+        Span span = times.span();
+        reply = span == null ? reply : span.withoutRevisions(reply);
         // Unlike a tombstone, a hash that is written again is large enough to count against the limit.
         keys.expired.forEach((key, object) -> {
             if (object.valueBytes() > 0) {

@@ -81,7 +81,7 @@ public record Restamp(long from, long to) {
                 it.end() == ClientReply.Ran.End.DONE && operation instanceof Operation.Program program
                         ? of(program, it, changed)
                         : it;
-            case ClientReply.Failed it -> it;
+            case ClientReply.Failed _, ClientReply.Participated _ -> reply;
         };
     }
 

@@ -2,6 +2,7 @@ package dev.kvorum.core.command;
 
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
@@ -74,6 +75,8 @@ public final class Shrinking {
             case Operation.Call call ->
                 call.onlyReads() || REMOVING.contains(call.words().name());
             case Operation.Program program -> program.steps().stream().allMatch(step -> onlyRemoves(step.operation()));
+            case Operation.Participate(var message) ->
+                !(message instanceof TransactionMessage.Prepare prepare) || prepare.shrinks();
             case Operation.Put _, Operation.Modify _, Operation.WithPrevious _ -> false;
         };
     }

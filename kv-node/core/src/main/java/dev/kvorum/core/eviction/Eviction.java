@@ -112,7 +112,8 @@ public final class Eviction implements Evicting {
         NodeId home = here.home(shard);
         if (here.self.equals(home)) {
             keysOf(request).forEach(key -> cache.recency.onUsed(key.hashCode()));
-            boolean mayAdd = !request.key().isHidden() && mayAdd(request.operation());
+            boolean mayAdd = (!request.key().isHidden() || request.operation() instanceof Operation.Participate)
+                    && mayAdd(request.operation());
             return mayAdd ? cache.judge(request.timeoutMs()) : Verdict.PROCEED;
         }
         if (home != null && mayBypassHome(request)) {
@@ -129,6 +130,9 @@ public final class Eviction implements Evicting {
     private static Collection<Key> keysOf(ClientRequest request) {
         if (request.operation() instanceof Operation.Call call) {
             return call.keys();
+        }
+        if (request.operation() instanceof Operation.Participate(var message)) {
+            return message.keys();
         }
         return request.operation() instanceof Operation.Program program ? program.keys() : List.of(request.key());
     }

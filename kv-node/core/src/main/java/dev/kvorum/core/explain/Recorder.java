@@ -23,6 +23,12 @@ public interface Recorder {
     /** The request waits for this round of a leader, or for a confirmation of the term if the round is 0. */
     default void awaitMajority(Term led, long number) {}
 
+    /** The request has waited so much longer for locks, which across slots includes the trips to get them. */
+    default void onLockWait(long ms) {}
+
+    /** The request has run on so many slots, in the last of these attempts, and in a convoy of this size. */
+    default void onCrossed(int slots, int attempts, int convoy) {}
+
     /** The request waits to be routed anew, and no longer for any answer. */
     default void onHeld() {}
 }

@@ -27,6 +27,10 @@ public interface Leading {
             return Long.MAX_VALUE;
         }
 
+        default long deadlineMs() {
+            return Long.MAX_VALUE;
+        }
+
         /** Moves the deadline if it is nearer than this, here and at the nodes that have forwarded the request. */
         default void prolong(int leastMs) {}
 
@@ -99,6 +103,21 @@ public interface Leading {
 
         /** Does nothing without a pause, or after the end of the term. */
         void resume();
+
+        /** Keeps transactions across slots from changing the shard, for at most so long (rule T14). */
+        Closing close(int maxMs);
+    }
+
+    /** The time for which a shard is closed to transactions across slots. */
+    interface Closing {
+
+        /** False from its end on, which comes with its time, its term, or {@link #reopen}. */
+        boolean holds();
+
+        /** Whether it holds, and the decided rounds have the shard's part of every transaction that can commit. */
+        boolean isDrained();
+
+        void reopen();
     }
 
     /** The same object throughout a term; null unless this node leads the shard, and has got a round decided. */

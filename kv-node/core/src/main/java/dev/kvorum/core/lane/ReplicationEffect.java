@@ -2,6 +2,7 @@ package dev.kvorum.core.lane;
 
 import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -21,6 +22,12 @@ public sealed interface ReplicationEffect {
 
     /** Answer the client request that came with {@link ReplicationInput.Submit} and this id. */
     record Reply(long requestId, ClientReply reply) implements ReplicationEffect {}
+
+    /**
+     * Carry out a request of this lane like a client's, in whichever lane, and answer with {@link
+     * ReplicationInput.Replied}. {@code LaneLoop} does that, so shells ignore this effect.
+     */
+    record Request(long id, ClientRequest request) implements ReplicationEffect {}
 
     /** The client request with this id may take so much longer. Only the event loop at which it arrived cares. */
     record Prolonged(long requestId, int moreMs) implements ReplicationEffect {}

@@ -1,6 +1,7 @@
 package dev.kvorum.core.lane;
 
 import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Explanation;
 import dev.kvorum.core.ring.BucketSettings;
@@ -32,6 +33,9 @@ public sealed interface ReplicationInput {
 
     /** A client request. Answered by exactly one {@link ReplicationEffect.Reply} with the same id. */
     record Submit(long requestId, ClientRequest request) implements ReplicationInput {}
+
+    /** The answer to {@link ReplicationEffect.Request}. */
+    record Replied(long id, ClientReply reply) implements ReplicationInput {}
 
     /**
      * A door's question for the leader of a shard of this lane. Answered by exactly one {@link

@@ -158,7 +158,7 @@ final class HeldKeys {
      * in vain if the values prove too large for the memory that is free.
      */
     void holdMore(LeaderRequest job) {
-        while (job.asked < job.lacking.size() && 2 * job.missing < FIRST_LOADS + job.keys.size() && !job.isAnswered()) {
+        while (job.asked < job.lacking.size() && 2 * job.missing < FIRST_LOADS + job.keys.size() && !job.isAnswered() && !job.hasLoadedEnough()) {
             hold(job, job.lacking.get(job.asked++));
         }
     }
@@ -170,6 +170,7 @@ final class HeldKeys {
         }
         if (!job.isAnswered()
                 && job.keys.size() > 1
+                && job.branch == null
                 && job.loadedBytes > (job.isLong ? leader.longRuns.maxMemoryBytes() : MAX_BRIEF_BYTES)) {
             onTooLarge(job);
             return false;

@@ -20,10 +20,14 @@ final class JournalRoom {
 
     private static final int MAX_REPEATED_BYTES = 2 << 10;
 
+    /** No transaction prepares while a lane's intents and decisions are larger. */
+    private static final int MAX_RECORD_BYTES = 6 << 20;
+
     private final LaneState here;
     private final @Nullable JournalRoom lane;
     private long heldBytes;
     private long journalBytes;
+    private long recordBytes;
 
     /** @param lane null for the room of the lane itself */
     JournalRoom(LaneState here, @Nullable JournalRoom lane) {
@@ -48,8 +52,30 @@ final class JournalRoom {
         }
     }
 
+    /** The size of the {@link JournalRecords}, which the other counts include. */
+    long recordBytes() {
+        return recordBytes;
+    }
+
+    void countRecords(long moreBytes) {
+        recordBytes += moreBytes;
+        if (lane != null) {
+            lane.countRecords(moreBytes);
+        }
+    }
+
+    boolean hasRoomForRecords() {
+        return lane != null ? lane.hasRoomForRecords() : recordBytes <= MAX_RECORD_BYTES;
+    }
+
+    /** Otherwise changes are staged, so that one large transaction cannot use up the room for its own intents. */
+    boolean hasFewRecords() {
+        return lane != null ? lane.hasFewRecords() : recordBytes <= MAX_RECORD_BYTES / 4;
+    }
+
+    /** Records and the rounds that they retain come on top, because only a further write can end them. */
     boolean hasRoom() {
-        int leastBytes = lane == null ? LANE_BYTES : SHARD_BYTES;
+        long leastBytes = (lane == null ? LANE_BYTES : SHARD_BYTES) + 2 * recordBytes;
         boolean fits = here.table().has(Feature.PARTIAL_ROUNDS)
                 ? heldBytes <= leastBytes + pageBytes() && journalBytes <= leastBytes + patchBytes()
                 : heldBytes <= leastBytes;

@@ -15,8 +15,11 @@ import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.lane.state.Claim;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
@@ -30,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +60,13 @@ final class Leader {
     final LongRuns longRuns;
     final Listings listings;
     final Completions completions;
+    final JournalRecords records;
+    final KeyLocks locks;
+    final Participant participant;
+    final Convoys convoys;
+    final Decisions decisions;
+    final Closings closings;
+    boolean hasEnded;
 
     /** The requests that wait for the term to start, or for room in the journal. */
     private final ArrayDeque<LeaderRequest> queued = new ArrayDeque<>();
@@ -96,6 +107,12 @@ final class Leader {
         longRuns = new LongRuns(this);
         listings = new Listings(this);
         completions = new Completions(this);
+        records = new JournalRecords(this);
+        locks = new KeyLocks(this);
+        participant = new Participant(this);
+        convoys = new Convoys(this);
+        decisions = new Decisions(this);
+        closings = new Closings(this);
     }
 
     void onProgress() {
@@ -111,12 +128,19 @@ final class Leader {
     }
 
     boolean waitsForRoom() {
-        return !queued.isEmpty() || !adopted.isEmpty();
+        return !queued.isEmpty() || !adopted.isEmpty() || participant.waitsForRoom();
     }
 
     void onElected(Journal journal) {
         rounds.reach(journal.time());
-        journal.objects().forEach(stored -> keys.change(stored, KvObject.ABSENT));
+        for (StoredObject stored : journal.objects()) {
+            if (JournalRecords.isRecord(stored.key())) {
+                records.adopt(stored);
+            } else {
+                keys.change(stored, KvObject.ABSENT);
+            }
+        }
+        publishing.startFlushes();
         adopted.adopt(journal);
         completions.adopt(journal);
         journal.objects().stream().filter(StagedChange::isCommit).forEach(longRuns::close);
@@ -148,6 +172,14 @@ final class Leader {
             keys.release(job);
             return;
         }
+        if (job.call.request().operation() instanceof Operation.Participate(var message)) {
+            participant.run(job, message);
+            return;
+        }
+        if (job.keys.isEmpty() && convoys.areNeededBy(job.call.request())) {
+            convoys.add(job);
+            return;
+        }
         if (longRuns.isClosedFor(job)) {
             return;
         }
@@ -174,8 +206,11 @@ final class Leader {
         Programs.Times times =
                 new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard), shownUpTo);
         job.effort.endWhen(here.deferrals::isOverdue);
-        Programs.Run run = Programs.run(job.call.request(), key -> keys.show(job, key), times, here, job.effort);
+        Programs.Run run = Programs.run(job.call.request(), key -> showUnlocked(job, key), times, here, job.effort);
         onRunEnded(job.effort);
+        if (leavesToTransactions(job, run)) {
+            return;
+        }
         if (job.effort.hasPassedBounds() || (run instanceof Programs.Missing && ++job.reruns > MAX_RERUNS)) {
             longRuns.add(job);
             return;
@@ -187,8 +222,42 @@ final class Leader {
         }
     }
 
+    /** Rule T2. */
+    private @Nullable KvObject showUnlocked(LeaderRequest job, Key key) {
+        if (locks.hides(key)) {
+            job.lockedKey = key;
+            return null;
+        }
+        return keys.show(job, key);
+    }
+
+    /** Returns true if the run is discarded, because it has met a lock or needs other slots. */
+    private boolean leavesToTransactions(LeaderRequest job, Programs.Run run) {
+        if (job.waitId != 0) {
+            // Others wait behind its place in the queue.
+            becomeDue();
+        }
+        Key locked = job.lockedKey == null && run instanceof Programs.Done done
+                ? locks.anyLocked(done.changed().keySet())
+                : job.lockedKey;
+        if (locked != null) {
+            locks.await(job, locked);
+        } else if (convoys.areNeededBy(job.call.request(), run)) {
+            convoys.add(job);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
     void onRunEnded(Effort effort) {
-        shownUpTo = effort.hasShownChunks() ? rounds.nextTime() : shownUpTo;
+        if (effort.hasShownChunks()) {
+            onChunksShown();
+        }
+    }
+
+    void onChunksShown() {
+        shownUpTo = rounds.nextTime();
     }
 
     private boolean waitsForTurn(LeaderRequest job) {
@@ -239,15 +308,19 @@ final class Leader {
 
     /** Refuses the request if the disks are full, unless it may use their reserve. */
     boolean hasDiskFor(LeaderRequest job, Programs.Done done, BooleanSupplier shrinks) {
-        boolean fits = !majority.lacksRoom()
-                || job.call.request().operation().isRead()
-                || done.changed().isEmpty()
-                || (!here.disks.isExhausted() && shrinks.getAsBoolean());
+        boolean fits = job.call.request().operation().isRead() || done.changed().isEmpty() || hasDisk(shrinks);
         if (!fits) {
-            job.call.answer(Failed.notApplied(
-                    ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full"));
+            job.call.answer(storageFull());
         }
         return fits;
+    }
+
+    boolean hasDisk(BooleanSupplier shrinks) {
+        return !majority.lacksRoom() || (!here.disks.isExhausted() && shrinks.getAsBoolean());
+    }
+
+    Failed storageFull() {
+        return Failed.notApplied(ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full");
     }
 
     /** Puts the changes into the next round. {@code before} knows the former objects of keys that are not held. */
@@ -255,8 +328,13 @@ final class Leader {
         job.reply = done.reply();
         done.changed()
                 .forEach((key, object) -> job.round = keys.change(new StoredObject(key, object), before.apply(key)));
+        complete(job, done.reply());
+    }
+
+    /** Answers a request when the next round, which has its changes, is decided. */
+    void complete(LeaderRequest job, ClientReply reply) {
         if (job.ticket != null) {
-            job.round = completions.add(job.ticket, done.reply(), job.call.prolongedMs());
+            job.round = completions.add(job.ticket, reply, job.call.prolongedMs());
         }
         job.writes = true;
         job.call.onJournaled();
@@ -278,14 +356,20 @@ final class Leader {
         if (rounds.decided() == 1) {
             start(achieved);
         }
+        decisions.onDecided();
+        convoys.onDecided();
         queued.forEach(job -> job.refuseIfLate(here.nowMs()));
         for (int left = undecided.size(); left > 0; left--) {
             answerWhenDecided(undecided.remove(), achieved);
         }
         List<StoredObject> changed = new ArrayList<>(changes.size());
         for (Round.Change change : changes) {
-            changed.add(change.stored);
+            if (JournalRecords.isRecord(change.stored.key())) {
+                records.onDecided(change.stored, round);
+            } else {
+                changed.add(change.stored);
             publishing.publish(change, round);
+            }
         }
         round.staged.forEach(changed::addAll);
         round.staged = List.of();
@@ -321,6 +405,15 @@ final class Leader {
         }
     }
 
+    /** Sends a message to the leader of a slot. Its reply is dropped after the end of this term. */
+    void ask(Key inBucket, int slot, TransactionMessage message, int timeoutMs, Consumer<ClientReply> then) {
+        shared.request(inBucket.hiddenIn(slot, new byte[1]), message, timeoutMs, reply -> {
+            if (!hasEnded) {
+                then.accept(reply);
+            }
+        });
+    }
+
     /** Asks for {@link #resume} at the end of the event loop's turn, so that its requests share their messages. */
     void becomeDue() {
         if (!isDue) {
@@ -336,6 +429,9 @@ final class Leader {
         if (serves()) {
             runQueued();
             longRuns.resume();
+            participant.resume();
+            convoys.resume();
+            locks.resume();
             publishing.beginMore();
             adopted.loadMore();
             publishing.answerFlushes();
@@ -365,6 +461,11 @@ final class Leader {
         confirms.onTick();
         longRuns.onTick();
         listings.onTick();
+        records.onTick();
+        locks.onTick();
+        participant.onTick();
+        convoys.onTick();
+        decisions.onTick();
         // A request that has timed out still owes the events of the expired values that it deletes.
         undecided.removeIf(job -> job.isAnswered() && job.expired.isEmpty());
         if (!queued.isEmpty()) {
@@ -375,6 +476,7 @@ final class Leader {
     }
 
     void end(Handovers handovers) {
+        hasEnded = true;
         shared.due.remove(this);
         for (LeaderRequest job : undecided) {
             if (job.writes && job.round <= rounds.sent()) {
@@ -386,6 +488,9 @@ final class Leader {
         confirms.end();
         longRuns.end();
         listings.end();
+        convoys.end();
+        participant.onTermEnded();
+        locks.end();
         queued.forEach(job -> job.call.routeAnew());
         deferred.forEach(job -> job.call.routeAnew());
         deferred.clear();

@@ -6,11 +6,13 @@ import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.explain.Recorder;
 import dev.kvorum.core.lane.LeaderMessage.Ticket;
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.request.TransactionAnswer;
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +68,23 @@ final class LeaderRequest {
 
     long ranAtMs;
 
+    /** The key that the last run has found locked. */
+    @Nullable
+    Key lockedKey;
+
+    /** Names its last wait for a lock; 0 if it has had none. */
+    long waitId;
+
+    /** For a coordinator's request for locks. */
+    @Nullable
+    Branch branch;
+
+    long queuedMs;
+
+    /** Whether it must not share a convoy. */
+    boolean goesAlone;
+
+    private long ageMs;
     private boolean isReplaced;
 
     LeaderRequest(Leading.Call call, Recorder recorder) {
@@ -79,7 +98,7 @@ final class LeaderRequest {
         this.recorder = recorder;
     }
 
-    /** The request that takes this one's place, and will run on a worker thread. */
+    /** The request that takes this one's place, and will run on a worker thread or across slots. */
     LeaderRequest asLong() {
         isReplaced = true;
         return new LeaderRequest(call, recorder, true);
@@ -92,6 +111,7 @@ final class LeaderRequest {
     /** Forgets the keys, which were released, and frees their memory while the request waits. */
     void pause() {
         reply = null;
+        lockedKey = null;
         loadedBytes = 0;
         lacking = List.of();
         asked = 0;
@@ -105,6 +125,32 @@ final class LeaderRequest {
         if (!isAnswered() && call.givesUpAtMs() <= nowMs) {
             call.answer(TOO_MANY_WRITES);
         }
+    }
+
+    /** The time of day at which it first competed for a lock. */
+    long ageMs(LaneState here) {
+        ageMs = ageMs == 0 ? here.wallMs() : ageMs;
+        return ageMs;
+    }
+
+    /** For a request that waits for locks: gives it more time behind a long program, or refuses it near its end. */
+    void waitOn(long nowMs, boolean isBehindLong, Failed refusal) {
+        if (isBehindLong && call.prolongedMs() < LongRuns.MAX_WAIT_MS) {
+            call.prolong(LongRuns.LEAST_LEFT_MS);
+        }
+        if (!isAnswered() && call.deadlineMs() - call.request().timeoutMs() / 16 <= nowMs) {
+            call.answer(refusal);
+        }
+    }
+
+    /** Whether a request for locks has as many objects as one answer takes. */
+    boolean hasLoadedEnough() {
+        return branch != null && loadedBytes >= Participant.MAX_SHOWN_BYTES;
+    }
+
+    /** For an answer to another leader that promises nothing, and so needs no majority. */
+    void answerAtOnce(TransactionAnswer answer) {
+        call.answer(new ClientReply.Participated(answer, Achieved.NOTHING));
     }
 
     /** Charges the loaded keys, and expects the missing ones to be like the last. Returns whether they fit. */

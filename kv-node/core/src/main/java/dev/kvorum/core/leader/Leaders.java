@@ -31,6 +31,7 @@ import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.lane.state.Replica;
 import dev.kvorum.core.lane.state.Settling;
+import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -101,6 +102,17 @@ public final class Leaders implements Leading {
         return shared.room.heldBytes();
     }
 
+    public TransactionCounts transactionCounts() {
+        return shared.counts;
+    }
+
+    /** How many locks, attempts, intents and decisions this lane's leaders have; 0 once all transactions are over. */
+    public int openTransactions() {
+        return byShard.values().stream()
+                .mapToInt(it -> it.locks.size() + it.participant.size() + it.convoys.size() + it.decisions.size())
+                .sum();
+    }
+
     @Override
     public void take(int shard, Call call) {
         Key key = call.request().key();
@@ -111,6 +123,9 @@ public final class Leaders implements Leading {
         if (SpilledAnswer.isPart(key)) {
             shared.answers.read(call);
             return;
+        }
+        if (call instanceof Forwardable && !key.isHidden() && here.settings(key).crossSlot()) {
+            shared.counts.requests++;
         }
         Objects.requireNonNull(byShard.get(shard)).take(new LeaderRequest(call, here.explanations.of(call.origin())));
     }
@@ -242,6 +257,10 @@ public final class Leaders implements Leading {
     }
 
     // ---- messages
+
+    public void onReplied(long id, ClientReply reply) {
+        Objects.requireNonNull(shared.requests.remove(id)).accept(reply);
+    }
 
     /** Called after each input to the lane. */
     public void takeOwnMessages() {

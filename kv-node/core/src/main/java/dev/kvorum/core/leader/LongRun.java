@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * One run of a program on a worker thread. It sees the leader's objects of its slot as they were at its start, and
  * reads all others from the store. The slot's lock keeps both valid. The lane reads the results only after the run.
  */
-final class LongRun implements WorkerTask, Host {
+final class LongRun extends WorkerHost implements WorkerTask {
 
     /** About the heap for a key and its object, without their bytes. */
     private static final int KEY_BYTES = 256;
@@ -61,13 +61,9 @@ final class LongRun implements WorkerTask, Host {
     final long memoryBytes;
 
     private final ClientRequest request;
-    private final BucketSettings bucket;
-    private final Audience audience;
-    private final Set<Feature> features;
     private final Map<Key, KvObject> objects;
     private final EnumSet<Need> needs;
 
-    private @Nullable Worker worker;
     private @Nullable StoredObject lastString;
     private long loadedBytes;
 
@@ -100,14 +96,12 @@ final class LongRun implements WorkerTask, Host {
     volatile boolean isKilled;
 
     LongRun(Leader leader, ClientRequest request, Bounds bounds, Map<Key, KvObject> objects, EnumSet<Need> needs) {
+        super(leader.here, request.key());
         this.request = request;
         this.objects = objects;
         this.needs = needs;
         this.times = leader.nextTimes();
-        this.bucket = leader.here.settings(request.key());
         this.cursors = leader.listings.cursors;
-        this.audience = leader.here.audience;
-        this.features = leader.here.table().features();
         this.memoryBytes = bounds.memoryBytes();
         this.effort = new Effort(this::fits, bounds);
         this.maxPageBytes = leader.here.charges.memory().spillBytes();
@@ -221,35 +215,5 @@ final class LongRun implements WorkerTask, Host {
     public void kill() {
         isKilled = true;
         effort.interrupt(KILLED);
-    }
-
-    @Override
-    public BucketSettings settings(Key key) {
-        return bucket;
-    }
-
-    @Override
-    public boolean has(Feature feature) {
-        return features.contains(feature);
-    }
-
-    @Override
-    public int maxSparseBytes(int number) {
-        return audience.maxSparseBytes(number);
-    }
-
-    @Override
-    public long patternSteps(int number) {
-        return audience.patternSteps(number);
-    }
-
-    @Override
-    public long receivers(int number, byte[] channel) {
-        return audience.receivers(number, channel);
-    }
-
-    @Override
-    public Scripts scripts(int number) {
-        return Objects.requireNonNull(worker).scripts(number);
     }
 }

@@ -37,7 +37,7 @@ final class LongRuns {
     static final int LEAST_LEFT_MS = 1_500;
     private static final int CATCH_UP_MS = 5_000;
     private static final int MEMORY_WAIT_MS = 4_000;
-    private static final int MAX_WAIT_MS = 15_000;
+    static final int MAX_WAIT_MS = 15_000;
     private static final int MAX_RUN_MS = 600_000;
 
     private static final Failed ABANDONED = Failed.notApplied(ErrorCode.TIMEOUT, "nobody waits for the reply");
@@ -148,7 +148,14 @@ final class LongRuns {
     /** The same for any request that is about to run. */
     boolean isClosedFor(LeaderRequest job) {
         Lock lock = locks.isEmpty() ? null : locks.get(SlotOfBucket.of(job));
-        return lock != null && lock.publication != null && park(lock, job);
+        return lock != null && lock.publication != null && (job.equals(lock.owner) || park(lock, job));
+    }
+
+    /** Whether an attempt of this age must wait to lock the key. An older one passes a program that is not running. */
+    boolean keepsSlotFrom(Key key, long ageMs) {
+        Lock lock = locks.isEmpty() ? null : locks.get(SlotOfBucket.of(key));
+        return lock != null
+                && (lock.publication != null || lock.run != null || (lock.owner != null && lock.owner.ageMs(here) < ageMs));
     }
 
     private boolean park(Lock lock, LeaderRequest job) {
@@ -180,7 +187,7 @@ final class LongRuns {
     void begin(LeaderRequest job) {
         Lock lock = Objects.requireNonNull(locks.get(SlotOfBucket.of(job)));
         long bytes = job.keyBytes() + lock.memoryBytes;
-        if (lock.run != null || !leader.adopted.isEmpty()) {
+        if (lock.run != null || !leader.adopted.isEmpty() || !leader.locks.clearSlotFor(job)) {
             return;
         }
         job.call.prolong(LEAST_LEFT_MS);
@@ -234,6 +241,8 @@ final class LongRuns {
         if (run.isKilled) {
             // It may have ended for lack of a key or of memory just then, and must not run again.
             job.call.answer(LongRun.KILLED);
+        } else if (leader.convoys.areNeededBy(job.call.request(), run.result) && !job.isAnswered()) {
+            leader.convoys.add(job);
         } else if (run.lacksStore && !job.isAnswered()) {
             leader.listings.awaitCatchUp(job.asLong());
         } else if (run.result instanceof Programs.Missing(List<Key> missing)) {

@@ -49,10 +49,17 @@ final class Publishing implements Leading.Publisher {
     private static final class Flush {
         final Consumer<OptionalLong> done;
         final long deadlineMs;
-        long round;
+
+        /** The intents up to this round must end first. */
+        final long askedRound;
+
+        /** {@link Long#MAX_VALUE} until then. */
+        long round = Long.MAX_VALUE;
+
         long time;
 
-        Flush(Consumer<OptionalLong> done, long deadlineMs) {
+        Flush(Consumer<OptionalLong> done, long deadlineMs, long askedRound) {
+            this.askedRound = askedRound;
             this.done = done;
             this.deadlineMs = deadlineMs;
         }
@@ -201,12 +208,39 @@ final class Publishing implements Leading.Publisher {
         withheld.clear();
     }
 
+    @Override
+    public Leading.Closing close(int maxMs) {
+        return leader.closings.close(maxMs);
+    }
+
+    boolean hasFlushes() {
+        return !flushes.isEmpty();
+    }
+
+    /** The decided round whose publication a flush awaits; otherwise 0. */
+    long awaitedRound() {
+        return hasFlushes() && flushes.element().round <= leader.rounds.decided() ? flushes.element().round : 0;
+    }
+
     /** Rule 10. */
     void flush(Consumer<OptionalLong> done) {
-        Flush flush = new Flush(done, leader.here.nowMs() + FLUSH_MS);
+        Flush flush = new Flush(done, leader.here.nowMs() + FLUSH_MS, leader.rounds.sent() + 1);
         flushes.add(flush);
-        leader.rounds.nextTime();
-        flush.round = leader.rounds.want();
+        start(flush);
+    }
+
+    /** Rule T16. A flush that has come before the election learns of the adopted intents only later. */
+    private void start(Flush flush) {
+        if (leader.participant.hasIntentsUpTo(flush.askedRound)) {
+            flush.round = Long.MAX_VALUE;
+        } else if (flush.round == Long.MAX_VALUE) {
+            leader.rounds.nextTime();
+            flush.round = leader.rounds.want();
+        }
+    }
+
+    void startFlushes() {
+        flushes.forEach(this::start);
     }
 
     void onDecided() {
@@ -220,6 +254,7 @@ final class Publishing implements Leading.Publisher {
     }
 
     void answerFlushes() {
+        startFlushes();
         while (!flushes.isEmpty() && flushes.element().round <= leader.rounds.published()) {
             Flush flush = flushes.remove();
             flush.done.accept(OptionalLong.of(flush.time));

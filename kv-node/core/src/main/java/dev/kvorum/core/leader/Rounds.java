@@ -30,6 +30,9 @@ final class Rounds {
     /** A larger journal is emptied at once, because the replicas keep it in memory. */
     private static final int TRIM_AT_ONCE_BYTES = 64 << 10;
 
+    /** A shard that is further behind another goes on from that one's time. */
+    private static final int MAX_BEHIND_MS = 100;
+
     final JournalRoom room;
 
     private final Leader leader;
@@ -49,6 +52,10 @@ final class Rounds {
     private long decided;
     private long decidedTime;
     private long time;
+    
+    /** The time without what {@link #follow} has added. */
+    private long ownTime;
+
     private long timedMs;
     private boolean isWanted;
 
@@ -81,8 +88,21 @@ final class Rounds {
     void reach(long timestamp) {
         if (timestamp > time) {
             time = timestamp;
+            ownTime = timestamp;
             timedMs = here.nowMs();
         }
+    }
+
+    /**
+     * Rule T17: reaches another shard's time. After a small step it waits there for its own. If it ran on at once, two
+     * shards would drive each other ahead by the rounding of their clocks.
+     */
+    void follow(long timestamp) {
+        nextTime();
+        if (timestamp > Hlc.plus(ownTime, MAX_BEHIND_MS)) {
+            reach(timestamp);
+        }
+        time = Math.max(time, timestamp);
     }
 
     /**
@@ -90,9 +110,10 @@ final class Rounds {
      * than the clock. Were it to stand still, no lock would expire until the clock had caught up.
      */
     long nextTime() {
-        time += Hlc.plus(0, here.nowMs() - timedMs) / 16 * 15;
+        ownTime += Hlc.plus(0, here.nowMs() - timedMs) / 16 * 15;
         timedMs = here.nowMs();
-        time = Hlc.next(here.wallMs(), Math.max(time, here.horizons.leastHlc(leader.shard)));
+        ownTime = Hlc.next(here.wallMs(), Math.max(ownTime, here.horizons.leastHlc(leader.shard)));
+        time = Math.max(ownTime, time + 1);
         return time;
     }
 
@@ -125,6 +146,10 @@ final class Rounds {
     void hold(StoredObject stored) {
         StoredObject former = unpublished.put(stored.key(), stored);
         room.count(sizeOf(stored) - (former == null ? 0 : sizeOf(former)), 0);
+    }
+
+    boolean holds(Key key) {
+        return unpublished.containsKey(key);
     }
 
     /** Forgets a published object. Returns false if its key has a newer one. */
@@ -257,6 +282,7 @@ final class Rounds {
 
     void end() {
         room.count(-room.heldBytes(), 0);
+        room.countRecords(-room.recordBytes());
         retained.forEach(this::uncount);
         inFlight.forEach(this::uncount);
         uncount(next);

@@ -8,6 +8,13 @@ import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.lane.state.Replica;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.TransactionMessage;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -31,6 +38,8 @@ final class Shared {
     final List<Leading.Listener> listeners = new ArrayList<>();
     final LongMap<KeyLoad> loads = new LongMap<>();
     final LongMap<Runnable> tasks = new LongMap<>();
+    final LongMap<Consumer<ClientReply>> requests = new LongMap<>();
+    final TransactionCounts counts = new TransactionCounts();
     final LongMap<Publication> publications = new LongMap<>();
 
     /** The messages of this node to itself, which arrive before the step ends. */
@@ -73,7 +82,15 @@ final class Shared {
         }
     }
 
-    /** Whether a shard number from another node is one of this lane. */
+    /** Sends a message to the leader of the key's slot. The reply comes in a later step, also if it is a failure. */
+    void request(Key inSlot, TransactionMessage message, int timeoutMs, Consumer<ClientReply> then) {
+        int majority = here.ring().factor() / 2 + 1;
+        var levels = new Levels(majority, majority, Durability.FSYNC, 1);
+        long id = here.nextId();
+        requests.put(id, then);
+        here.emit(new ReplicationEffect.Request(id, new ClientRequest(inSlot, new Operation.Participate(message), levels, null, 0, timeoutMs)));
+    }
+
     void onWorker(WorkerTask task, Runnable then) {
         long id = here.nextId();
         tasks.put(id, then);
@@ -108,6 +125,7 @@ final class Shared {
         onWorker(task, () -> then.accept(task.result));
     }
 
+    /** Whether a shard number from another node is one of this lane. */
     boolean hasShard(int shard) {
         return here.table().hasShard(shard) && here.lane.owns(shard);
     }

@@ -28,7 +28,7 @@ final class Staging {
     private static final int ANCHOR_MS = 5_000;
 
     private final Leader leader;
-    private final Key anchor;
+    final Key anchor;
     private final long name;
     private final StagedChange.Writer writer;
     private final List<PageId> chunks = new ArrayList<>();
@@ -48,13 +48,13 @@ final class Staging {
     private record Cut(List<byte[]> chunks, boolean isLast) {}
 
     /** @param later the key, if any, whose object goes into the round of the commit record instead */
-    Staging(Leader leader, Key inSlot, Map<Key, KvObject> changed, SpilledPages spilled, @Nullable Key later) {
+    Staging(Leader leader, Key inSlot, Map<Key, KvObject> changed, @Nullable SpilledPages spilled, @Nullable Key later) {
         this.leader = leader;
         this.name = leader.rounds.nextTime();
         this.anchor = Orphans.anchor(inSlot, name);
-        this.isOnDisk = !spilled.isEmpty();
+        this.isOnDisk = spilled != null && !spilled.isEmpty();
         this.writer = new StagedChange.Writer(Stream.concat(
-                        spilled.objects(inSlot, name),
+                        spilled == null ? Stream.<Map.Entry<Key, KvObject>>empty() : spilled.objects(inSlot, name),
                         changed.entrySet().stream()
                                 .filter(entry -> !entry.getKey().equals(later)))
                 .iterator());

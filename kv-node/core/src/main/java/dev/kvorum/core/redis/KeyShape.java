@@ -35,7 +35,7 @@ public interface KeyShape {
             case ClientReply.Written written -> of(written.result().previous(), written.nowHlcMs(), written.result());
             case ClientReply.ConditionFailed unmet ->
                 of(unmet.object().newest(unmet.nowHlcMs()), unmet.nowHlcMs(), null);
-            case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Failed _ ->
+            case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Failed _, ClientReply.Participated _ ->
                 throw new IllegalArgumentException("no answer for a key");
         };
     }

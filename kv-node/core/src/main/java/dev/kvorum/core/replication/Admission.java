@@ -12,6 +12,7 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.change.Row;
 import java.util.ArrayList;
@@ -142,7 +143,15 @@ final class Admission {
         if (isWide && program.weight() > Bounds.BRIEF.steps() && program.sizeBytes() <= bounds.changeBytes()) {
             return null;
         }
-        return Programs.refusal(request.key(), program, bounds);
+        return here.settings(request.key()).crossSlot()
+                ? Programs.refusalAcrossSlots(request.key(), program, bounds)
+                : Programs.refusal(request.key(), program, bounds);
+    }
+
+    /** The requests that fill the lane may be waiting for those very locks. */
+    private static boolean freesLocks(ClientRequest request) {
+        return request.operation() instanceof Operation.Participate(TransactionMessage message)
+                && !(message instanceof TransactionMessage.Lock lock && lock.stamp() == 0);
     }
 
     private boolean isHome(ClientRequest request) {
@@ -202,7 +211,7 @@ final class Admission {
             return Failed.notApplied(ErrorCode.POSSIBLE_LOSS, here.table().possibleLoss(shard));
         }
         int inFlight = operations.size() + waiting();
-        if (inFlight >= here.config.maxOperations()) {
+        if (inFlight >= here.config.maxOperations() && !freesLocks(request)) {
             here.trace(Event.REFUSED_OVERLOAD, -1);
             return Failed.notApplied(
                     ErrorCode.OVERLOADED, inFlight + " operations are in flight on this node; try again later");

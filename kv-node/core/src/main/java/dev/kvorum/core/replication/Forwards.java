@@ -89,7 +89,7 @@ final class Forwards {
                 || (here.table().isLed(request.key())
                         && (request.levels().read() > 1
                                 || here.ring().factor() == 1
-                                || operation instanceof Operation.Call));
+                                || !(operation instanceof Operation.Read)));
     }
 
     /** The best node to coordinate a read of the shard in place of this node; null if there is none. */

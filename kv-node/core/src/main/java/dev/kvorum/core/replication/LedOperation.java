@@ -56,6 +56,11 @@ final class LedOperation extends ClientOperation implements Leading.Forwardable 
     }
 
     @Override
+    public long deadlineMs() {
+        return deadlineMs;
+    }
+
+    @Override
     public void prolong(int leastMs) {
         int wantedMs = Math.max(leastMs, request.timeoutMs() / 4 * 3);
         int leftMs = here.remainingMs(deadlineMs);

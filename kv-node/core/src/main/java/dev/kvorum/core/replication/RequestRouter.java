@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
@@ -54,6 +55,7 @@ final class RequestRouter {
             case Operation.Read ignored -> onRead(origin, request, shard, deadlineMs);
             case Operation.Call call when call.onlyReads() -> onRead(origin, request, shard, deadlineMs);
             case Operation.Write write -> onWrite(origin, request, write, shard, deadlineMs);
+            case Operation.Participate _ -> origin.answer(here, Programs.CROSS_SLOT);
         }
     }
 

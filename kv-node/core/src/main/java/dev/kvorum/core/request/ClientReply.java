@@ -77,6 +77,9 @@ public sealed interface ClientReply {
      */
     record Answered(Answer answer, List<Notice> notices, long revision, Achieved achieved) implements ClientReply {}
 
+    /** The answer to a {@link Operation.Participate}. */
+    record Participated(TransactionAnswer answer, Achieved achieved) implements ClientReply {}
+
     /**
      * The condition did not hold, or the value cannot be changed in this way (see {@link Change}). Nothing was written.
      *
@@ -133,7 +136,10 @@ public sealed interface ClientReply {
         return this instanceof Failed failed ? failed : null;
     }
 
-    /** In a leader bucket: the revision of the write, or of the last change of what was read; 0 if there is none. */
+    /**
+     * In a leader bucket: the revision of the write, or of the last change of what was read. It is 0 if there is none,
+     * and for the changes of a transaction across slots.
+     */
     default long revision() {
         return switch (this) {
             case Value value -> value.object.highestHlc();
@@ -142,7 +148,7 @@ public sealed interface ClientReply {
             case Ran ran ->
                 ran.steps.stream().mapToLong(ClientReply::revision).max().orElse(0);
             case Answered answered -> answered.revision;
-            case Failed _ -> 0;
+            case Failed _, Participated _ -> 0;
         };
     }
 
@@ -154,6 +160,10 @@ public sealed interface ClientReply {
             case Written it -> it.result.previous() == null ? 0 : it.result.loadedBytes();
             case Ran it -> it.steps.stream().mapToLong(ClientReply::heapBytes).sum();
             case Answered it -> Answer.heapBytes(it.answer);
+            case Participated it ->
+                it.answer instanceof TransactionAnswer.Locked locked
+                        ? locked.objects().stream().mapToLong(KvObject::heapBytes).sum()
+                        : 0;
             case Failed _ -> 0;
         };
     }
@@ -179,6 +189,7 @@ public sealed interface ClientReply {
                         it.failedStep,
                         reached);
             case Answered it -> new Answered(it.answer, it.notices, it.revision, reached);
+            case Participated it -> new Participated(it.answer, reached);
             case Failed it -> it;
         };
     }
@@ -194,7 +205,7 @@ public sealed interface ClientReply {
         return switch (this) {
             case Failed it -> new Failed(it.code, it.outcome, it.detail, it.retryAfterMs, given);
             case Ran it -> new Ran(it.end, it.steps, it.failedStep, explained);
-            case Value _, Written _, Answered _, ConditionFailed _ -> with(explained);
+            case Value _, Written _, Answered _, ConditionFailed _, Participated _ -> with(explained);
         };
     }
 
@@ -205,6 +216,7 @@ public sealed interface ClientReply {
             case ConditionFailed it -> it.achieved;
             case Ran it -> it.achieved;
             case Answered it -> it.achieved;
+            case Participated it -> it.achieved;
             case Failed _ -> Achieved.NOTHING;
         };
     }

@@ -24,6 +24,7 @@ public sealed interface Operation {
             case Append append -> append.tail.length;
             case Call call -> call.words.sizeBytes() + call.grant.sizeBytes() + call.libraryBytes();
             case WithPrevious asking -> asking.write.sizeBytes();
+            case Participate part -> part.message.sizeBytes();
             case Program program ->
                 program.steps.stream()
                                 .mapToLong(step -> step.key().bytes().length
@@ -62,13 +63,13 @@ public sealed interface Operation {
                         .mapToInt(step -> step.operation().longestValueBytes())
                         .max()
                         .orElse(0);
-            case Read _, Delete _, Expire _, Add _, WithPrevious _ -> 0;
+            case Read _, Delete _, Expire _, Add _, WithPrevious _, Participate _ -> 0;
         };
     }
 
-    /** Whether this is a single read, which needs no receipt and may be sent again when its coordinator is gone. */
+    /** Whether this needs no receipt and may be sent again when its coordinator is gone, as a single read may. */
     default boolean isRead() {
-        return this instanceof Read || (this instanceof Call call && call.onlyReads);
+        return this instanceof Read || (this instanceof Call call && call.onlyReads) || this instanceof Participate;
     }
 
     /**
@@ -84,6 +85,12 @@ public sealed interface Operation {
             this(false);
         }
     }
+
+    /**
+     * A message from one leader to another, which is answered with {@link ClientReply.Participated}. The key of its
+     * request only names the bucket and a slot.
+     */
+    record Participate(TransactionMessage message) implements Operation {}
 
     /** An operation that changes the key, if its condition holds. */
     sealed interface Write extends Operation {
@@ -185,8 +192,8 @@ public sealed interface Operation {
 
     /**
      * Steps that the home runs at once, each on the results of those before. All keys must be of one slot in a leader
-     * bucket, and the same key in a quorum bucket. It goes to the home even if it only reads, and is answered with
-     * {@link ClientReply.Ran}.
+     * bucket without {@code crossSlot}, and the same key in a quorum bucket. It goes to the home even if it only reads,
+     * and is answered with {@link ClientReply.Ran}.
      */
     record Program(List<Step> steps, List<Watched> watched, OnUnmet onUnmet) implements Write {
 

@@ -27,6 +27,7 @@ public final class RequestCodec {
     private static final int APPEND = 6;
     private static final int PROGRAM = 7;
     private static final int CALL = 8;
+    private static final int PARTICIPATE = 9;
 
     /** Marks a write that does not ask for the previous value. Below feature level 9, all writes ask for it. */
     private static final int RESULT_ONLY = 0x80;
@@ -46,6 +47,7 @@ public final class RequestCodec {
     private static final int RAN = 7;
     private static final int EXPLAINED = 8;
     private static final int ANSWERED = 9;
+    private static final int PARTICIPATED = 10;
 
     private RequestCodec() {}
 
@@ -115,6 +117,7 @@ public final class RequestCodec {
             case Operation.WithPrevious(Operation.Write write) -> writeOperation(write, 0, out);
             case Operation.Call call -> CallCodec.write(call, out.putByte(CALL));
             case Operation.Program program -> writeProgram(program, out.putByte(PROGRAM));
+            case Operation.Participate(var message) -> TransactionCodec.write(message, out.putByte(PARTICIPATE));
         }
     }
 
@@ -174,6 +177,9 @@ public final class RequestCodec {
         if (tag == CALL) {
             return CallCodec.read(in);
         }
+        if (tag == PARTICIPATE) {
+            return new Operation.Participate(TransactionCodec.readMessage(in));
+        }
         Operation.Write write = readWrite(tag & ~RESULT_ONLY, in);
         return (tag & RESULT_ONLY) == 0 ? new Operation.WithPrevious(write) : write;
     }
@@ -212,6 +218,8 @@ public final class RequestCodec {
             case ClientReply.Value value -> writeValue(value, out);
             case ClientReply.Written written -> writeWritten(written, out);
             case ClientReply.Answered answered -> writeAnswered(answered, out);
+            case ClientReply.Participated(var answer, var achieved) ->
+                writeAchieved(achieved, TransactionCodec.write(answer, out.putByte(PARTICIPATED)));
             case ClientReply.Ran ran -> {
                 out.putByte(RAN).putEnum(ran.end()).putVar(ran.steps().size());
                 ran.steps().forEach(step -> writeUnexplained(step, out));
@@ -293,6 +301,7 @@ public final class RequestCodec {
                 yield new ClientReply.Value(object, nowHlcMs, readAchieved(in), tag == VALUE ? 0 : in.getLong());
             }
             case ANSWERED -> new ClientReply.Answered(Answer.read(in), List.of(), in.getVar(), readAchieved(in));
+            case PARTICIPATED -> new ClientReply.Participated(TransactionCodec.readAnswer(in), readAchieved(in));
             case WRITTEN, RESULT -> readWritten(tag, in);
             case CONDITION_FAILED -> {
                 KvObject object = KvObject.decode(in.getBytes());

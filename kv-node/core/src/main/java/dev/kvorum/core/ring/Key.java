@@ -131,7 +131,12 @@ public final class Key implements Comparable<Key> {
 
     /** A key in the same bucket and slot that no client can name or list, such as a receipt. Databases share them. */
     public Key hidden(byte[] name) {
-        return new Key(inSlot(HIDDEN | baseBucket(), slot), name);
+        return hiddenIn(slot, name);
+    }
+
+    /** The same in another slot. */
+    public Key hiddenIn(int otherSlot, byte[] name) {
+        return new Key(inSlot(HIDDEN | baseBucket(), otherSlot), name);
     }
 
     public boolean isHidden() {

@@ -31,6 +31,7 @@ import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
+import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
@@ -129,6 +130,11 @@ final class ThreeLanes {
     final List<Sent> sent = new ArrayList<>();
     Predicate<Sent> lost = message -> false;
     long clocksAheadMs;
+
+    /** The messages between leaders that are kept in {@link #withheld} until a test runs them. */
+    Predicate<TransactionMessage> withholds = _ -> false;
+
+    final List<Runnable> withheld = new ArrayList<>();
 
     /** Runs whenever node 0 looks up a key. */
     Runnable beforeLoad = () -> {};
@@ -329,26 +335,27 @@ final class ThreeLanes {
     }
 
     /** The pages on this node's disk that no key links, and the links that lead to no page. */
-    Set<PageId> strayPages(int node) {
-        Set<PageId> pages = new HashSet<>();
-        ArrayDeque<PageId> linked = new ArrayDeque<>();
+    List<PageId> strayPages(int node) {
+        Set<Key> pages = new HashSet<>();
+        ArrayDeque<Key> linked = new ArrayDeque<>();
+        Consumer<Key> follow = key -> Orphans.linksOf(disks.get(node).read(key)).forEach(id -> linked.add(key.hidden(id.name())));
         disks.get(node).objects.forEach((key, object) -> {
             if (!key.isHidden()) {
-                linked.addAll(Orphans.linksOf(object));
+                follow.accept(key);
             } else if (object.newest(0) != null && PageId.named(key.bytes()) != null) {
-                pages.add(PageId.named(key.bytes()));
+                pages.add(key);
             }
         });
-        Set<PageId> strays = new HashSet<>();
-        for (PageId id = linked.poll(); id != null; id = linked.poll()) {
-            if (pages.remove(id)) {
-                linked.addAll(Orphans.linksOf(disks.get(node).read(KEY.hidden(id.name()))));
+        Set<Key> strays = new HashSet<>();
+        for (Key page = linked.poll(); page != null; page = linked.poll()) {
+            if (pages.remove(page)) {
+                follow.accept(page);
             } else {
-                strays.add(id);
+                strays.add(page);
             }
         }
         strays.addAll(pages);
-        return strays;
+        return strays.stream().map(page -> Objects.requireNonNull(PageId.named(page.bytes()))).toList();
     }
 
     /** Answers a scan of this node's disk with a single page. */
@@ -392,6 +399,8 @@ final class ThreeLanes {
         switch (effect) {
             case ReplicationEffect.Send(NodeId to, ReplicationMessage message) ->
                 send(new Sent(node, to.low(), message));
+            case ReplicationEffect.Request request -> pass(node, request);
+            case ReplicationEffect.Reply(long id, ClientReply reply) when id < 0 -> tell(node, new ReplicationInput.Replied(-id, reply));
             case ReplicationEffect.Reply(long id, ClientReply reply) -> replies.put(id, reply);
             case ReplicationEffect.Resume(long id) -> tell(node, new ReplicationInput.Resumed(id));
             case ReplicationEffect.Load(long id, Key key) -> {
@@ -420,6 +429,15 @@ final class ThreeLanes {
                 workers.accept(run);
             }
             default -> others.accept(node, effect);
+        }
+    }
+
+    private void pass(int node, ReplicationEffect.Request request) {
+        Runnable submit = () -> tell(node, new ReplicationInput.Submit(-request.id(), request.request()));
+        if (withholds.test(((Operation.Participate) request.request().operation()).message())) {
+            withheld.add(submit);
+        } else {
+            submit.run();
         }
     }
 

@@ -50,7 +50,7 @@ public final class RequestMeter {
                 case Operation.Put put -> PUT;
                 case Operation.Delete delete -> DELETE;
                 case Operation.Expire expire -> EXPIRE;
-                case Operation.Modify _, Operation.Program _ -> PUT;
+                case Operation.Modify _, Operation.Program _, Operation.Participate _ -> PUT;
                 case Operation.Call call -> call.onlyReads() ? GET : PUT;
                 case Operation.WithPrevious asking -> of(asking.write());
             };
@@ -80,7 +80,7 @@ public final class RequestMeter {
             return switch (reply) {
                 case ClientReply.Value value -> OK;
                 case ClientReply.Written written -> OK;
-                case ClientReply.Answered _ -> OK;
+                case ClientReply.Answered _, ClientReply.Participated _ -> OK;
                 case ClientReply.Ran ran -> ran.end() == ClientReply.Ran.End.DONE ? OK : CONDITION_FAILED;
                 case ClientReply.ConditionFailed failed -> CONDITION_FAILED;
                 case ClientReply.Failed failed -> failed.outcome() == Outcome.UNKNOWN ? UNKNOWN : NOT_APPLIED;

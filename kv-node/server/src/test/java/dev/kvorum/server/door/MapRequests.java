@@ -7,6 +7,7 @@ import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.WriteRules;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.BucketSettings;
@@ -111,6 +112,7 @@ public final class MapRequests implements Requests {
                 request.levels().write(), 1, request.levels().durability(), 1, Achieved.Repair.NONE_NEEDED);
         return switch (request.operation()) {
             case Operation.Program _, Operation.Call _ -> ran(request, nowMs);
+            case Operation.Participate _ -> throw new IllegalArgumentException("only leaders send that");
             case Operation.Read read -> new ClientReply.Value(before, nowMs, achieved);
             case Operation.Write write
             when WriteRules.of(write, request.key(), before, nowMs, Host.PLAIN) == null ->

@@ -58,7 +58,7 @@ public final class ClockChecker {
     public void onReply(Attempt attempt, ClientReply reply, long nowUs) {
         switch (reply) {
             case ClientReply.Value value -> requireJudged(attempt, value.nowHlcMs(), nowUs);
-            case ClientReply.Ran _, ClientReply.Answered _ -> {}
+            case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Participated _ -> {}
             case ClientReply.Written written -> requireJudged(attempt, written.nowHlcMs(), nowUs);
             case ClientReply.ConditionFailed failed -> requireJudged(attempt, failed.nowHlcMs(), nowUs);
             case ClientReply.Failed failed ->

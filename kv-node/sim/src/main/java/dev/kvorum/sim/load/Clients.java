@@ -189,7 +189,7 @@ public final class Clients {
             boolean done = switch (reply) {
                 case ClientReply.Value value -> onShown(value);
                 case ClientReply.Written written -> onWritten(written);
-                case ClientReply.Ran _, ClientReply.Answered _ ->
+                case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Participated _ ->
                     throw new IllegalStateException("no program was sent");
                 case ClientReply.ConditionFailed failed -> onConditionFailed(failed);
                 case ClientReply.Failed failed -> onFailed(failed);

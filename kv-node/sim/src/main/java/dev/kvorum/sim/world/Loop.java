@@ -255,7 +255,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Reply reply -> world.witness().onReply(node, reply.reply());
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store store -> store(store);
-            case ReplicationEffect.Prolonged _ -> {}
+            case ReplicationEffect.Prolonged _, ReplicationEffect.Request _ -> {}
             case ReplicationEffect.Overwritten(Key key, KvObject object) -> onOverwritten(key, object);
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));

@@ -24,7 +24,9 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Ring;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -76,6 +78,11 @@ public final class LaneLoop {
     private final Backlog backlog = new Backlog();
     private final ArrayDeque<ReplicationInput> next = new ArrayDeque<>();
     private final Consumer<ReplicationEffect> effects = this::onEffect;
+    
+    /** The ids of the lanes' own requests, which travel under negative request ids. */
+    private final Map<Long, Long> ofLanes = new HashMap<>();
+
+    private long lastOfLanes;
     private @Nullable Ring ring;
     private long nowMs;
     private boolean stepping;
@@ -166,7 +173,7 @@ public final class LaneLoop {
             case LoopInput.Answer(long requestId, ClientReply reply) -> {
                 if (elsewhere.end(requestId)) {
                     nowMs = now;
-                    reads.onReply(now, requestId, reply);
+                    onReply(requestId, reply);
                 }
             }
         }
@@ -196,7 +203,7 @@ public final class LaneLoop {
     private void take(ReplicationInput input) {
         if (input instanceof Tick) {
             backlog.tick(nowMs);
-            elsewhere.tick(nowMs, (requestId, late) -> reads.onReply(nowMs, requestId, late));
+            elsewhere.tick(nowMs, this::onReply);
             reads.onTick(nowMs);
         } else if (input instanceof RingChanged change) {
             ring = change.ring();
@@ -218,6 +225,7 @@ public final class LaneLoop {
             case Rehashed done -> step(laneOf(done.id()), input);
             case ReplicationInput.OfNotes answer -> step(laneOf(answer.id()), input);
             case ReplicationInput.Resumed(long id) -> step(laneOf(id), input);
+            case ReplicationInput.Replied replied -> step(laneOf(replied.id()), input);
             case ReplicationInput.AskLeader ask -> step(ask.lane(), input);
             case StreamInput news -> step(laneOf(news.id()), input);
             case ReplicationInput.OfCut news -> step(lanes.of(news.shard()), input);
@@ -241,8 +249,8 @@ public final class LaneLoop {
             machine.step(nowMs, input, effects);
             return;
         }
-        if (input instanceof Submit(long tag, ClientRequest request) && tag % MAX_LOOPS == number) {
-            elsewhere.add(nowMs, tag / MAX_LOOPS, request);
+        if (input instanceof Submit(long tag, ClientRequest request) && Math.floorMod(tag, MAX_LOOPS) == number) {
+            elsewhere.add(nowMs, Math.floorDiv(tag, MAX_LOOPS), request);
         }
         shell.hand(lanes.loopOf(lane), new LoopInput.ForLane(input, nowMs));
     }
@@ -263,25 +271,39 @@ public final class LaneLoop {
         shell.perform(effect);
         if (effect instanceof ReplicationEffect.Reply(long tag, ClientReply reply)) {
             answer(tag, reply);
+        } else if (effect instanceof ReplicationEffect.Request(long id, ClientRequest request)) {
+            lastOfLanes--;
+            ofLanes.put(lastOfLanes, id);
+            submit(lastOfLanes, request);
         } else if (effect instanceof ReplicationEffect.Prolonged(long tag, int moreMs)) {
-            if (tag % MAX_LOOPS == number) {
-                prolong(tag / MAX_LOOPS, moreMs);
+            if (Math.floorMod(tag, MAX_LOOPS) == number) {
+                prolong(Math.floorDiv(tag, MAX_LOOPS), moreMs);
             } else {
-                shell.hand((int) (tag % MAX_LOOPS), new LoopInput.Prolonged(tag / MAX_LOOPS, moreMs));
+                shell.hand(Math.floorMod(tag, MAX_LOOPS), new LoopInput.Prolonged(Math.floorDiv(tag, MAX_LOOPS), moreMs));
             }
+        }
+    }
+
+    private void onReply(long requestId, ClientReply reply) {
+        if (requestId < 0) {
+            take(nowMs, new ReplicationInput.Replied(Objects.requireNonNull(ofLanes.remove(requestId)), reply));
+        } else {
+            reads.onReply(nowMs, requestId, reply);
         }
     }
 
     private void prolong(long requestId, int moreMs) {
         elsewhere.prolong(requestId, moreMs);
-        reads.prolong(requestId, moreMs);
+        if (requestId > 0) {
+            reads.prolong(requestId, moreMs);
+        }
     }
 
     private void answer(long tag, ClientReply reply) {
-        int loop = (int) (tag % MAX_LOOPS);
-        long requestId = tag / MAX_LOOPS;
+        int loop = Math.floorMod(tag, MAX_LOOPS);
+        long requestId = Math.floorDiv(tag, MAX_LOOPS);
         if (loop == number) {
-            reads.onReply(nowMs, requestId, reply);
+            onReply(requestId, reply);
         } else {
             shell.hand(loop, new LoopInput.Answer(requestId, reply));
         }

@@ -275,6 +275,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
             case Tick(long wallMs) -> onTick(wallMs);
             case StoreFailed(long storeId) -> onStoreFailed(storeId);
             case ReplicationInput.Resumed(long id) -> onResumed(id);
+            case ReplicationInput.Replied(long id, var reply) -> leaders.onReplied(id, reply);
             case LoadFailed(long loadId) -> objects.onLoadFailed(loadId);
             case Scanned page -> onScanned(page);
             case ScanFailed(long scanId) -> onScanFailed(scanId);

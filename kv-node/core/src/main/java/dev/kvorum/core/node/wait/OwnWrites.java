@@ -24,7 +24,7 @@ public final class OwnWrites {
             case ClientReply.Ran ran
             when ran.end() == ClientReply.Ran.End.DONE -> onWritten(slot, slot, ran.achieved(), factor, sentMs);
             case ClientReply.Failed failed when failed.outcome() == Outcome.UNKNOWN -> onUnknown();
-            case ClientReply.Value _, ClientReply.ConditionFailed _, ClientReply.Ran _, ClientReply.Failed _ -> {}
+            case ClientReply.Value _, ClientReply.ConditionFailed _, ClientReply.Ran _, ClientReply.Failed _, ClientReply.Participated _ -> {}
         }
     }
 

@@ -100,11 +100,11 @@ public record ChunkedString(List<PageId> chunks, int chunkBytes, int length) {
     }
 
     /** The same string in chunks of its own. */
-    public ChunkedString copy(Pages pages) {
+    public ChunkedString copy(Pages pages, Pages into) {
         askFor(pages, IntStream.range(0, chunks.size()));
         return new ChunkedString(
                 IntStream.range(0, chunks.size())
-                        .mapToObj(at -> add(pages, load(pages, at)))
+                        .mapToObj(at -> add(into, load(pages, at)))
                         .toList(),
                 chunkBytes,
                 length);

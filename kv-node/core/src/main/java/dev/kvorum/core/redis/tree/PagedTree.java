@@ -164,7 +164,7 @@ public final class PagedTree implements Tree {
     }
 
     /** A tree with the same elements in pages of its own. */
-    public PagedTree copy() {
+    public PagedTree copy(Pages into) {
         pages.spend(sizeBytes());
         pages.keepInValue(bytesInValue());
         if (!pages.spills()) {
@@ -172,7 +172,7 @@ public final class PagedTree implements Tree {
             // Asks for the pages level by level, not one by one.
             trunk.addTo(new ArrayList<>(), 0, trunk.size());
         }
-        PagedTree copy = new PagedTree(pages, head, Page.NO_LINKS, tail);
+        PagedTree copy = new PagedTree(into, head, Page.NO_LINKS, tail);
         for (long rank = 0; rank < trunk.size(); rank = copy.trunk.size()) {
             pages.makeRoom();
             copy.trunk.splice(rank, rank, trunk.leafAt(rank));

@@ -189,7 +189,7 @@ class PagedTreePropertyTest {
                 assertThat(tree.rank(name)).isEqualTo(rank);
             });
             if (step % 500 == 0) {
-                store.run(tree -> requireValues(tree.copy().range(0, tree.size()), map.values()));
+                store.run(tree -> requireValues(tree.copy(store).range(0, tree.size()), map.values()));
             }
         }
     }
@@ -233,7 +233,7 @@ class PagedTreePropertyTest {
             assertThat(PagedTree.linksOf(victim)).doesNotContainNull();
             try {
                 queue.run(tree -> {
-                    tree.copy().put(new byte[1], new byte[5_000]);
+                    tree.copy(store).put(new byte[1], new byte[5_000]);
                     tree.removeRange(0, tree.size() / 2);
                 });
             } catch (CommandError _) {

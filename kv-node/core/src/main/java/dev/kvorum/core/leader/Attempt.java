@@ -1,0 +1,192 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.request.AttemptId;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.TransactionAnswer.Status;
+import dev.kvorum.core.request.TransactionMessage;
+import dev.kvorum.core.request.TransactionMessage.Abort;
+import dev.kvorum.core.ring.Key;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One try of a {@link Convoy}: it locks and runs until it lacks nothing, and then leaves the rest to its {@link Vote}. */
+final class Attempt {
+
+    static final Failed CLOSED =
+            Failed.notApplied(ErrorCode.OVERLOADED, "a backup has paused the transactions across slots: try again");
+
+    private static final int ANSWER_MS = 2_000;
+
+    /** An attempt that passes one of these is a long one. */
+    private static final int LONG_BYTES = 256 << 10;
+
+    private static final int LONG_RUNS = 16;
+
+    final AttemptId id;
+    final LockedKeys keys;
+    private final Leader leader;
+    private final LaneState here;
+    private final Convoy convoy;
+    private @Nullable ConvoyRun run;
+    private @Nullable Vote vote;
+    private int runs;
+    private boolean isAborted;
+
+    Attempt(Leader leader, Convoy convoy, AttemptId id) {
+        this.leader = leader;
+        this.here = leader.here;
+        this.convoy = convoy;
+        this.id = id;
+        this.keys = new LockedKeys(leader, convoy, this);
+    }
+
+    void begin() {
+        Set<Key> named = new LinkedHashSet<>();
+        for (LeaderRequest job : convoy.members) {
+            ClientRequest request = job.call.request();
+            named.addAll(Programs.named(request.key(), request.operation()));
+            Key receipt = Programs.receiptKey(request);
+            if (receipt != null) {
+                named.add(receipt);
+            }
+        }
+        keys.add(named);
+    }
+
+    /** Charges the locked objects and the last run's results. Returns false if the attempt has ended for that. */
+    boolean onGrown() {
+        long maxBytes = leader.longRuns.maxMemoryBytes() / 2;
+        if (keys.bytes > maxBytes) {
+            convoy.fail(tooLarge("read", maxBytes));
+            return false;
+        }
+        long bytes = keys.bytes + (run == null ? 0 : run.resultBytes);
+        if (bytes > LONG_BYTES || runs > LONG_RUNS || convoy.bounds.isWide()) {
+            convoy.onLongProgress();
+        }
+        return convoy.hold(bytes);
+    }
+
+    static Failed tooLarge(String verb, long maxBytes) {
+        return Failed.notApplied(
+                ErrorCode.VALUE_TOO_LARGE,
+                "a command or transaction across slots may " + verb + " at most " + maxBytes
+                        + " bytes: split it, or give its keys the same {hash tag}");
+    }
+
+    void onLocked() {
+        if (run != null && run.hasGuessedRight()) {
+            beginVote(run);
+        } else {
+            runInTurn();
+        }
+    }
+
+    private void runInTurn() {
+        if (isAborted) {
+            return;
+        }
+        ClientRequest request = convoy.members.getFirst().call.request();
+        if (convoy.bounds.isWide()) {
+            runOnWorker();
+        } else if (here.deferrals.admits(request)) {
+            ConvoyRun brief = newRun();
+            brief.runOn(here, here.deferrals::isOverdue);
+            onRun(brief);
+        } else {
+            // The convoy watches the deadlines itself.
+            here.deferrals.defer(request, Long.MAX_VALUE, this::runInTurn, _ -> {});
+        }
+    }
+
+    private void runOnWorker() {
+        convoy.onLongProgress();
+        if (convoy.hold(keys.bytes + convoy.runBytes)) {
+            ConvoyRun wide = newRun();
+            here.trace(ReplicationEffect.Event.LONG_RUN, leader.shard);
+            leader.shared.onWorker(wide, () -> onRun(wide));
+        }
+    }
+
+    private ConvoyRun newRun() {
+        runs++;
+        run = new ConvoyRun(leader, convoy, keys);
+        return run;
+    }
+
+    private void onRun(ConvoyRun ended) {
+        if (isAborted) {
+            return;
+        }
+        if (ended.killed >= 0) {
+            convoy.members.get(ended.killed).call.answer(LongRun.KILLED);
+            convoy.restart();
+        } else if (ended.needsMore && !convoy.widen(ended.wantedBytes)) {
+            convoy.fail(tooLarge("keep", convoy.runBytes));
+        } else {
+            keys.add(ended.missing);
+        }
+    }
+
+    private void beginVote(ConvoyRun last) {
+        if (convoy.sharesLocks && !last.changes.isEmpty()) {
+            convoy.sharesLocks = false;
+            convoy.restart();
+        } else {
+            vote = new Vote(leader, convoy, this, last);
+            vote.begin();
+        }
+    }
+
+    /** The reply is dropped if the attempt was aborted meanwhile. */
+    void ask(LockedKeys.Part part, TransactionMessage message, Consumer<ClientReply> then) {
+        int timeoutMs = convoy.needsTime() ? Convoy.LONG_STEP_MS : ANSWER_MS;
+        leader.ask(convoy.first, part.slots.first(), message, timeoutMs, reply -> {
+            if (!isAborted) {
+                then.accept(reply);
+            }
+        });
+    }
+
+    /** Ends the attempt after a participant's refusal or failure. */
+    void onRefused(ClientReply reply) {
+        if (reply instanceof Failed failed) {
+            ErrorCode code = failed.code();
+            Failed why = Failed.notApplied(code, failed.detail());
+            if (code == ErrorCode.STORAGE_FULL || code == ErrorCode.BUCKET_FULL || code == ErrorCode.POSSIBLE_LOSS) {
+                convoy.fail(why);
+            } else {
+                convoy.pause(why);
+            }
+        } else if (reply instanceof ClientReply.Participated it && it.answer() == Status.CLOSED) {
+            convoy.pause(CLOSED);
+        } else {
+            convoy.restart();
+        }
+    }
+
+    void onTick() {
+        if (vote == null) {
+            keys.askMore();
+        } else {
+            vote.goOn();
+        }
+    }
+
+    /** A participant that misses the message asks. */
+    void abort() {
+        isAborted = true;
+        if (run != null) {
+            run.kill();
+        }
+        keys.parts.values().forEach(part -> ask(part, new Abort(id), _ -> {}));
+    }
+}

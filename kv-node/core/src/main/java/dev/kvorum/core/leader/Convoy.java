@@ -1,0 +1,196 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.command.Bounds;
+import dev.kvorum.core.command.Effort;
+import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.request.AttemptId;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.ring.Key;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests across slots that share their locks and their commit. It makes one {@link Attempt} after another, and
+ * keeps what they have in common: the age, the deadlines, and the memory, which the first member pays for.
+ */
+final class Convoy {
+
+    /** A run on the event loop may keep so much. */
+    private static final int BRIEF_BYTES = 2 << 20;
+
+    private static final int STEP_BYTES = 1_024;
+    private static final int PAUSE_MS = 10;
+    private static final int MAX_PAUSE_MS = 100;
+
+    /** A long convoy gets more time for so long after its last progress, and for so many attempts. */
+    static final int LONG_STEP_MS = 10_000;
+
+    private static final int MAX_LONG_ATTEMPTS = 16;
+    private static final int MAX_LONG_MS = 60_000;
+    private static final int BEHIND_LONG_MS = 1_000;
+
+    final List<LeaderRequest> members;
+    final Key first;
+    final boolean onlyReads;
+    final long ageMs;
+
+    /** False once a read has found an expired value, which it must delete. */
+    boolean sharesLocks;
+
+    Bounds bounds = Bounds.BRIEF;
+    long runBytes = BRIEF_BYTES;
+
+    /** What the members are told if their time runs out. */
+    Failed obstacle = KeyLocks.LOCKED;
+
+    private final Leader leader;
+    private final LaneState here;
+    private @Nullable Attempt attempt;
+    private int attempts;
+    private long beginsAtMs;
+    private long longUntilMs = Long.MIN_VALUE;
+    private long behindLongUntilMs = Long.MIN_VALUE;
+
+    Convoy(Leader leader, List<LeaderRequest> members) {
+        this.leader = leader;
+        this.here = leader.here;
+        this.members = members;
+        this.first = members.getFirst().call.request().key();
+        this.onlyReads = members.getFirst().call.request().operation().onlyReads();
+        this.ageMs = members.getFirst().ageMs(here);
+        this.sharesLocks = onlyReads;
+    }
+
+    boolean runs(AttemptId id) {
+        return attempt != null && attempt.id.equals(id);
+    }
+
+    /** Whether it is a long one, or waits for one. */
+    boolean needsTime() {
+        return here.nowMs() < Math.max(longUntilMs, behindLongUntilMs);
+    }
+
+    void onLongProgress() {
+        longUntilMs = attempts <= MAX_LONG_ATTEMPTS ? here.nowMs() + LONG_STEP_MS : Long.MIN_VALUE;
+    }
+
+    void onBehindLong() {
+        behindLongUntilMs = here.nowMs() + BEHIND_LONG_MS;
+    }
+
+    /** Rule T11. */
+    void begin() {
+        members.removeIf(LeaderRequest::isAnswered);
+        if (members.isEmpty()) {
+            leader.convoys.onEnded(this);
+        } else if (!sharesLocks && leader.closings.isClosed()) {
+            obstacle = Attempt.CLOSED;
+        } else {
+            leader.shared.counts.restarts += attempts > 0 ? 1 : 0;
+            attempts++;
+            attempt = new Attempt(leader, this, new AttemptId(first.slot(), here.session(), here.nextId()));
+            attempt.begin();
+        }
+    }
+
+    /** Whether all members still wait. One that was told of a failure must have no effect. */
+    boolean isWhole() {
+        members.forEach(leader::checkTicket);
+        return members.stream().noneMatch(LeaderRequest::isAnswered);
+    }
+
+    /** Begins again: at once, unless that has not helped before. */
+    void restart() {
+        pause(obstacle);
+        if (attempts <= 2) {
+            begin();
+        }
+    }
+
+    /** Begins again later, and holds no lock meanwhile. */
+    void pause(Failed why) {
+        abort();
+        obstacle = why;
+        beginsAtMs = here.nowMs() + Math.min(MAX_PAUSE_MS, PAUSE_MS * attempts);
+    }
+
+    void fail(Failed why) {
+        abort();
+        if (members.size() > 1) {
+            leader.convoys.split(this);
+        } else {
+            members.getFirst().call.answer(why);
+            leader.convoys.onEnded(this);
+        }
+    }
+
+    private void abort() {
+        if (attempt != null) {
+            attempt.abort();
+            attempt = null;
+        }
+    }
+
+    /** Returns false if the attempt has ended, because the members must wait for memory. */
+    boolean hold(long bytes) {
+        LeaderRequest payer = members.getFirst();
+        boolean fits = payer.call.hold(bytes, 2 * bytes);
+        if (!fits) {
+            if (needsTime()) {
+                LongRuns.allowWaitForMemory(payer);
+            }
+            fail(Effort.CROWDED);
+        }
+        return fits;
+    }
+
+    /** Moves the runs to a worker thread, or gives them more memory there. Returns false if they have all. */
+    boolean widen(long wantedBytes) {
+        long maxBytes = leader.longRuns.maxMemoryBytes();
+        if (runBytes >= maxBytes) {
+            return false;
+        }
+        long guess = members.stream()
+                .map(job -> job.call.request().operation())
+                .mapToLong(operation -> 2 * operation.sizeBytes() + (long) STEP_BYTES * operation.weight())
+                .sum();
+        runBytes = Math.clamp(Math.max(wantedBytes, bounds.isWide() ? 4 * runBytes : guess), BRIEF_BYTES, maxBytes);
+        bounds = new Bounds(Bounds.Width.WIDE, runBytes, here.charges.memory().programBytes());
+        return true;
+    }
+
+    /** Hands the results to the members, just before they are answered or journaled. */
+    void onVoted(ConvoyRun run, int slots) {
+        for (int at = 0; at < members.size(); at++) {
+            LeaderRequest job = members.get(at);
+            job.reply = run.results.get(at).reply();
+            job.expired = run.results.get(at).expired();
+            job.recorder.onCrossed(slots, attempts, members.size());
+        }
+    }
+
+    void onTick() {
+        for (LeaderRequest job : members) {
+            if (here.nowMs() < longUntilMs && job.call.prolongedMs() < MAX_LONG_MS) {
+                job.call.prolong(LongRuns.LEAST_LEFT_MS);
+            }
+            job.waitOn(here.nowMs(), needsTime(), obstacle);
+        }
+        if (here.table().isDeleted(first)) {
+            fail(Failed.deleted(here.settings(first)));
+        } else if (attempt == null) {
+            if (here.nowMs() >= beginsAtMs) {
+                begin();
+            }
+        } else if (isWhole()) {
+            attempt.onTick();
+        } else {
+            restart();
+        }
+    }
+
+    void onTermEnded() {
+        abort();
+        members.forEach(job -> job.call.routeAnew());
+    }
+}

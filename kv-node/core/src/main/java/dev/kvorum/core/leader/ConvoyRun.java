@@ -1,0 +1,159 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.command.Effort;
+import dev.kvorum.core.command.Host;
+import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.command.Shrinking;
+import dev.kvorum.core.command.Span;
+import dev.kvorum.core.lane.WorkerTask;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a convoy's requests, each on the changes of those before it. It takes a key that is not locked for absent,
+ * which is right for most undeclared keys, and lets it find all further ones at once. The lane reads the results only
+ * after the run, and does not change the locked objects during it.
+ */
+final class ConvoyRun extends WorkerHost implements WorkerTask {
+
+    private static final long ODD = 0x9E3779B97F4A7C15L;
+
+    /** @param expired the events of the expired values that the request deletes */
+    record Result(ClientReply reply, List<Notice> expired) {}
+
+    private record Member(ClientRequest request, Programs.Times times, Effort effort) {}
+
+    final List<Result> results = new ArrayList<>();
+    final Map<Key, KvObject> changes = new LinkedHashMap<>();
+
+    /** The keys that it has taken for absent, and the pages that it has lacked. */
+    final Set<Key> missing = new LinkedHashSet<>();
+
+    /** Whether full disks may take the changes. */
+    boolean shrinks = true;
+
+    /** Whether it has stopped for lack of time on the event loop, or of memory. */
+    boolean needsMore;
+
+    long resultBytes;
+    long wantedBytes;
+
+    /** The index of the member that was killed; otherwise -1. */
+    volatile int killed = -1;
+
+    private final List<Member> members = new ArrayList<>();
+    private final Map<Key, KvObject> locked;
+    private final long memoryBytes;
+    private final boolean findsExpired;
+    private volatile int current;
+
+    ConvoyRun(Leader leader, Convoy convoy, LockedKeys keys) {
+        super(leader.here, convoy.first);
+        this.locked = keys.objects;
+        this.memoryBytes = convoy.runBytes;
+        this.findsExpired = leader.here.audience.wantsEvents();
+        long firstRevision = leader.rounds.nextTime();
+        for (LeaderRequest job : convoy.members) {
+            long unique = (leader.here.session() + leader.here.nextId() * ODD) | Long.MIN_VALUE;
+            var span = new Span(unique, firstRevision, keys::horizonMs);
+            var effort = new Effort(this::fits, convoy.bounds);
+            effort.repeat(job.effort);
+            job.effort = effort;
+            var times = new Programs.Times(leader.rounds.nextTime(), 0, 0, Long.MAX_VALUE, span);
+            members.add(new Member(job.call.request(), times, effort));
+        }
+    }
+
+    /** The time at which the last member has run. */
+    long time() {
+        return members.getLast().times.revision();
+    }
+
+    /** Whether the results count, now that the missing keys are locked (rule T3). */
+    boolean hasGuessedRight() {
+        return results.size() == members.size()
+                && missing.stream().allMatch(key -> Objects.requireNonNull(locked.get(key)).newest(0) == null);
+    }
+
+    @Override
+    public void run(Worker on) {
+        worker = on;
+        runOn(this, () -> false);
+        worker = null;
+    }
+
+    void runOn(Host host, BooleanSupplier isOverdue) {
+        for (int at = 0; at < members.size() && !needsMore && killed < 0; at++) {
+            current = at;
+            Member member = members.get(at);
+            member.effort.endWhen(isOverdue);
+            Programs.Run run = runOne(member, host);
+            needsMore = member.effort.lacksMemory()
+                    || (member.effort.hasPassedBounds() && !member.effort.isWide())
+                    || (at + 1 < members.size() && isOverdue.getAsBoolean());
+            if (run instanceof Programs.Missing(List<Key> pages)) {
+                missing.addAll(pages);
+            } else if (!needsMore && run instanceof Programs.Done done) {
+                keep(member, done);
+            }
+        }
+    }
+
+    private Programs.Run runOne(Member member, Host host) {
+        try {
+            return Programs.run(member.request, this::load, member.times, host, member.effort);
+        } catch (RuntimeException failure) {
+            return new Programs.Done(Collections.emptyMap(), member.effort.replyTo(failure));
+        }
+    }
+
+    private void keep(Member member, Programs.Done done) {
+        shrinks = shrinks && (member.request.operation().onlyReads() || Shrinking.holds(member.request, done.changed(), this::known));
+        List<Notice> expired = findsExpired ? ExpiryEvents.of(done, this::known, member.times.revision()) : List.of();
+        results.add(new Result(done.reply(), expired));
+        resultBytes += done.reply().heapBytes();
+        done.changed().forEach((key, object) -> {
+            KvObject former = changes.put(key, object);
+            resultBytes += object.aboutBytes() - (former == null ? 0L : former.aboutBytes());
+        });
+    }
+
+    private @Nullable KvObject known(Key key) {
+        KvObject changed = changes.get(key);
+        return changed != null ? changed : locked.get(key);
+    }
+
+    private @Nullable KvObject load(Key key) {
+        KvObject object = known(key);
+        if (object != null || Orphans.pageOf(key) != null) {
+            return object;
+        }
+        missing.add(key);
+        return KvObject.ABSENT;
+    }
+
+    private boolean fits(long bytes, long expectedBytes) {
+        wantedBytes = resultBytes + expectedBytes;
+        return resultBytes + bytes <= memoryBytes;
+    }
+
+    @Override
+    public void kill() {
+        killed = current;
+        members.forEach(member -> member.effort.interrupt(LongRun.KILLED));
+    }
+}

@@ -1,0 +1,145 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.request.AttemptId;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The intents and decisions in one leader's journal. They are hidden keys that are never published. Each keeps its
+ * round in the journal (rule 19), so one that lasts is proposed again, to let the rounds in between leave.
+ */
+public final class JournalRecords {
+
+    static final int INTENT = 1;
+    static final int DECISION = 2;
+
+    /** Pages have shorter names, and receipts longer ones. */
+    private static final int NAME_BYTES = 16;
+
+    private static final int RENEW_AFTER_MS = 100;
+
+    /** So many bytes of other rounds may stay for the sake of the records, or as many as these have themselves. */
+    private static final int MAX_RETAINED_BYTES = 16 << 10;
+
+    private record Live(StoredObject stored, long round, long sinceMs) {}
+
+    private final Leader leader;
+
+    /** In the order of their rounds. */
+    private final LinkedHashMap<Key, Live> live = new LinkedHashMap<>(0);
+
+    /** The last decided round that has each record. */
+    private final Map<Key, Round> retaining = new HashMap<>(0);
+
+    JournalRecords(Leader leader) {
+        this.leader = leader;
+    }
+
+    public static boolean isRecord(Key key) {
+        return key.isHidden() && key.bytes().length == NAME_BYTES;
+    }
+
+    /** The name is the kind in one byte, the lower seven bytes of the attempt's number, and its session. */
+    static Key key(int kind, Key inSlot, AttemptId attempt) {
+        long first = ((long) kind << 56) | ((attempt.number() << 8) >>> 8);
+        return inSlot.hidden(new WireWriter(NAME_BYTES).putLong(first).putLong(attempt.session()).toBytes());
+    }
+
+    /** A deletion has done its work once the journal is whole. */
+    void adopt(StoredObject stored) {
+        Sibling value = stored.object().newest(0);
+        if (value == null) {
+            return;
+        }
+        add(stored);
+        if (stored.key().bytes()[0] == INTENT) {
+            leader.participant.adopt(Intent.read(new WireReader(value.value())));
+        } else {
+            leader.decisions.adopt(stored.key(), new WireReader(value.value()));
+        }
+    }
+
+    /** Puts a new record into the next round. */
+    void put(Key key, byte[] value) {
+        add(stored(key, Kind.BYTES, value));
+    }
+
+    private void add(StoredObject stored) {
+        leader.rounds.room.countRecords(Rounds.sizeOf(stored));
+        propose(stored);
+    }
+
+    private void propose(StoredObject stored) {
+        live.putLast(stored.key(), new Live(stored, leader.rounds.add(stored, KvObject.ABSENT), leader.here.nowMs()));
+    }
+
+    /** Deletes the record in the next round. */
+    void delete(Key key) {
+        remove(key);
+        leader.rounds.add(stored(key, Kind.TOMBSTONE, new byte[0]), KvObject.ABSENT);
+    }
+
+    /** Lets the record leave without a round, so the next leader may find it again. */
+    void forget(Key key) {
+        leader.rounds.release(remove(key));
+        settle(key);
+    }
+
+    private StoredObject remove(Key key) {
+        StoredObject stored = Objects.requireNonNull(live.remove(key)).stored;
+        leader.rounds.room.countRecords(-Rounds.sizeOf(stored));
+        return stored;
+    }
+
+    private StoredObject stored(Key key, Kind kind, byte[] value) {
+        long time = leader.rounds.nextTime();
+        var sibling = new Sibling(new Dot(0, time), kind, "", 0, time, new byte[0], value);
+        return new StoredObject(key, KvObject.ABSENT.overwriteAll(sibling));
+    }
+
+    void onDecided(StoredObject stored, Round round) {
+        settle(stored.key());
+        if (stored.object().newest(0) == null) {
+            leader.rounds.release(stored);
+        }
+        if (leader.rounds.holds(stored.key())) {
+            retaining.put(stored.key(), round);
+        } else {
+            leader.rounds.onSettled(round);
+        }
+    }
+
+    private void settle(Key key) {
+        Round round = retaining.remove(key);
+        if (round != null) {
+            leader.rounds.onSettled(round);
+            if (leader.publishing.hasFlushes() || leader.waitsForRoom()) {
+                leader.becomeDue();
+            }
+        }
+    }
+
+    void onTick() {
+        if (live.isEmpty()) {
+            return;
+        }
+        JournalRoom room = leader.rounds.room;
+        boolean retainsMuch = room.journalBytes() > 2 * room.recordBytes() + MAX_RETAINED_BYTES;
+        long upTo = retainsMuch ? leader.rounds.decided() : leader.publishing.awaitedRound();
+        Live oldest = live.firstEntry().getValue();
+        while (oldest.round <= upTo && leader.here.nowMs() - oldest.sinceMs >= RENEW_AFTER_MS) {
+            propose(oldest.stored);
+            oldest = live.firstEntry().getValue();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.kvorum.core.leader;
+
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.request.Changes;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.TransactionAnswer.Status;
+import dev.kvorum.core.request.TransactionMessage.Prepare;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Turns a participant's changes into intents once the journal has room, and first stages those that are large. */
+final class Preparation {
+
+    /** Changes are staged once the shard's intents have this size, because each election would carry them. */
+    static final int MAX_JOURNAL_BYTES = 512 << 10;
+
+    /** Staging so little would not pay. */
+    private static final int SMALL_BYTES = 4 << 10;
+
+    private static final Failed TOO_MANY = Failed.notApplied(
+            ErrorCode.OVERLOADED, "too many transactions across slots are waiting for their commit: send fewer at once");
+
+    final LeaderRequest job;
+    private final Leader leader;
+    private final Branch branch;
+    private final boolean shrinks;
+    private final List<Intent> intents = new ArrayList<>(1);
+    private final ArrayDeque<Map<Key, KvObject>> toStage = new ArrayDeque<>(0);
+    private @Nullable Staging staging;
+
+    Preparation(Leader leader, LeaderRequest job, Branch branch, Prepare prepare) {
+        this.leader = leader;
+        this.job = job;
+        this.branch = branch;
+        this.shrinks = prepare.shrinks();
+        long journalBytes = leader.rounds.room.recordBytes();
+        for (Map<Key, KvObject> ofSlot : Changes.grouped(prepare.changes(), Key::slot).values()) {
+            long bytes = Changes.sizeBytes(ofSlot);
+            if (bytes <= SMALL_BYTES || (journalBytes + bytes <= MAX_JOURNAL_BYTES && leader.rounds.room.hasFewRecords())) {
+                intents.add(new Intent(branch.attempt, ofSlot, List.of()));
+                journalBytes += bytes;
+            } else {
+                toStage.add(ofSlot);
+            }
+        }
+    }
+
+    /** Returns true once it has voted or refused. After a refusal, the coordinator aborts the attempt. */
+    boolean goOn() {
+        if (branch.hasEnded) {
+            job.answerAtOnce(Status.ABORTED);
+        } else if (leader.closings.isClosed()) {
+            job.answerAtOnce(Status.CLOSED);
+        } else if (!leader.hasDisk(() -> shrinks)) {
+            job.call.answer(leader.storageFull());
+        } else if (!leader.rounds.room.hasRoomForRecords()) {
+            job.call.answer(TOO_MANY);
+        } else if (!job.isAnswered() && stage() && leader.rounds.room.hasRoom()) {
+            leader.participant.vote(job, branch, intents);
+            return true;
+        }
+        return job.isAnswered();
+    }
+
+    /** The lock on an anchor keeps it from being deleted when it has expired. */
+    private boolean stage() {
+        while (!toStage.isEmpty()) {
+            Map<Key, KvObject> changes = toStage.element();
+            if (staging == null) {
+                staging = new Staging(leader, changes.keySet().iterator().next(), changes, null, null);
+                leader.locks.hold(branch, staging.anchor);
+            }
+            if (!staging.goOn()) {
+                return false;
+            }
+            StoredObject commit = staging.commitAt(leader.rounds.nextTime());
+            List<StoredObject> ofClients = changes.entrySet().stream()
+                    .filter(change -> !change.getKey().isHidden())
+                    .map(change -> new StoredObject(change.getKey(), change.getValue()))
+                    .toList();
+            intents.add(new Intent(branch.attempt, Collections.singletonMap(commit.key(), commit.object()), ofClients));
+            staging = null;
+            toStage.remove();
+        }
+        return true;
+    }
+}

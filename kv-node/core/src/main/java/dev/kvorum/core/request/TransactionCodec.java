@@ -1,0 +1,90 @@
+package dev.kvorum.core.request;
+
+import dev.kvorum.core.request.TransactionAnswer.Done;
+import dev.kvorum.core.request.TransactionAnswer.Locked;
+import dev.kvorum.core.request.TransactionAnswer.Status;
+import dev.kvorum.core.request.TransactionMessage.Abort;
+import dev.kvorum.core.request.TransactionMessage.Ask;
+import dev.kvorum.core.request.TransactionMessage.Commit;
+import dev.kvorum.core.request.TransactionMessage.Lock;
+import dev.kvorum.core.request.TransactionMessage.Prepare;
+import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+
+/** The part of {@link RequestCodec} for the messages of transactions across slots. */
+final class TransactionCodec {
+
+    private static final int LOCK = 1;
+    private static final int PREPARE = 2;
+    private static final int COMMIT = 3;
+    private static final int ABORT = 4;
+    private static final int ASK = 5;
+
+    private static final int LOCKED = 1;
+    private static final int DONE = 2;
+    private static final int STATUS = 3;
+
+    private TransactionCodec() {}
+
+    static void write(TransactionMessage message, WireWriter out) {
+        message.attempt().write(out);
+        switch (message) {
+            case Lock lock -> {
+                lock.slots().write(out.putByte(LOCK));
+                out.putLong(lock.stamp()).putLong(lock.ageMs()).putByte(lock.isShared() ? 1 : 0);
+                out.putVar(lock.keys().size());
+                lock.keys().forEach(key -> key.write(out));
+            }
+            case Prepare prepare -> {
+                out.putByte(PREPARE).putLong(prepare.stamp()).putLong(prepare.time());
+                out.putByte(prepare.shrinks() ? 1 : 0).putByte(prepare.keepsOwnSlot() ? 1 : 0);
+                Changes.write(prepare.changes(), out);
+            }
+            case Commit _ -> out.putByte(COMMIT);
+            case Abort _ -> out.putByte(ABORT);
+            case Ask _ -> out.putByte(ASK);
+        }
+    }
+
+    static TransactionMessage readMessage(WireReader in) {
+        AttemptId attempt = AttemptId.read(in);
+        int tag = in.getByte();
+        return switch (tag) {
+            case LOCK ->
+                new Lock(attempt, SlotRange.read(in), in.getLong(), in.getLong(), in.getByte() != 0, Bootstrap.readList(in, 2, Key::read));
+            case PREPARE ->
+                new Prepare(attempt, in.getLong(), in.getLong(), in.getByte() != 0, in.getByte() != 0, Changes.read(in));
+            case COMMIT -> new Commit(attempt);
+            case ABORT -> new Abort(attempt);
+            case ASK -> new Ask(attempt);
+            default -> throw new MalformedException("transaction message " + tag);
+        };
+    }
+
+    static WireWriter write(TransactionAnswer answer, WireWriter out) {
+        switch (answer) {
+            case Locked locked -> {
+                out.putByte(LOCKED).putLong(locked.stamp()).putLong(locked.time()).putLong(locked.horizonMs());
+                out.putVar(locked.objects().size());
+                locked.objects().forEach(object -> out.putBytes(object.encode()));
+            }
+            case Done(SlotRange slots) -> slots.write(out.putByte(DONE));
+            case Status status -> out.putByte(STATUS).putEnum(status);
+        }
+        return out;
+    }
+
+    static TransactionAnswer readAnswer(WireReader in) {
+        int tag = in.getByte();
+        return switch (tag) {
+            case LOCKED -> new Locked(in.getLong(), in.getLong(), in.getLong(), Bootstrap.readList(in, 1, Changes::readObject));
+            case DONE -> new Done(SlotRange.read(in));
+            case STATUS -> in.getEnum(Status.values());
+            default -> throw new MalformedException("transaction answer " + tag);
+        };
+    }
+}

@@ -1,0 +1,66 @@
+package dev.kvorum.core.request;
+
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What one leader asks of another for a transaction across slots. Each may be lost, late or repeated. The rules are in
+ * {@code docs/internals/transactions.md}.
+ */
+public sealed interface TransactionMessage {
+
+    AttemptId attempt();
+
+    /** The keys that it reads or changes. */
+    default Collection<Key> keys() {
+        return List.of();
+    }
+
+    default long sizeBytes() {
+        return 0;
+    }
+
+    /**
+     * Locks keys and reads them. Pages are only read, because their key's lock covers them.
+     *
+     * @param slots those of the shard, as the coordinator knows it
+     * @param stamp that of the attempt's earlier locks in this shard; 0 if there are none
+     */
+    record Lock(AttemptId attempt, SlotRange slots, long stamp, long ageMs, boolean isShared, List<Key> keys)
+            implements TransactionMessage {}
+
+    /**
+     * Asks for the participant's vote.
+     *
+     * @param time the coordinator's time after the run
+     * @param shrinks whether a full disk may take the changes
+     * @param keepsOwnSlot whether the locks in the coordinator's slot stay until the decision
+     */
+    record Prepare(
+            AttemptId attempt, long stamp, long time, boolean shrinks, boolean keepsOwnSlot, Map<Key, KvObject> changes)
+            implements TransactionMessage {
+
+        @Override
+        public Collection<Key> keys() {
+            return changes.keySet();
+        }
+
+        @Override
+        public long sizeBytes() {
+            return Changes.sizeBytes(changes);
+        }
+    }
+
+    /** Replaces the attempt's intents by their objects. */
+    record Commit(AttemptId attempt) implements TransactionMessage {}
+
+    /** Drops the attempt's locks and intents. */
+    record Abort(AttemptId attempt) implements TransactionMessage {}
+
+    /** Asks the coordinator's slot whether the attempt can still commit. */
+    record Ask(AttemptId attempt) implements TransactionMessage {}
+}

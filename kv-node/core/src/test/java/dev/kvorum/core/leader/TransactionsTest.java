@@ -1,0 +1,181 @@
+package dev.kvorum.core.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.TransactionMessage;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CrossSlot;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The keys a, b and c lie in three different shards. */
+class TransactionsTest {
+
+    private static final int SHARD_OF_B = ThreeLanes.ring(ThreeLanes.LED, 1, 0).ring().shardOf(ThreeLanes.key("b").slot());
+
+    private final ThreeLanes nodes = new ThreeLanes(ThreeLanes.LED.with(
+            new BucketTraits(false, false, BucketTraits.MAX_PIECE_BYTES, false).with(CrossSlot.ORDER_BY_CONNECTION)));
+
+    private int leader;
+
+    private long submit(String line) {
+        Operation.Call call = ThreeLanes.command(line);
+        return nodes.submit(2, call.keys().getFirst(), call);
+    }
+
+    private String answer(long request) {
+        assertThat(nodes.reply(request).failure()).isNull();
+        return text(nodes.whole(2, ((ClientReply.Answered) nodes.reply(request)).answer()));
+    }
+
+    private static String text(Answer answer) {
+        return switch (answer) {
+            case Answer.Array(List<Answer> all) -> all.stream().map(TransactionsTest::text).collect(Collectors.joining(" "));
+            case Answer.Bulk(byte[] bytes) -> new String(bytes, StandardCharsets.UTF_8);
+            case Answer.Int(long number) -> Long.toString(number);
+            default -> answer.equals(Answer.OK) ? "OK" : answer.equals(Answer.NIL) ? "nil" : answer.toString();
+        };
+    }
+
+    private String call(String line) {
+        return answer(submit(line));
+    }
+
+    private static String repeated(int count, String pattern) {
+        return IntStream.range(0, count).mapToObj(number -> pattern.replace("#", "" + number)).collect(Collectors.joining());
+    }
+
+    private void deliver() {
+        nodes.withholds = _ -> false;
+        nodes.withheld.forEach(Runnable::run);
+        nodes.withheld.clear();
+    }
+
+    private void failOver() {
+        nodes.kill(0);
+        leader = 1;
+        deliver();
+    }
+
+    @AfterEach
+    void nothingIsLeft() {
+        nodes.run(8_000);
+        assertThat(nodes.leaders(leader).openTransactions()).isZero();
+        assertThat(nodes.leaders(leader).transactionCounts().intents()).isZero();
+        assertThat(nodes.leaders(leader).journalBytes()).isZero();
+        assertThat(nodes.strayPages(2)).isEmpty();
+        assertThat(nodes.disks.get(2).objects.keySet()).noneMatch(JournalRecords::isRecord);
+    }
+
+    @Test
+    void aReadAcrossSlotsWritesNothing() {
+        assertThat(call("MSET a 1 b 2")).isEqualTo("OK");
+        nodes.run(2_000);
+        int writes = nodes.disks.get(2).writes;
+        assertThat(call("MGET a b c")).isEqualTo("1 2 nil");
+        assertThat(nodes.disks.get(2).writes).isEqualTo(writes);
+    }
+
+    @Test
+    void onlyTheKeysOfAnIntentWaitForItsCommit() {
+        nodes.withholds = TransactionMessage.Commit.class::isInstance;
+        assertThat(nodes.reply(submit("MSET a 1 b 2")).revision()).isZero();
+        long read = submit("GET b");
+        for (int times = 0; times < 60; times++) {
+            assertThat(call("SET {b}other " + "x".repeat(200_000))).isEqualTo("OK");
+        }
+        assertThat(nodes.isAnswered(read)).isFalse();
+        deliver();
+        assertThat(answer(read)).isEqualTo("2");
+    }
+
+    @Test
+    void aRequestThatWaitsTooLongForALockIsRefusedWithoutEffect() {
+        nodes.withholds = TransactionMessage.Commit.class::isInstance;
+        call("MSET a 1 b 2");
+        assertThat(List.of(submit("SET b 3"), submit("MSET c 4 b 4"))).map(nodes::reply).containsOnly(KeyLocks.LOCKED);
+        deliver();
+        assertThat(call("MGET a b c")).isEqualTo("1 2 nil");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2_000_000})
+    void theNextLeadersFinishACommit(int bytes) {
+        nodes.withholds = TransactionMessage.Commit.class::isInstance;
+        call("MSET a " + "x".repeat(bytes) + " b " + "y".repeat(bytes));
+        nodes.run(7_000);
+        nodes.renewEpochs(1);
+        nodes.run(100);
+        failOver();
+        assertThat(List.of(call("STRLEN a"), call("STRLEN b"))).containsOnly("" + bytes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2_000_000})
+    void anAttemptWithoutADecisionLeavesNothingAndIsRepeated(int bytes) {
+        nodes.withholds = message -> message instanceof TransactionMessage.Prepare && message.keys().contains(ThreeLanes.key("c"));
+        long write = submit("MSETNX a 1 c 3 b " + "y".repeat(bytes));
+        nodes.run(100);
+        assertThat(nodes.leaders(0).transactionCounts().intents()).isOne();
+        failOver();
+        assertThat(answer(write)).isEqualTo("1");
+    }
+
+    @Test
+    void opposingTransactionsAllEndAndShareTheirCommits() {
+        call("RPUSH a" + repeated(200, " a#"));
+        call("RPUSH b" + repeated(200, " b#"));
+        List<Long> moves = IntStream.range(0, 400)
+                .mapToObj(number -> submit(number % 2 == 0 ? "LMOVE a b LEFT RIGHT" : "LMOVE b a LEFT RIGHT"))
+                .toList();
+        assertThat(moves).map(this::answer).doesNotHaveDuplicates();
+        assertThat(" " + call("LRANGE a 0 -1")).isEqualTo(repeated(200, " b#"));
+        assertThat(nodes.leaders(0).transactionCounts().convoys()).isLessThan(20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 2_000, 40_000})
+    void aCollectionTakesItsPagesToAnotherSlot(int members) {
+        call("ZADD a" + repeated(members, " # member#"));
+        call("SADD b" + repeated(members, " former#"));
+        assertThat(call("RENAME a b")).isEqualTo("OK");
+        assertThat(call("ZUNIONSTORE c 2 a b")).isEqualTo("" + members);
+        assertThat(" " + call("ZRANGE c 0 -1")).isEqualTo(repeated(members, " member#"));
+        assertThat(call("EXISTS a b c")).isEqualTo("2");
+    }
+
+    @Test
+    void keysThatOnlyARunFindsAreLockedToo() {
+        call("RPUSH a" + repeated(3_000, " #"));
+        call("MSET" + repeated(3_000, " weight# -#"));
+        assertThat(call("SORT a BY weight* LIMIT 0 2 GET weight*")).isEqualTo("-2999 -2998");
+    }
+
+    @Test
+    void aClosedShardDrainsAndHoldsBackOnlyWritesAcrossSlots() {
+        nodes.withholds = TransactionMessage.Commit.class::isInstance;
+        call("MSET a 1 b 1");
+        Leading.Closing closing = Objects.requireNonNull(nodes.leaders(0).publisher(SHARD_OF_B)).close(1_000);
+        assertThat(closing.isDrained()).isFalse();
+        deliver();
+        List<Long> writes = List.of(submit("MSET a 2 b 2"), submit("MSET b 2 c 2"));
+        nodes.run(200);
+        assertThat(closing.isDrained()).isTrue();
+        assertThat(call("APPEND b x")).isEqualTo("2");
+        assertThat(call("MGET a b c")).isEqualTo("1 1x nil");
+        closing.reopen();
+        assertThat(writes).map(this::answer).containsOnly("OK");
+    }
+}
