@@ -51,7 +51,8 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             "groups",
             "eviction",
             "backup",
-            "leader");
+            "leader",
+            "transactions");
 
     private static final List<Scenario> OF_RAFT = List.of(Scenario.CONSENSUS, Scenario.ADVERSARY);
 
@@ -92,6 +93,9 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         if (name.startsWith("authority.")) {
             return List.of(Scenario.AUTHORITY);
         }
+        if (name.startsWith("transactions.")) {
+            return List.of(Scenario.TRANSACTIONS);
+        }
         return name.startsWith("consensus.") ? OF_RAFT : Scenario.ofData();
     }
 
@@ -105,7 +109,8 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         }
         return switch (scenario == Scenario.LEADER && flaws.area() == Area.NONE ? Area.LEADER : flaws.area()) {
             case NONE -> Healing.any(dice);
-            case RECEIPTS, REMOVAL, CLOCK, GROUPS -> Healing.all(dice);
+            case RECEIPTS, REMOVAL, CLOCK, GROUPS, TRANSACTIONS -> Healing.all(dice);
+
             case LEADER, WATCH, EXPIRY -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
             case HINTS -> Healing.hintsAlone(dice);
             case TREES -> Healing.antiEntropyAlone(dice);
@@ -162,6 +167,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         return switch (scenario) {
             case CONSENSUS -> GroupRun.consensus(seed, group, trail);
             case ADVERSARY -> GroupRun.adversary(seed, group, trail);
+            case TRANSACTIONS -> new SeedRun(seed, scenario, flaws, trail);
             case AUTHORITY -> new AuthorityRun(seed, trail);
             case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM, BACKUP, FAILOVER ->
                 new SeedRun(seed, scenario, flaws, trail);

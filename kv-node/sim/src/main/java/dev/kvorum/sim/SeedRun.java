@@ -94,7 +94,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         if (seed % 3 == 1) {
             healing = healing.withSlowStart();
         }
-        if (drawn != Scenario.FAILOVER && seed % 5 == 0) {
+        if (scenario.crossesSlots(seed, flaws)) {
+            healing = healing.with(Healing.LeaderBucket.CROSS_SLOT);
+        } else if (drawn != Scenario.FAILOVER && seed % 5 == 0) {
             healing = healing.withoutFailover();
         }
         // A quarter of the runs with moves keep the barriers of older builds.
@@ -169,7 +171,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         }
         clients.begin();
         once.begin();
-        led.begin();
+        led.begin(clocks);
         if (caches != null) {
             caches.begin();
         }

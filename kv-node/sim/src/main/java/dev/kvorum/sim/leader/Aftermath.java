@@ -51,15 +51,18 @@ final class Aftermath {
         }
         finish(watchers, subscriber);
         List<Ledger> slots = ledgers.replenished().stream()
-                .filter(slot -> spare(row(slot)) >= 0)
+                .filter(slot -> slot.keys.stream().allMatch(key -> spare(row(key)) >= 0))
                 .toList();
         slots.forEach(slot -> slot.keys.forEach(key -> insist(slot, () -> clients.errands.read(key))));
-        slots.forEach(slot -> until("the journal is empty", slot.decisions::hasEmptyJournal));
+        slots.forEach(slot -> until(
+                "the journal is empty", () -> slot.bySlot.values().stream().allMatch(Decisions::hasEmptyJournal)));
         if (newest.rows().stream()
                 .allMatch(row -> serving(row).size() == row.replicas().size())) {
-            slots.forEach(slot -> slot.keys.forEach(key -> awaitRepair(serving(row(slot)), key)));
+            slots.forEach(slot -> slot.keys.forEach(key -> awaitRepair(serving(row(key)), key)));
         }
-        if (!slots.isEmpty() && spare(row(slots.getFirst())) > 0 && dice.chance(300)) {
+        if (!slots.isEmpty()
+                && slots.getFirst().keys.stream().allMatch(key -> spare(row(key)) > 0)
+                && dice.chance(300)) {
             failOver(slots.getFirst());
         }
     }
@@ -127,7 +130,11 @@ final class Aftermath {
     }
 
     private Row row(Ledger slot) {
-        return newest.rows().get(newest.ring().shardOf(slot.decisions.slot));
+        return row(slot.keys.getFirst());
+    }
+
+    private Row row(Key key) {
+        return newest.rows().get(newest.ring().shardOf(key.slot()));
     }
 
     private List<Node> serving(Row row) {

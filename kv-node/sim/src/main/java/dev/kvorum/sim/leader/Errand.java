@@ -54,6 +54,12 @@ final class Errand {
         return request.operation() instanceof Operation.Program program ? program.watched() : List.of();
     }
 
+    boolean crossesSlots() {
+        return request.operation() instanceof Operation.Program program
+                && program.keys().stream()
+                        .anyMatch(key -> key.slot() != request.key().slot());
+    }
+
     /** A step with its answer. */
     record Answered(Step step, ClientReply reply) {}
 

@@ -4,29 +4,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.core.command.SpilledAnswer;
 import dev.kvorum.core.command.Upload;
-import dev.kvorum.core.redis.Spec;
-import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Grant;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
-import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.load.LeaderRequests;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -43,8 +37,11 @@ final class Exchanges {
     /** The slot of all keys. */
     private static final String TAG = "{q}";
 
+    private static final List<String> COORDINATORS = List.of("via-0", "via-1", "via-2");
+
     private final World world;
     private final Key first;
+    private final LeaderRequests requests;
     private final ToLongFunction<Key> excusedUntilUs;
     private final Dice dice;
     private int asked;
@@ -57,6 +54,7 @@ final class Exchanges {
     /** For requests in the bucket and slot of this key. */
     Exchanges(World world, Key first, ToLongFunction<Key> excusedUntilUs, Dice dice) {
         this.first = first;
+        this.requests = new LeaderRequests(first, world.settings().factor(), TIMEOUT_MS);
         this.world = world;
         this.excusedUntilUs = excusedUntilUs;
         this.dice = dice;
@@ -76,26 +74,39 @@ final class Exchanges {
 
     /** Nothing is promised across an accepted loss. */
     boolean isExcused() {
-        return excusedUntilUs.applyAsLong(key()) > 0;
+        return excusedUntilUs.applyAsLong(key()) > 0
+                || (world.isCrossSlot()
+                        && COORDINATORS.stream().anyMatch(name -> excusedUntilUs.applyAsLong(requests.key(name)) > 0));
     }
 
     /** Runs one command alone, or several as a transaction. */
     void send(List<Words> commands, Consumer<List<Answer>> then) {
-        ClientRequest request = request(commands);
+        List<Words> lead = world.isCrossSlot() && dice.chance(400) ? List.of(elsewhere(commands)) : List.of();
+        ClientRequest request =
+                request(Stream.concat(lead.stream(), commands.stream()).toList());
         new Exchange(
                 request, commands.getFirst().name() + " " + commands.getFirst().text(1)) {
             @Override
             void onReply(ClientReply reply) {
                 if (reply.failure() == null) {
-                    fetch(answers(reply), reply.revision(), answers -> end(() -> then.accept(answers)));
+                    fetch(
+                            answers(reply).stream().skip(lead.size()).toList(),
+                            reply.revision(),
+                            answers -> end(() -> then.accept(answers)));
                 }
             }
         }.attempt();
     }
 
+    /** A first command that makes another slot coordinate the others. */
+    private Words elsewhere(List<Words> commands) {
+        boolean reads = request(commands).operation().onlyReads() || dice.chance(500);
+        return Words.of(reads ? "EXISTS" : "INCR", dice.pick(COORDINATORS));
+    }
+
     /** Puts a string whose chunks were sent. It is given up if the leader says that they have expired. */
     void put(Key key, Operation.Put put, Runnable then) {
-        new Exchange(request(key, put), "put " + key) {
+        new Exchange(requests.of(key, put), "put " + key) {
             @Override
             void onReply(ClientReply reply) {
                 if (reply.failure() == null || reply.equals(Upload.LOST)) {
@@ -107,7 +118,7 @@ final class Exchanges {
 
     /** One attempt through any node. The sink gets null if that node crashes. */
     void submit(Key key, Operation operation, Consumer<@Nullable ClientReply> then) {
-        dice.pick(world.nodes()).submit(request(key, operation), then);
+        dice.pick(world.nodes()).submit(requests.of(key, operation), then);
     }
 
     /** One attempt through this node. */
@@ -116,29 +127,11 @@ final class Exchanges {
     }
 
     private ClientRequest request(List<Words> commands) {
-        List<Step> steps = commands.stream().map(this::step).toList();
-        Operation operation = steps.size() == 1
-                ? steps.getFirst().operation()
-                : new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
-        return request(steps.getFirst().key(), operation);
-    }
-
-    private ClientRequest request(Key key, Operation operation) {
-        int majority = world.settings().factor() / 2 + 1;
-        return new ClientRequest(
-                key, operation, new Levels(majority, majority, Durability.FSYNC, 1), null, 0, TIMEOUT_MS);
-    }
-
-    private Step step(Words words) {
-        Spec spec = Objects.requireNonNull(Specs.named(words.name()));
-        List<Key> keys = spec.keys(words).stream().map(key()::beside).toList();
-        return new Step(
-                keys.isEmpty() ? first : keys.getFirst(), new Operation.Call(words, keys, spec.onlyReads(), Grant.ALL));
+        return requests.of(commands, List.of());
     }
 
     private List<Answer> answers(ClientReply reply) {
-        List<Answer> answers = (reply instanceof ClientReply.Ran ran ? ran.steps() : List.of(reply))
-                .stream().map(step -> ((ClientReply.Answered) step).answer()).toList();
+        List<Answer> answers = LeaderRequests.answers(reply);
         boolean isDamaged = answers.stream()
                 .anyMatch(answer -> answer instanceof Answer.Failure(String line) && line.contains("damaged"));
         Violation.unless(!isDamaged || isExcused(), "L6: a command misses a page");

@@ -135,8 +135,10 @@ final class JournalChecker {
 
     private void tell(SlotRange slots, Consumer<Decisions> news) {
         for (Ledger ledger : ledgers.open()) {
-            if (slots.contains(ledger.decisions.slot)) {
-                news.accept(ledger.decisions);
+            for (Decisions decisions : ledger.bySlot.values()) {
+                if (slots.contains(decisions.slot)) {
+                    news.accept(decisions);
+                }
             }
         }
     }

@@ -9,6 +9,8 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.load.LoadSettings;
 import dev.kvorum.sim.swarm.Scenario;
+import dev.kvorum.sim.swarm.WildClocks;
+import dev.kvorum.sim.transactions.TransactionRun;
 import dev.kvorum.sim.watch.ExpirySubscriber;
 import dev.kvorum.sim.watch.Histories;
 import dev.kvorum.sim.watch.Watcher;
@@ -19,6 +21,7 @@ import dev.kvorum.sim.world.WorldSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a run that concerns its leader bucket. In a run without one it does nothing. */
@@ -34,6 +37,7 @@ public final class LeaderRun {
     private final @Nullable Failovers failovers;
     private final @Nullable QueueClients queue;
     private final @Nullable ListingClients listings;
+    private final TransactionRun transactions;
     private final Histories histories;
     private final ExpirySubscriber subscriber;
     private final List<Watcher> watchers = new ArrayList<>();
@@ -44,28 +48,32 @@ public final class LeaderRun {
         this.world = world;
         this.dice = dice;
         ledgers = new Ledgers(world, excusedUntilUs, dice.of(1, 2, 3, scenario == Scenario.LEADER ? 12 : 3));
-        histories = new Histories(
-                world,
-                () -> ledgers.open().stream()
-                        .flatMap(slot -> slot.keys.stream())
-                        .toList());
+        histories = new Histories(world, this::promisedKeys);
+        transactions = new TransactionRun(world, histories, excusedUntilUs);
         subscriber = new ExpirySubscriber(world, histories);
         journals = new JournalChecker(world, ledgers, histories);
         clients = new LeaderClients(world, load, ledgers, journals, dice.split());
         queue = scenario == Scenario.QUEUE ? new QueueClients(world, excusedUntilUs, dice.split()) : null;
-        ambushes = scenario == Scenario.LEADER || queue != null ? new Ambushes(world, dice.split()) : null;
+        ambushes = scenario == Scenario.LEADER || queue != null || scenario == Scenario.TRANSACTIONS
+                ? new Ambushes(world, dice.split())
+                : null;
         failovers = scenario == Scenario.FAILOVER ? new Failovers(world, dice.split()) : null;
         listings = scenario == Scenario.CACHE ? new ListingClients(world, excusedUntilUs, dice.split()) : null;
     }
 
-    public void begin() {
+    private List<Key> promisedKeys() {
+        return Stream.concat(ledgers.open().stream().flatMap(slot -> slot.keys.stream()), transactions.keys().stream())
+                .toList();
+    }
+
+    public void begin(WildClocks clocks) {
         hasBegun = world.leaderBucket() >= 0;
         if (queue != null) {
             queue.begin();
         } else if (failovers != null) {
             clients.beginAmid(failovers, REQUESTS_PER_SECOND * dice.of(1, 3));
         } else if (hasBegun) {
-            clients.begin(REQUESTS_PER_SECOND * (ambushes == null ? 1 : dice.of(1, 3, 6)));
+            clients.begin(REQUESTS_PER_SECOND * (ambushes == null || world.isCrossSlot() ? 1 : dice.of(1, 3, 6)));
             beginWatchers();
         }
         if (hasBegun) {
@@ -73,6 +81,10 @@ public final class LeaderRun {
         }
         if (listings != null) {
             listings.begin();
+        }
+        if (world.isCrossSlot() && queue == null) {
+            transactions.begin(
+                    ambushes == null ? TransactionRun.Pace.LIGHT : TransactionRun.Pace.BUSY, clocks, dice.split());
         }
     }
 
@@ -98,6 +110,10 @@ public final class LeaderRun {
         }
     }
 
+    public TransactionRun transactions() {
+        return transactions;
+    }
+
     public Histories histories() {
         return histories;
     }
@@ -117,6 +133,7 @@ public final class LeaderRun {
             listings.stop();
         }
         clients.stop();
+        transactions.stop();
         watchers.forEach(Watcher::calmDown);
     }
 
@@ -128,6 +145,7 @@ public final class LeaderRun {
         if (listings != null) {
             listings.finish(newest);
         }
+        transactions.finish(newest);
         if (hasBegun) {
             new Aftermath(world, newest, ledgers, clients, dice).run(watchers, subscriber);
             subscriber.checkEvents();
@@ -136,7 +154,7 @@ public final class LeaderRun {
     }
 
     public int succeeded() {
-        return clients.succeeded() + (queue == null ? 0 : queue.succeeded());
+        return clients.succeeded() + transactions.succeeded() + (queue == null ? 0 : queue.succeeded());
     }
 
     public void onSynced(Node node, List<Note> journal) {

@@ -5,6 +5,7 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.Watched;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
@@ -16,30 +17,38 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients have asked and heard about two registers and a counter in one slot. Checks each answer when it arrives,
- * and the whole history at the end.
+ * What clients have asked and heard about two registers and a counter in one slot, or with {@code crossSlot} in two.
+ * Checks each answer when it arrives, and the whole history at the end.
  */
 final class Ledger {
     /** The counter comes last. */
     final List<Key> keys;
 
-    final Decisions decisions;
+    final Map<Integer, Decisions> bySlot = new TreeMap<>();
     private final List<Errand> errands = new ArrayList<>();
     private final Map<Key, Errand> lastReads = new HashMap<>();
     private final Map<Watched, Long> watchedUs = new HashMap<>();
 
-    /** By virtual time, the highest revision that any client had heard of by then. */
-    private final TreeMap<Long, Long> heard = new TreeMap<>();
+    /** For each slot, by virtual time, the highest revision that any client had heard of by then. */
+    private final Map<Integer, TreeMap<Long, Long>> heard = new HashMap<>();
 
-    Ledger(List<Key> keys, Decisions decisions) {
+    /** Likewise for each key, the latest time in ms at which an answer has said that it was written. */
+    private final Map<Key, TreeMap<Long, Long>> writtenMs = new HashMap<>();
+
+    Ledger(List<Key> keys, int majority) {
         this.keys = keys;
-        this.decisions = decisions;
-        heard.put(-1L, 0L);
+        keys.forEach(key -> bySlot.putIfAbsent(key.slot(), new Decisions(key.slot(), majority)));
+    }
+
+    private Decisions decisions(Key key) {
+        return Objects.requireNonNull(bySlot.get(key.slot()));
     }
 
     ClientReply.@Nullable Value lastRead(Key key) {
@@ -63,13 +72,14 @@ final class Ledger {
         errand.openAttempts--;
         errand.reply = reply;
         errand.endedUs = nowUs;
-        Violation.unless(reply.revision() <= decisions.time(), "L2: %s is answered with an undecided revision", errand);
-        Violation.unless(
-                decisions.isVouchedSince(errand.begunUs),
-                "rule 8: no majority has confirmed the term since %s",
-                errand);
+        Stream.concat(
+                        errand.steps().stream().map(Step::key),
+                        errand.watched().stream().map(Watched::key))
+                .forEach(key -> Violation.unless(
+                        decisions(key).isVouchedSince(errand.begunUs),
+                        "rule 8: no majority has confirmed the term since %s",
+                        errand));
         errand.answers().forEach(answer -> judge(errand, answer));
-        heard.put(nowUs, Math.max(reply.revision(), heard.lastEntry().getValue()));
         if (reply instanceof ClientReply.Value) {
             lastReads.put(errand.request.key(), errand);
         }
@@ -86,14 +96,23 @@ final class Ledger {
 
     /** A clock that jumps ahead ends receipts early. */
     private boolean mayRunAgain(Errand errand) {
-        return errand.request.id() == null || decisions.passedMsSince(errand.begunUs) >= Programs.RECEIPT_MS;
+        return errand.request.id() == null
+                || decisions(errand.request.key()).passedMsSince(errand.begunUs) >= Programs.RECEIPT_MS;
     }
 
     private void judge(Errand errand, Errand.Answered answer) {
+        Key key = answer.step().key();
+        long revision = answer.reply().revision();
+        Violation.unless(revision <= decisions(key).time(), "L2: %s is answered with an undecided revision", errand);
+        long before = hear(heard.computeIfAbsent(key.slot(), _ -> new TreeMap<>()), errand, revision);
         if (answer.reply() instanceof ClientReply.Written written) {
-            long before =
-                    Objects.requireNonNull(heard.lowerEntry(errand.begunUs)).getValue();
-            Violation.unless(written.revision() > before, "L3: the revision of %s is not above %d", errand, before);
+            if (errand.crossesSlots()) {
+                Violation.unless(revision == 0, "L3: %s is answered with a revision that nobody can know", errand);
+            } else {
+                Violation.unless(revision > before, "L3: the revision of %s is not above %d", errand, before);
+            }
+            long beforeMs = hear(writtenMs.computeIfAbsent(key, _ -> new TreeMap<>()), errand, written.nowHlcMs());
+            Violation.unless(written.nowHlcMs() >= beforeMs, "L3: the time of %s has fallen for %s", key, errand);
         } else if (answer.reply() instanceof ClientReply.Value value) {
             Violation.unless(
                     Errand.text(value.object().latest()) == null
@@ -103,6 +122,13 @@ final class Ledger {
         } else if (answer.step().operation() instanceof Operation.Write write) {
             Violation.unless(!isMet(write, Errand.shown(answer.reply())), "L1: %s fails without cause", errand);
         }
+    }
+
+    /** Notes what the request has heard, and returns the highest that anybody had heard before it began. */
+    private static long hear(NavigableMap<Long, Long> highest, Errand errand, long news) {
+        highest.putIfAbsent(-1L, 0L);
+        highest.put(errand.endedUs, Math.max(news, highest.lastEntry().getValue()));
+        return Objects.requireNonNull(highest.lowerEntry(errand.begunUs)).getValue();
     }
 
     private static boolean isMet(Operation.Write write, KvObject found) {
@@ -147,8 +173,11 @@ final class Ledger {
         for (Access access : errand.intended()) {
             String value = access.value();
             if (access.kind() == Access.Kind.PUT && value != null) {
-                Violation.unless(runs > 0 || !decisions.has(value), "L3: %s was refused, but has an effect", errand);
-                Violation.unless(decisions.timesWithoutExpiry(value) <= runs, "L5: %s counts twice", errand);
+                for (Decisions decisions : bySlot.values()) {
+                    Violation.unless(
+                            runs > 0 || !decisions.has(value), "L3: %s was refused, but has an effect", errand);
+                    Violation.unless(decisions.timesWithoutExpiry(value) <= runs, "L5: %s counts twice", errand);
+                }
             }
         }
     }
@@ -160,10 +189,12 @@ final class Ledger {
             long sinceUs = Objects.requireNonNull(watchedUs.get(watch));
             boolean isBroken = errands.stream()
                     .filter(other -> other.begunUs > sinceUs && other.begunUs < errand.endedUs)
+                    // Without revisions, only real time tells which write came first.
+                    .filter(other -> other.endedUs < errand.begunUs || !(errand.crossesSlots() || other.crossesSlots()))
                     .flatMap(other -> other.answers().stream())
                     .anyMatch(answer -> answer.step().key().equals(watch.key())
                             && answer.reply() instanceof ClientReply.Written written
-                            && written.revision() < reply.revision());
+                            && (errand.crossesSlots() || written.revision() < reply.revision()));
             Violation.unless(!isBroken, "L1: %s has run although its watched key was written", errand);
         }
     }

@@ -31,7 +31,7 @@ final class Ledgers {
         List<Ledger> ledgers = new ArrayList<>(open.size());
         for (var each = open.iterator(); each.hasNext(); ) {
             Open one = each.next();
-            if (excusedUntilUs.applyAsLong(one.ledger().keys.getFirst()) > one.sinceUs()) {
+            if (excusedUntilUs(one.ledger().keys) > one.sinceUs()) {
                 each.remove();
                 one.ledger().close();
             } else {
@@ -44,14 +44,25 @@ final class Ledgers {
     /** Opens another slot if too few are open, unless an accepted loss of its shard is still under way. */
     List<Ledger> replenished() {
         long nowUs = world.schedule().nowUs();
-        if (open().size() < wanted && excusedUntilUs.applyAsLong(fresh("a")) <= nowUs) {
-            List<Key> fresh = List.of(fresh("a"), fresh("b"), fresh("n"));
-            var decisions =
-                    new Decisions(fresh.getFirst().slot(), world.settings().factor() / 2 + 1);
-            open.add(new Open(new Ledger(fresh, decisions), nowUs));
+        if (open().size() < wanted && excusedUntilUs(fresh()) <= nowUs) {
+            open.add(new Open(new Ledger(fresh(), world.settings().factor() / 2 + 1), nowUs));
             opened++;
         }
         return open();
+    }
+
+    private long excusedUntilUs(List<Key> keys) {
+        return Math.max(excusedUntilUs.applyAsLong(keys.get(0)), excusedUntilUs.applyAsLong(keys.get(1)));
+    }
+
+    /** With {@code crossSlot}, two of three ledgers have their second register in another slot. */
+    private List<Key> fresh() {
+        Key first = fresh("a");
+        boolean spans = world.isCrossSlot() && opened % 3 != 2;
+        return List.of(
+                first,
+                spans ? first.beside(("far-" + opened).getBytes(StandardCharsets.UTF_8)) : fresh("b"),
+                fresh("n"));
     }
 
     /** Shares its slot with a key of the quorum bucket, if the run has anti-entropy to make whole slots equal. */

@@ -2,15 +2,12 @@ package dev.kvorum.sim.leader;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.core.command.Orphans;
-import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.change.Row;
-import dev.kvorum.core.version.Kind;
-import dev.kvorum.core.version.Sibling;
+import dev.kvorum.sim.check.PageChecker;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
@@ -18,13 +15,9 @@ import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
 import dev.kvorum.sim.world.WorldSettings.Area;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -165,7 +158,7 @@ final class QueueClients {
             patience.until(
                     "the pages are those that keys name (L6)",
                     STEP_US,
-                    () -> replicas.stream().allMatch(this::hasExactPages));
+                    () -> replicas.stream().allMatch(node -> PageChecker.hasExactPages(node, world::isLed)));
         }
         board.audit(() -> {});
         do {
@@ -179,28 +172,6 @@ final class QueueClients {
         if (world.healing().has(Feature.LONG_PROGRAMS) && (world.settings().mostLoops() > 1 || dice.chance(100))) {
             new SlowCommands(world, exchanges, dice).run();
         }
-    }
-
-    /** Every expiry is short, so only keys without one may keep their pages. */
-    private boolean hasExactPages(Node node) {
-        Set<PageId> pages = new HashSet<>();
-        ArrayDeque<PageId> named = new ArrayDeque<>();
-        for (Key key : node.disk().contents().keySet()) {
-            Sibling value = node.disk().newest(key).latest();
-            if (!world.isLed(key) || value == null || value.kind() == Kind.TOMBSTONE) {
-                continue;
-            }
-            if (key.isHidden()) {
-                Optional.ofNullable(PageId.named(key.bytes())).ifPresent(pages::add);
-            } else if (value.expiresAtMs() == 0) {
-                named.addAll(Orphans.linksOf(node.disk().newest(key)));
-            }
-        }
-        while (!named.isEmpty() && pages.remove(named.element())) {
-            named.addAll(Orphans.linksOf(
-                    node.disk().newest(exchanges.key().hidden(named.remove().name()))));
-        }
-        return named.isEmpty() && pages.isEmpty();
     }
 
     private void send(Words command, Consumer<Answer> then) {

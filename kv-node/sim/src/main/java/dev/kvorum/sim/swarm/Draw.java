@@ -22,6 +22,7 @@ public final class Draw {
             case TAKEOVER -> takeover(flaws, dice);
             case SCAN, DISCARD -> control(scenario, flaws, dice);
             case LEADER -> leader(flaws, dice);
+            case TRANSACTIONS -> transactions(flaws, dice);
             case QUEUE -> queue(flaws, dice);
             case CACHE -> cache(flaws, dice);
             case FAILOVER -> failover(flaws, dice);
@@ -151,6 +152,15 @@ public final class Draw {
         settings.faults().add(Fault.KILL);
         WorldSettings world = dice.chance(250) ? settings.world().withLoops(2) : settings.world();
         return new RunSettings(world, settings.load(), settings.faults(), settings.strikeMostMs(), settings.unsafeMs());
+    }
+
+    /** With one shard, the coordinator would be its only participant. */
+    private static RunSettings transactions(WorldSettings.Flaws flaws, Dice dice) {
+        RunSettings led = leader(flaws, dice);
+        WorldSettings world = led.world()
+                .withShards(Math.max(led.world().shards(), dice.of(2, 4)))
+                .withLoops(dice.of(1, 1, 1, 2));
+        return new RunSettings(world, led.load(), led.faults(), led.strikeMostMs(), dice.between(3_000, 7_000));
     }
 
     /** The buckets stay as they were founded. */

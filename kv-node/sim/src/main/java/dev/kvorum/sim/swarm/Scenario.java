@@ -39,6 +39,9 @@ import java.util.Locale;
  * <p>{@link #CACHE} has the faults of {@link #LEADER}, and overfills small buckets of both modes that evict keys. Every
  * 32nd seed of {@link #SWARM} runs it, unless a bug is planted.
  *
+ * <p>{@link #TRANSACTIONS} has the faults of {@link #LEADER}, more shards, and busy transactions across slots. A fifth
+ * of the seeds of the other scenarios with data have such transactions too.
+ *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the authority.
  */
@@ -69,6 +72,7 @@ public enum Scenario {
     BACKUP,
     FAILOVER,
     CACHE,
+    TRANSACTIONS,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
@@ -89,7 +93,7 @@ public enum Scenario {
             case ROWS -> rows();
             case HINTS -> EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SPLIT, Fault.BREAK_LINK, Fault.SLOW_DISK);
             case REPAIR -> allUpTo(Fault.ACCEPT_LOSS);
-            case RING, SCAN, DISCARD, LEADER, QUEUE, BACKUP, CACHE -> allUpTo(Fault.SPLIT_SHARDS);
+            case RING, SCAN, DISCARD, LEADER, QUEUE, BACKUP, CACHE, TRANSACTIONS -> allUpTo(Fault.SPLIT_SHARDS);
             case TAKEOVER -> EnumSet.of(Fault.BRIEF_PAUSE, Fault.ISOLATION, Fault.NEW_LEVELS);
             case QUIET -> EnumSet.of(Fault.KILL_THEN_POWER);
             case FULL -> EnumSet.of(Fault.FULL_DISK);
@@ -134,6 +138,28 @@ public enum Scenario {
 
     /** The scenario that this seed runs. A planted bug is elsewhere, so its seeds are not spent on control loops. */
     public Scenario ofSeed(long seed, WorldSettings.Flaws flaws) {
+        Scenario usual = usualOf(seed, flaws);
+        if (!crossesSlots(seed, flaws) || (this != SWARM && this != BACKUP)) {
+            return usual;
+        }
+        if (usual == SWARM && this == SWARM && seed % 64 == 0) {
+            return QUEUE;
+        }
+        boolean isBusy =
+                usual == LEADER || (usual == SWARM && seed % 8 != 1) || flaws.area() == WorldSettings.Area.TRANSACTIONS;
+        return isBusy ? TRANSACTIONS : usual;
+    }
+
+    /** Whether this seed's leader bucket has {@code crossSlot}. */
+    public boolean crossesSlots(long seed, WorldSettings.Flaws flaws) {
+        // This factor picks a fifth of the seeds evenly, but none that is kept for a bug in other buckets.
+        boolean isPicked = Integer.toUnsignedLong((int) seed * 0xB5CBD1FB) < (1L << Integer.SIZE) / 5;
+        return this == TRANSACTIONS
+                || flaws.area() == WorldSettings.Area.TRANSACTIONS
+                || (isPicked && flaws.equals(WorldSettings.Flaws.NONE) && usualOf(seed, flaws) != CACHE);
+    }
+
+    private Scenario usualOf(long seed, WorldSettings.Flaws flaws) {
         if (this == BACKUP) {
             return List.of(RING, LEADER, REPAIR, SWARM, RING, LEADER, RING, QUEUE)
                     .get(Math.floorMod(seed, 8));
@@ -156,6 +182,7 @@ public enum Scenario {
      */
     public boolean takesBackups(long seed, WorldSettings.Flaws flaws) {
         return this == BACKUP
+                || (this == TRANSACTIONS && flaws.equals(WorldSettings.Flaws.NONE) && seed % 7 == 6)
                 || (this == SWARM && flaws.equals(WorldSettings.Flaws.NONE) && seed % 7 == 6 && seed % 8 != 5);
     }
 

@@ -63,6 +63,11 @@ public final class WildClocks implements ClockChecker.Terms {
         return world.nodes().size() > 2 && dice.chance(650) ? Reach.MINORITY : Reach.EVERYBODY;
     }
 
+    /** Whether no clock is ever wrong by enough to end a receipt early. */
+    public boolean areTame() {
+        return reach == Reach.NOBODY && world.settings().clocks().mostOffsetMs() < 60_000;
+    }
+
     /** Must be called before the nodes start. */
     public void begin() {
         if (reach == Reach.NOBODY) {

@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -22,9 +23,12 @@ import java.util.stream.Stream;
 public final class Histories {
     private record State(KvObject object, long decidedUs, long formerRoundTime) {}
 
+    private record Promise(long us, Predicate<KvObject> isKeptBy) {}
+
     private final World world;
     private final Supplier<List<Key>> promised;
     private final Map<Key, TreeMap<Long, State>> byKey = new HashMap<>();
+    private final Map<Key, List<Promise>> promises = new HashMap<>();
     private final Set<StoredObject> replaced = new HashSet<>();
 
     /** @param promised gives the keys in use that no accepted loss has touched */
@@ -45,6 +49,18 @@ public final class Histories {
     public void onDecided(Key key, KvObject object, long formerRoundTime) {
         of(key).putIfAbsent(
                         object.highestHlc(), new State(object, world.schedule().nowUs(), formerRoundTime));
+    }
+
+    /** A transaction across slots is acknowledged before its states are decided. All later states pass the test. */
+    public void onAcknowledged(Key key, Predicate<KvObject> test) {
+        promises.computeIfAbsent(key, _ -> new ArrayList<>())
+                .add(new Promise(world.schedule().nowUs(), test));
+    }
+
+    /** Whether the object lacks a transaction that was acknowledged before this virtual time. */
+    boolean isOutdated(Key key, KvObject object, long us) {
+        return promises.getOrDefault(key, List.of()).stream()
+                .anyMatch(one -> one.us < us && !one.isKeptBy.test(object));
     }
 
     public void onReplacedInRound(Key key, KvObject object) {
@@ -122,7 +138,8 @@ public final class Histories {
 
     /** Clocks jump, so a value with an expiry counts as both live and dead. */
     public boolean wasDeadSince(Key key, long us) {
-        return since(key, us).stream().anyMatch(object -> object.newest(Long.MAX_VALUE) == null);
+        return since(key, us).stream()
+                .anyMatch(object -> object.newest(Long.MAX_VALUE) == null && !isOutdated(key, object, us));
     }
 
     public boolean wasLiveSince(Key key, long us) {

@@ -53,8 +53,9 @@ final class Mirror {
             KvObject value = values.get(key);
             boolean isExplained = value == null
                     ? histories.wasDeadSince(key, connectedUs)
-                    : histories.since(key, connectedUs).stream()
-                            .anyMatch(state -> state.highestHlc() <= value.highestHlc() || expires(state));
+                    : !histories.isOutdated(key, value, connectedUs)
+                            && histories.since(key, connectedUs).stream()
+                                    .anyMatch(state -> state.highestHlc() <= value.highestHlc() || expires(state));
             Violation.unless(
                     isExplained, "L5: a watcher from %d µs has caught up with %s = %s", connectedUs, key, value);
         }

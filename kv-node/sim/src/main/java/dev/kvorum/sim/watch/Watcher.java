@@ -36,16 +36,32 @@ public final class Watcher {
     private boolean isStopped;
 
     public Watcher(World world, Histories histories, Dice dice) {
+        this(world, histories, anySelection(world, dice), dice);
+    }
+
+    private Watcher(World world, Histories histories, Selection selection, Dice dice) {
         this.world = world;
         this.dice = dice;
-        byte[] bytes = dice.pick(List.of("", "", "{key-0}", "{key-0}a")).getBytes(StandardCharsets.UTF_8);
-        selection = bytes.length > 0 && bytes[bytes.length - 1] == 'a'
-                ? Selection.ofKey(new Key(world.leaderBucket(), bytes))
-                : Selection.ofPrefix(world.leaderBucket(), bytes);
+        this.selection = selection;
         mirror = new Mirror(selection, histories);
         // Small pages, so that feeds overflow and replicas end their answers at different keys.
         config = new WatchConfig(dice.of(1, 80, 64 << 10), 1, dice.of(1_000, 10_000));
         whimsPerMille = dice.of(0, 30, 150);
+    }
+
+    private static Selection anySelection(World world, Dice dice) {
+        byte[] bytes = dice.pick(List.of("", "", "{key-0}", "{key-0}a")).getBytes(StandardCharsets.UTF_8);
+        return bytes.length > 0 && bytes[bytes.length - 1] == 'a'
+                ? Selection.ofKey(new Key(world.leaderBucket(), bytes))
+                : Selection.ofPrefix(world.leaderBucket(), bytes);
+    }
+
+    /** Watches the key from now on, for half a second. */
+    public static void glanceAt(Key key, World world, Histories histories, Dice dice) {
+        var watcher = new Watcher(world, histories, Selection.ofKey(key), dice);
+        watcher.calmDown();
+        world.schedule().after(1, watcher::connect);
+        world.schedule().after(500_000, watcher::stop);
     }
 
     public void begin() {

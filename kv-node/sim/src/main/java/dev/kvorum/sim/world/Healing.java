@@ -31,6 +31,8 @@ public record Healing(
         FOUNDED,
         /** Founded with large values, at the feature level of collections. */
         PAGED,
+        /** Founded with {@code crossSlot}, large values and scripts. */
+        CROSS_SLOT,
         /** Founded together with buckets that evict keys, and one whose keys are listed. */
         BESIDE_CACHES,
         /** Declared amid the faults, when sweeps and moves may be running. */
@@ -105,7 +107,9 @@ public record Healing(
      * so it goes with any of the mechanisms. A run with a planted bug has it only if the bug's area asks for it.
      */
     public Healing withAgreement(WorldSettings.Flaws flaws, Dice dice) {
-        boolean isDrawn = flaws.area() == WorldSettings.Area.NONE || flaws.area() == WorldSettings.Area.LEADER;
+        boolean isDrawn = flaws.area() == WorldSettings.Area.NONE
+                || flaws.area() == WorldSettings.Area.LEADER
+                || flaws.area() == WorldSettings.Area.TRANSACTIONS;
         boolean agrees = isDrawn ? dice.chance(800) : flaws.area() == WorldSettings.Area.AGREEMENT;
         EnumSet<Feature> drawn = features.clone();
         drawn.remove(Feature.SLOT_AGREEMENT);
@@ -131,6 +135,9 @@ public record Healing(
         if (bucket != LeaderBucket.NONE) {
             more.add(Feature.LEADERS);
             more.addAll(OF_LEADERS);
+        }
+        if (bucket == LeaderBucket.CROSS_SLOT) {
+            more.addAll(List.of(Feature.CROSS_SLOT, Feature.EXTENDED_COMMANDS));
         }
         return new Healing(more, limits, sloppy, streamsFrom, agreementFromMs, bucket, leastLevel);
     }

@@ -337,6 +337,7 @@ public final class Node implements Victim {
                 has(ShellFlaw.ACTOR_SURVIVES_RESTART) ? new SplittableRandom(firstLuck + lane) : dice.splitSource();
         var machine = new LaneMachine(id(), world.replicationConfig(), new Lane(lane, lanes.count()), luck);
         machine.speakTo(world.witness().audience());
+        machine.runScriptsBy(_ -> ChainScript.SCRIPTS);
         machine.restore(disk.notes.restored());
         return machine;
     }

@@ -1,6 +1,5 @@
 package dev.kvorum.sim.world;
 
-import dev.kvorum.core.command.Host;
 import dev.kvorum.core.lane.WorkerTask;
 import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.redis.Scratch;
@@ -73,7 +72,7 @@ final class Workers implements WorkerTask.Worker, NodeMemory {
 
     @Override
     public Scripts scripts(int bucket) {
-        return Host.PLAIN.scripts(bucket);
+        return ChainScript.SCRIPTS;
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Key;
@@ -153,6 +154,11 @@ public final class World extends SimulatedWorld {
             case NONE, DECLARED -> List.of(first);
             case FOUNDED -> List.of(first, led);
             case PAGED -> List.of(first, led.with(new BucketTraits(false, false, BucketTraits.MAX_PAIR_BYTES, false)));
+            case CROSS_SLOT ->
+                List.of(
+                        first,
+                        led.with(new BucketTraits(false, false, BucketTraits.MAX_PAIR_BYTES, true)
+                                .with(CrossSlot.ORDER_BY_CONNECTION)));
             case BESIDE_CACHES ->
                 List.of(
                         first,
@@ -178,6 +184,11 @@ public final class World extends SimulatedWorld {
     /** The number of the run's leader bucket; -1 if it has none. */
     public int leaderBucket() {
         return healing.leaderBucket() == Healing.LeaderBucket.NONE ? -1 : 1;
+    }
+
+    /** Whether transactions may span the slots of the leader bucket. */
+    public boolean isCrossSlot() {
+        return healing.leaderBucket() == Healing.LeaderBucket.CROSS_SLOT;
     }
 
     public boolean isLed(Key key) {

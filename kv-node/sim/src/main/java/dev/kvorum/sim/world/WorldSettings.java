@@ -29,6 +29,23 @@ public record WorldSettings(
         Clocks clocks,
         Flaws flaws) {
 
+    public WorldSettings withShards(int count) {
+        return new WorldSettings(
+                nodes,
+                zones,
+                factor,
+                read,
+                write,
+                count,
+                lanes,
+                mostLoops,
+                rememberedKeys,
+                network,
+                disk,
+                clocks,
+                flaws);
+    }
+
     /** Nodes have this many lanes, and up to as many event loops. */
     public WorldSettings withLoops(int most) {
         return new WorldSettings(
@@ -60,6 +77,7 @@ public record WorldSettings(
         WATCH,
         EXPIRY,
         GROUPS,
+        TRANSACTIONS,
         BUSY,
         OTHER
     }

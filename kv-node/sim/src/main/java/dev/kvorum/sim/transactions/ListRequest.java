@@ -1,0 +1,147 @@
+package dev.kvorum.sim.transactions;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Watched;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.linear.ListTransaction;
+import dev.kvorum.sim.linear.ListTransaction.Fate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A request on lists with all its attempts. A list is a string of numbers, each followed by a comma. */
+final class ListRequest {
+    final int number;
+    final List<Words> commands = new ArrayList<>();
+    final List<Watched> watched = new ArrayList<>();
+    final Set<String> appends = new TreeSet<>();
+
+    /** The attempts that were not refused. */
+    int openAttempts;
+
+    long endedUs = Long.MAX_VALUE;
+    private final long begunUs;
+    private final Map<String, List<Integer>> reads = new TreeMap<>();
+    private @Nullable List<Answer> answers;
+
+    ListRequest(int number, long begunUs) {
+        this.number = number;
+        this.begunUs = begunUs;
+    }
+
+    /** Must precede an append to the same keys. */
+    void read(List<String> keys) {
+        commands.add(words(keys, "MGET"));
+    }
+
+    void append(String key) {
+        appends.add(key);
+        commands.add(Words.of("APPEND", key, number + ","));
+    }
+
+    /** If the request runs, the key must still have this value. */
+    void watch(String name, Key key, ClientReply.Value read) {
+        watched.add(Watched.of(key, read));
+        reads.put(name, list(read.object()));
+    }
+
+    /** Runs the simulator's script, which declares the first key and reaches two of the others. */
+    void readByScript(String command, List<String> keys) {
+        commands.add(words(keys.subList(1, keys.size()), command, "", "1", keys.getFirst(), ""));
+    }
+
+    void appendByScript(List<String> keys) {
+        appends.add(keys.getFirst());
+        commands.add(words(keys.subList(1, keys.size()), "EVAL", "", "1", keys.getFirst(), number + ","));
+    }
+
+    static Words words(List<String> last, String... first) {
+        return Words.of(Stream.concat(Stream.of(first), last.stream()).toArray(String[]::new));
+    }
+
+    boolean isAnswered() {
+        return answers != null;
+    }
+
+    /** A broken watch has no answers. */
+    boolean hasCommitted() {
+        return answers != null && !answers.isEmpty();
+    }
+
+    void onAnswered(List<Answer> given, long nowUs) {
+        if (answers != null) {
+            Violation.unless(
+                    answers.equals(given), "X1: %s is answered with %s, and then with %s", this, answers, given);
+            return;
+        }
+        answers = given;
+        endedUs = nowUs;
+        for (int step = 0; step < given.size(); step++) {
+            Violation.unless(!(given.get(step) instanceof Answer.Failure), "X1: %s fails with %s", this, given);
+            if (given.get(step) instanceof Answer.Array(List<Answer> values)) {
+                onRead(commands.get(step), values);
+            }
+        }
+    }
+
+    private void onRead(Words command, List<Answer> values) {
+        boolean isScript = !command.name().equals("MGET");
+        String key = "";
+        for (int at = 0; at < values.size(); at += isScript ? 2 : 1) {
+            key = isScript ? new String(bytes(values.get(at)), UTF_8) : command.text(1 + at);
+            reads.put(key, list(bytes(values.get(isScript ? at + 1 : at))));
+        }
+        if (isScript && !appends.isEmpty()) {
+            appends.add(key);
+        }
+    }
+
+    ListTransaction asTransaction() {
+        Fate fate =
+                hasCommitted() ? Fate.COMMITTED : isAnswered() || openAttempts == 0 ? Fate.NOT_APPLIED : Fate.UNKNOWN;
+        return new ListTransaction(
+                number, begunUs, endedUs, fate, hasCommitted() ? reads : Collections.emptyMap(), List.copyOf(appends));
+    }
+
+    private static byte[] bytes(Answer answer) {
+        return answer instanceof Answer.Bulk(byte[] bytes) ? bytes : new byte[0];
+    }
+
+    static List<Integer> list(KvObject object) {
+        Sibling value = object.newest(0);
+        return value == null ? List.of() : list(value.value());
+    }
+
+    private static List<Integer> list(byte[] text) {
+        List<Integer> numbers = new ArrayList<>();
+        int number = 0;
+        for (byte digit : text) {
+            if (digit == ',') {
+                numbers.add(number);
+            }
+            number = digit == ',' ? 0 : 10 * number + digit - '0';
+        }
+        return numbers;
+    }
+
+    @Override
+    public String toString() {
+        return "transaction " + number + " "
+                + commands.stream()
+                        .map(words -> words.name() + " " + words.text(1))
+                        .toList();
+    }
+}

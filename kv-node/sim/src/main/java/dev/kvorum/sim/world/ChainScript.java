@@ -1,0 +1,76 @@
+package dev.kvorum.sim.world;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.kvorum.core.overload.Caller;
+import dev.kvorum.core.redis.ScriptEngine;
+import dev.kvorum.core.redis.ScriptTexts;
+import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Library;
+import dev.kvorum.core.resp.Words;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The script engine of simulated nodes, which runs the same script whatever the text is. It reads its declared key and
+ * two undeclared ones, each chosen among its further arguments by the value before. Unless its first argument is empty,
+ * it appends that to the first and the last of them. It answers with the three names and their former values.
+ */
+final class ChainScript implements ScriptEngine, ScriptTexts {
+    static final Scripts SCRIPTS = new Scripts(new ChainScript(), new ChainScript(), () -> false);
+
+    @Override
+    public Answer run(byte[] text, List<byte[]> keys, List<byte[]> arguments, Caller caller) {
+        List<String> choices = new ArrayList<>();
+        arguments.forEach(argument -> choices.add(new String(argument, UTF_8)));
+        String tail = choices.removeFirst();
+        String first = new String(keys.getFirst(), UTF_8);
+        String key = first;
+        List<Answer> seen = new ArrayList<>(List.of(Answer.bulk(key), caller.call(Words.of("GET", key))));
+        for (int depth = 0; depth < 2; depth++) {
+            int hash = seen.getLast() instanceof Answer.Bulk value ? value.hashCode() : 0;
+            key = choices.remove(Math.floorMod(hash, choices.size()));
+            seen.addAll(List.of(Answer.bulk(key), caller.call(Words.of("GET", key))));
+        }
+        if (!tail.isEmpty()) {
+            caller.call(Words.of("APPEND", first, tail));
+            caller.call(Words.of("APPEND", key, tail));
+        }
+        return Answer.array(seen);
+    }
+
+    @Override
+    public void compile(byte[] text, Caller caller) {
+        throw unsupported();
+    }
+
+    @Override
+    public List<Library.Member> register(String library, Caller caller) {
+        throw unsupported();
+    }
+
+    @Override
+    public Answer call(String library, String function, List<byte[]> keys, List<byte[]> arguments, Caller caller) {
+        throw unsupported();
+    }
+
+    @Override
+    public String add(byte[] text) {
+        throw unsupported();
+    }
+
+    @Override
+    public byte[] get(String sha) {
+        throw unsupported();
+    }
+
+    @Override
+    public void clear() {
+        throw unsupported();
+    }
+
+    private static UnsupportedOperationException unsupported() {
+        return new UnsupportedOperationException("simulated clients send only EVAL and EVAL_RO");
+    }
+}
