@@ -20,7 +20,9 @@ import java.util.Objects;
  */
 public final class JournalRecords {
 
-    static final int INTENT = 1;
+    /** The first byte of an intent's name. */
+    public static final int INTENT = 1;
+
     static final int DECISION = 2;
 
     /** Pages have shorter names, and receipts longer ones. */
