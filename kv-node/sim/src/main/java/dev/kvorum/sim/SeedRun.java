@@ -6,6 +6,7 @@ import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
@@ -392,6 +393,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         copies.onSent(node, to, message);
         upkeep.onSent(node, to, message);
         led.onSent(node, to, message);
+    }
+
+    @Override
+    public void onRequest(Node node, int slot, TransactionMessage message) {
+        led.onRequest(node, slot, message);
     }
 
     private static boolean isProbe(ReplicationMessage message) {

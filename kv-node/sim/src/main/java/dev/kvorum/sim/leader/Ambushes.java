@@ -2,6 +2,7 @@ package dev.kvorum.sim.leader;
 
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.course.Blows;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Cuts;
@@ -22,6 +23,7 @@ final class Ambushes {
     private final int electionsPerMille;
     private final int roundsPerMille;
     private final int failedReadsPerMille;
+    private final int transactionsPerMille;
 
     Ambushes(World world, Dice dice) {
         this.world = world;
@@ -29,8 +31,9 @@ final class Ambushes {
         this.blows = new Blows(world.schedule(), dice);
         this.cuts = new Cuts(world.network(), world.schedule(), world.nodes().size(), dice.split());
         this.electionsPerMille = dice.of(0, 30, 120) / world.settings().shards();
-        this.roundsPerMille = dice.of(0, 2, 8);
+        this.roundsPerMille = dice.of(0, 2, 8) / (world.isCrossSlot() ? 4 : 1);
         this.failedReadsPerMille = dice.of(0, 0, 0, 700);
+        this.transactionsPerMille = world.isCrossSlot() ? dice.of(0, 3, 10) : 0;
     }
 
     void onSent(Node node, int to, ReplicationMessage message) {
@@ -48,6 +51,16 @@ final class Ambushes {
         if (!blows.areOver() && dice.chance(perMille)) {
             Node victim = dice.chance(500) ? node : world.nodes().get(to);
             blows.after(dice.of(0, 0, 1, 5), () -> strike(victim));
+        }
+    }
+
+    /** Strikes a coordinator or a participant between the steps of a transaction. */
+    void onRequest(Node node, int slot) {
+        if (!blows.areOver() && dice.chance(transactionsPerMille)) {
+            NodeId home = node.home(node.ring().shardOf(slot));
+            Node victim =
+                    home == null || dice.chance(500) ? node : world.nodes().get(world.indexOf(home));
+            blows.after(dice.of(0, 1, 5, 20), () -> strike(victim));
         }
     }
 

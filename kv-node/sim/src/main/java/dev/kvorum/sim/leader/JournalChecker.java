@@ -13,6 +13,7 @@ import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
 import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.Term;
+import dev.kvorum.core.leader.JournalRecords;
 import dev.kvorum.core.leader.KeptJournal;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -20,6 +21,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.transactions.CommitChecker;
 import dev.kvorum.sim.watch.Histories;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
@@ -59,6 +61,7 @@ final class JournalChecker {
     private final World world;
     private final Ledgers ledgers;
     private final Histories histories;
+    private final CommitChecker commits;
     private final int majority;
     private final Proposals proposals = new Proposals();
     private final Map<Epoch, Group> groups = new HashMap<>();
@@ -74,7 +77,8 @@ final class JournalChecker {
     private final Map<Place, Long> confirmedUs = new HashMap<>();
     private final Set<StoredObject> decided = new HashSet<>();
 
-    JournalChecker(World world, Ledgers ledgers, Histories histories) {
+    JournalChecker(World world, Ledgers ledgers, Histories histories, CommitChecker commits) {
+        this.commits = commits;
         this.histories = histories;
         this.world = world;
         this.ledgers = ledgers;
@@ -124,13 +128,25 @@ final class JournalChecker {
     }
 
     private void decide(Reign reign, Group group) {
-        Journal journal =
-                Objects.requireNonNull(reign.undecided.pollFirstEntry()).getValue();
+        Journal whole = Objects.requireNonNull(reign.undecided.pollFirstEntry()).getValue();
+        commits.onDecided(group.slots(), whole);
+        Journal journal = world.isCrossSlot() ? withoutRecords(whole) : whole;
         reign.decided = journal.round();
         proposals.allOf(journal).forEach(decided::add);
         journal.objects().forEach(stored -> histories.onDecided(stored.key(), stored.object(), reign.decidedTime));
         reign.decidedTime = journal.time();
         tell(group.slots(), slot -> slot.onDecided(journal, world.schedule().nowUs()));
+    }
+
+    /** Intents and decisions leave the journal unpublished. One that reached a store would count as undecided. */
+    private static Journal withoutRecords(Journal journal) {
+        return new Journal(
+                journal.term(),
+                journal.round(),
+                journal.time(),
+                journal.objects().stream()
+                        .filter(stored -> !JournalRecords.isRecord(stored.key()))
+                        .toList());
     }
 
     private void tell(SlotRange slots, Consumer<Decisions> news) {
@@ -242,6 +258,7 @@ final class JournalChecker {
         Group group = Objects.requireNonNull(
                 groups.get(new Epoch(term.shard(), term.term().epoch())));
         tell(group.slots(), slot -> slot.onVouched(node, atUs));
+        commits.onVouched(group.slots(), node, atUs);
     }
 
     void onRebuilt(Node node, int shard, long epoch) {

@@ -4,6 +4,7 @@ import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.leader.KeptJournal;
+import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Dice;
@@ -51,7 +52,7 @@ public final class LeaderRun {
         histories = new Histories(world, this::promisedKeys);
         transactions = new TransactionRun(world, histories, excusedUntilUs);
         subscriber = new ExpirySubscriber(world, histories);
-        journals = new JournalChecker(world, ledgers, histories);
+        journals = new JournalChecker(world, ledgers, histories, transactions.commits);
         clients = new LeaderClients(world, load, ledgers, journals, dice.split());
         queue = scenario == Scenario.QUEUE ? new QueueClients(world, excusedUntilUs, dice.split()) : null;
         ambushes = scenario == Scenario.LEADER || queue != null || scenario == Scenario.TRANSACTIONS
@@ -164,12 +165,21 @@ public final class LeaderRun {
     public void onSent(Node node, int to, ReplicationMessage message) {
         if (knowsBucket(node)) {
             journals.onSent(node, to, message);
+            transactions.commits.onSent(node, to, message);
         }
         if (hasBegun && ambushes != null) {
             ambushes.onSent(node, to, message);
         }
         if (failovers != null) {
             failovers.onSent(node, to, message);
+        }
+    }
+
+    public void onRequest(Node node, int slot, TransactionMessage message) {
+        world.tellClient(() -> node + " asks slot " + slot + ": " + message);
+        transactions.commits.onRequest(slot, message);
+        if (ambushes != null) {
+            ambushes.onRequest(node, slot);
         }
     }
 

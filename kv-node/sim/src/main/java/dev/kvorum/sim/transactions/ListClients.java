@@ -8,6 +8,8 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,8 +174,14 @@ final class ListClients {
         }
         request.onAnswered(LeaderRequests.answers(reply), nowUs());
         for (String name : request.hasCommitted() ? request.appends : List.<String>of()) {
-            run.histories.onAcknowledged(
-                    requests.key(name), object -> ListRequest.list(object).contains(request.number));
+            Key key = requests.key(name);
+            Predicate<KvObject> hasAppend = object -> ListRequest.list(object).contains(request.number);
+            run.histories.onAcknowledged(key, hasAppend);
+            Violation.unless(
+                    key.slot() == requests.key(request.firstKey()).slot() || run.commits.wasPrepared(key, hasAppend),
+                    "T5: %s has changed %s without an intent",
+                    request,
+                    name);
         }
     }
 

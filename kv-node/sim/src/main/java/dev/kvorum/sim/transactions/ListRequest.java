@@ -72,6 +72,10 @@ final class ListRequest {
         return Words.of(Stream.concat(Stream.of(first), last.stream()).toArray(String[]::new));
     }
 
+    String firstKey() {
+        return commands.getFirst().text(commands.getFirst().name().startsWith("EVAL") ? 3 : 1);
+    }
+
     boolean isAnswered() {
         return answers != null;
     }

@@ -41,7 +41,11 @@ public final class TransactionRun {
 
     /** No fault excuses these. */
     private static final Set<ErrorCode> WRONG = EnumSet.of(
-            ErrorCode.CROSS_SLOT, ErrorCode.BAD_REQUEST, ErrorCode.VALUE_TOO_LARGE, ErrorCode.IDEMPOTENCY_MISMATCH);
+            ErrorCode.CROSS_SLOT,
+            ErrorCode.NODES_TOO_OLD,
+            ErrorCode.BAD_REQUEST,
+            ErrorCode.VALUE_TOO_LARGE,
+            ErrorCode.IDEMPOTENCY_MISMATCH);
 
     /** How much of a run's load the transactions are. */
     public enum Pace {
@@ -49,6 +53,7 @@ public final class TransactionRun {
         BUSY
     }
 
+    public final CommitChecker commits;
     final World world;
     final Histories histories;
     private final ToLongFunction<Key> excusedUntilUs;
@@ -63,6 +68,7 @@ public final class TransactionRun {
     /** @param excusedUntilUs the virtual time up to which an accepted loss may have taken writes of a key */
     public TransactionRun(World world, Histories histories, ToLongFunction<Key> excusedUntilUs) {
         this.world = world;
+        this.commits = new CommitChecker(world, excusedUntilUs);
         this.histories = histories;
         this.excusedUntilUs = excusedUntilUs;
     }
@@ -130,7 +136,13 @@ public final class TransactionRun {
     }
 
     private void awaitNoLeftovers(Patience patience) {
-        // LEFT
+        patience.until(
+                "no lock, attempt, intent or decision is in memory (X3)",
+                STEP_US,
+                () -> world.nodes().stream()
+                        .flatMap(node -> node.machines().stream())
+                        .allMatch(lane -> lane.leaders().openTransactions() == 0));
+        patience.until("no intent or decision is in a journal (X3)", STEP_US, () -> !commits.hasRecords());
     }
 
     // ---- for the clients

@@ -137,7 +137,7 @@ public record Healing(
             more.addAll(OF_LEADERS);
         }
         if (bucket == LeaderBucket.CROSS_SLOT) {
-            more.addAll(List.of(Feature.CROSS_SLOT, Feature.EXTENDED_COMMANDS));
+            more.addAll(List.of(Feature.REDIS, Feature.CROSS_SLOT, Feature.EXTENDED_COMMANDS));
         }
         return new Healing(more, limits, sloppy, streamsFrom, agreementFromMs, bucket, leastLevel);
     }

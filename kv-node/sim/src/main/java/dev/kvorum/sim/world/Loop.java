@@ -22,6 +22,7 @@ import dev.kvorum.core.overload.BackgroundScheduler;
 import dev.kvorum.core.overload.ClientMeter;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
@@ -255,7 +256,10 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Reply reply -> world.witness().onReply(node, reply.reply());
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store store -> store(store);
-            case ReplicationEffect.Prolonged _, ReplicationEffect.Request _ -> {}
+            case ReplicationEffect.Prolonged _ -> {}
+            case ReplicationEffect.Request(var _, ClientRequest request) ->
+                world.witness()
+                        .onRequest(node, request.key().slot(), ((Operation.Participate) request.operation()).message());
             case ReplicationEffect.Overwritten(Key key, KvObject object) -> onOverwritten(key, object);
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));

@@ -4,6 +4,7 @@ import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
@@ -52,6 +53,9 @@ public interface Witness {
 
     /** Called when a lane sends a message. */
     default void onSent(Node node, int to, ReplicationMessage message) {}
+
+    /** Called when a leader sends a message about a transaction to the leader of this slot, on whichever node. */
+    default void onRequest(Node node, int slot, TransactionMessage message) {}
 
     /** Called when a leader replaces an object before it has proposed it, so that no journal will show it. */
     default void onReplacedInRound(Key key, KvObject object) {}

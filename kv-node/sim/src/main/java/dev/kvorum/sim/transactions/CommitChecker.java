@@ -1,0 +1,217 @@
+package dev.kvorum.sim.transactions;
+
+import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.leader.JournalRecords;
+import dev.kvorum.core.request.AttemptId;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.TransactionAnswer;
+import dev.kvorum.core.request.TransactionMessage;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.World;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * Checks the rules of the two-phase commit on the leaders' messages, against the journals that the disks have decided.
+ * Most breaches would harm clients only after further, well-timed faults.
+ */
+public final class CommitChecker {
+    private record Question(int sender, long id) {}
+
+    private record Asked(int slot, TransactionMessage message, long us) {}
+
+    /** What the decided journals show of one slot. */
+    private static final class Slot {
+        final Set<AttemptId> intents = new HashSet<>();
+        final Set<AttemptId> decisions = new HashSet<>();
+
+        /** For each node, when it last accepted a round, or when the last Confirm that it has answered was sent. */
+        final Map<Integer, Long> vouchedUs = new TreeMap<>();
+
+        Journal latest = Journal.NONE;
+    }
+
+    private static final class Attempt {
+        final Set<Integer> slots = new TreeSet<>();
+
+        /** The slots whose changes were sent to a participant, and those whose intent was then decided. */
+        final Set<Integer> asked = new TreeSet<>();
+
+        final Set<Integer> prepared = new TreeSet<>();
+        boolean isCommitted;
+        boolean isAborted;
+    }
+
+    private final World world;
+    private final ToLongFunction<Key> excusedUntilUs;
+    private final TreeMap<Integer, Slot> slots = new TreeMap<>();
+    private final Map<AttemptId, Attempt> attempts = new HashMap<>();
+    private final Map<Question, Asked> questions = new HashMap<>();
+    private final Map<Key, List<KvObject>> preparedObjects = new HashMap<>();
+
+    CommitChecker(World world, ToLongFunction<Key> excusedUntilUs) {
+        this.world = world;
+        this.excusedUntilUs = excusedUntilUs;
+    }
+
+    /** Called when a leader sends a message to the leader of this slot, which may be itself. */
+    public void onRequest(int slot, TransactionMessage message) {
+        AttemptId id = message.attempt();
+        Attempt attempt = attempt(id);
+        slot(slot);
+        slot(id.slot());
+        attempt.slots.addAll(List.of(slot, id.slot()));
+        message.keys().forEach(key -> attempt.slots.add(key.slot()));
+        switch (message) {
+            case TransactionMessage.Lock _ -> require(!attempt.isAborted, id, "T11: %s resumes after its abort");
+            case TransactionMessage.Prepare prepare ->
+                prepare.changes().forEach((key, object) -> {
+                    slot(key.slot());
+                    attempt.asked.add(key.slot());
+                    preparedObjects.computeIfAbsent(key, _ -> new ArrayList<>()).add(object);
+                });
+            case TransactionMessage.Commit _ -> require(attempt.isCommitted, id, "T6: %s commits before its decision");
+            case TransactionMessage.Abort _ -> attempt.isAborted = true;
+            case TransactionMessage.Ask _ -> {}
+        }
+    }
+
+    /** Sees only the answers that go to other nodes. */
+    public void onSent(Node node, int to, ReplicationMessage message) {
+        if (message instanceof ReplicationMessage.Forward forward
+                && forward.request().operation() instanceof Operation.Participate(var asked)) {
+            questions.putIfAbsent(
+                    new Question(node.index(), forward.id()),
+                    new Asked(
+                            forward.request().key().slot(),
+                            asked,
+                            world.schedule().nowUs()));
+        } else if (message instanceof ReplicationMessage.Forwarded(long id, ClientReply.Participated reply)) {
+            onAnswer(Objects.requireNonNull(questions.get(new Question(to, id))), reply.answer());
+        }
+    }
+
+    private void onAnswer(Asked asked, TransactionAnswer answer) {
+        AttemptId id = asked.message.attempt();
+        Attempt attempt = attempt(id);
+        // The leader counts too, though it sends itself no message.
+        boolean isConfirmed = slot(asked.slot).vouchedUs.values().stream()
+                        .filter(us -> us >= asked.us)
+                        .count()
+                >= world.settings().factor() / 2;
+        switch (asked.message) {
+            case TransactionMessage.Prepare prepare
+            when answer instanceof TransactionAnswer.Done -> {
+                require(
+                        prepare.keys().stream().allMatch(key -> attempt.prepared.contains(key.slot()))
+                                || attempt.isAborted,
+                        id,
+                        "T1: %s gets a vote before its intents are decided");
+                require(isConfirmed, id, "T1: %s gets a vote that no majority has confirmed");
+            }
+            case TransactionMessage.Commit _
+            when answer instanceof TransactionAnswer.Done(SlotRange range) ->
+                require(!hasIntents(id, range), id, "T9: the intents of %s are reported gone before that is decided");
+            case TransactionMessage.Ask _
+            when answer == TransactionAnswer.Status.ABORTED ->
+                require(isConfirmed, id, "T10: %s is reported as aborted without a confirmation");
+            default -> {}
+        }
+    }
+
+    public void onVouched(SlotRange range, Node node, long atUs) {
+        within(range).values().forEach(slot -> slot.vouchedUs.merge(node.index(), atUs, Math::max));
+    }
+
+    public void onDecided(SlotRange range, Journal journal) {
+        List<AttemptId> former = new ArrayList<>();
+        List<AttemptId> present = new ArrayList<>();
+        within(range).forEach((number, slot) -> {
+            if (journal.isAfter(slot.latest)) {
+                former.addAll(slot.decisions);
+                read(journal, number, slot);
+                present.addAll(slot.decisions);
+            }
+        });
+        for (AttemptId id : present) {
+            Attempt attempt = attempt(id);
+            boolean isPrepared = attempt.asked.stream()
+                    .allMatch(number -> slot(number).intents.contains(id));
+            require(attempt.isCommitted || isPrepared, id, "T10: %s is committed, but lacks an intent");
+            require(!attempt.isAborted, id, "T11: %s is both committed and aborted");
+            attempt.isCommitted = true;
+        }
+        former.removeAll(present);
+        former.forEach(
+                id -> require(!hasIntents(id, SlotRange.ALL), id, "T9: the decision of %s goes before its intents"));
+    }
+
+    private void read(Journal journal, int number, Slot slot) {
+        slot.latest = journal;
+        slot.intents.clear();
+        slot.decisions.clear();
+        for (var stored : journal.objects()) {
+            boolean isRecord = stored.key().slot() == number && JournalRecords.isRecord(stored.key());
+            Sibling value = isRecord ? stored.object().newest(0) : null;
+            if (value != null) {
+                AttemptId id = AttemptId.read(new WireReader(value.value()));
+                (stored.key().bytes()[0] == JournalRecords.INTENT ? slot.intents : slot.decisions).add(id);
+            }
+        }
+        slot.intents.forEach(id -> attempt(id).prepared.add(number));
+    }
+
+    /** Whether any coordinator has sent such an object of the key to a participant. */
+    boolean wasPrepared(Key key, Predicate<KvObject> test) {
+        return preparedObjects.getOrDefault(key, List.of()).reversed().stream().anyMatch(test);
+    }
+
+    boolean hasRecords() {
+        return slots.values().stream().anyMatch(slot -> !slot.intents.isEmpty() || !slot.decisions.isEmpty());
+    }
+
+    private boolean hasIntents(AttemptId id, SlotRange range) {
+        return within(range).values().stream().anyMatch(slot -> slot.intents.contains(id));
+    }
+
+    /** A single replica's disk may skip a round, and an accepted loss may bring back an old journal. */
+    private void require(boolean holds, AttemptId id, String otherwise) {
+        if (!holds && world.settings().factor() > 1) {
+            Violation.unless(
+                    attempt(id).slots.stream()
+                            .map(slot -> new Key(world.leaderBucket(), new byte[1]).hiddenIn(slot, new byte[0]))
+                            .anyMatch(key -> excusedUntilUs.applyAsLong(key) > 0),
+                    otherwise,
+                    id);
+        }
+    }
+
+    private Map<Integer, Slot> within(SlotRange range) {
+        return slots.subMap(range.first(), range.end());
+    }
+
+    private Slot slot(int number) {
+        return slots.computeIfAbsent(number, _ -> new Slot());
+    }
+
+    private Attempt attempt(AttemptId id) {
+        return attempts.computeIfAbsent(id, _ -> new Attempt());
+    }
+}
