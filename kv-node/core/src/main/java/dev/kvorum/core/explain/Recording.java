@@ -3,6 +3,7 @@ package dev.kvorum.core.explain;
 import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.request.Explanation;
 import dev.kvorum.core.request.Explanation.Asked;
+import dev.kvorum.core.request.Explanation.Locking;
 import dev.kvorum.core.request.Explanation.Purpose;
 import dev.kvorum.core.request.Explanation.Source;
 import dev.kvorum.core.request.Explanation.State;
@@ -64,6 +65,7 @@ final class Recording implements Recorder {
     private @Nullable Term term;
     private long round;
     private Purpose writing = Purpose.WRITE;
+    private Locking locking = Locking.NONE;
     private boolean isLoading;
     private long countedUs;
     private long syncUs;
@@ -121,6 +123,16 @@ final class Recording implements Recorder {
         questions.forEach(question -> question.isAwaited = false);
         forwardedTo = null;
         term = null;
+    }
+
+    @Override
+    public void onLockWait(long ms) {
+        locking = locking.then(new Locking(ms * 1_000, 0, 0, 0));
+    }
+
+    @Override
+    public void onCrossed(int slots, int attempts, int convoy) {
+        locking = locking.then(new Locking(0, slots, attempts, convoy));
     }
 
     // ---- what the lane's effects and inputs show
@@ -246,7 +258,9 @@ final class Recording implements Recorder {
         List<String> path = new ArrayList<>(List.of(names.apply(lane.self)));
         if (further != null) {
             path.addAll(further.path());
-            return new Explanation(path, further.shard(), further.source(), further.asked(), around(further.times()));
+            Times times = around(further.times());
+            return new Explanation(
+                    path, further.shard(), further.source(), further.asked(), times, locking.then(further.locking()));
         }
         if (forwardedTo != null) {
             path.add(names.apply(forwardedTo));
@@ -254,7 +268,7 @@ final class Recording implements Recorder {
         List<Asked> asked = questions.stream()
                 .map(one -> new Asked(names.apply(one.node), one.purpose, one.state, versionOf(one), one.tookUs))
                 .toList();
-        return new Explanation(path, shard, source, asked, new Times(syncUs, lookUpUs, networkUs, queueUs));
+        return new Explanation(path, shard, source, asked, new Times(syncUs, lookUpUs, networkUs, queueUs), locking);
     }
 
     private Times around(Times further) {

@@ -16,7 +16,11 @@ import java.util.Map;
  * @param source where the coordinator found its own copy
  * @param asked what the coordinator asked of replicas, itself included, in order
  */
-public record Explanation(List<String> path, int shard, Source source, List<Asked> asked, Times times) {
+public record Explanation(
+        List<String> path, int shard, Source source, List<Asked> asked, Times times, Locking locking) {
+
+    /** Marks the shard in the binary form if the locking follows, which older releases could not read. */
+    private static final int WITH_LOCKING = 1 << 16;
 
     public enum Source {
         /** The request ended before its key was looked up. */
@@ -89,6 +93,23 @@ public record Explanation(List<String> path, int shard, Source source, List<Aske
         }
     }
 
+    /**
+     * What a request has met in a bucket with {@code crossSlot}. All but the wait are 0 if it stayed in one slot.
+     *
+     * @param waitUs the part of its {@link Times} in which it waited for locks, in whole milliseconds
+     * @param convoy how many requests shared its locks and its commit, itself included
+     */
+    public record Locking(long waitUs, long slots, long attempts, long convoy) {
+
+        public static final Locking NONE = new Locking(0, 0, 0, 0);
+
+        /** With the wait of both, and the later one's other figures if it has any. */
+        public Locking then(Locking later) {
+            Locking last = later.slots == 0 ? this : later;
+            return new Locking(waitUs + later.waitUs, last.slots, last.attempts, last.convoy);
+        }
+    }
+
     /** The replicas that had acknowledged a read repair when the client was answered. */
     public List<String> repaired() {
         return asked.stream()
@@ -110,6 +131,14 @@ public record Explanation(List<String> path, int shard, Source source, List<Aske
         fields.put("lookUpUs", times.lookUpUs);
         fields.put("networkUs", times.networkUs);
         fields.put("syncUs", times.syncUs);
+        if (!locking.equals(Locking.NONE)) {
+            fields.put("lockWaitUs", locking.waitUs);
+        }
+        if (locking.slots > 0) {
+            fields.put("slots", locking.slots);
+            fields.put("attempts", locking.attempts);
+            fields.put("convoy", locking.convoy);
+        }
         return fields;
     }
 
@@ -118,19 +147,28 @@ public record Explanation(List<String> path, int shard, Source source, List<Aske
     }
 
     static Explanation read(WireReader in) {
+        List<String> path = Bootstrap.readList(in, 1, WireReader::getText);
+        int marked = (int) in.getVar();
+        int shard = marked & ~WITH_LOCKING;
         return new Explanation(
-                Bootstrap.readList(in, 1, WireReader::getText),
-                (int) in.getVar(),
+                path,
+                shard,
                 in.getEnum(Source.values()),
                 Bootstrap.readList(in, 5, Asked::read),
-                new Times(in.getVar(), in.getVar(), in.getVar(), in.getVar()));
+                new Times(in.getVar(), in.getVar(), in.getVar(), in.getVar()),
+                marked == shard ? Locking.NONE : new Locking(in.getVar(), in.getVar(), in.getVar(), in.getVar()));
     }
 
     void write(WireWriter out) {
         out.putVar(path.size());
         path.forEach(out::putText);
-        out.putVar(shard).putEnum(source).putVar(asked.size());
+        int mark = locking.equals(Locking.NONE) ? 0 : WITH_LOCKING;
+        out.putVar(shard | mark).putEnum(source).putVar(asked.size());
         asked.forEach(one -> one.write(out));
         out.putVar(times.syncUs).putVar(times.lookUpUs).putVar(times.networkUs).putVar(times.queueUs);
+        if (mark != 0) {
+            out.putVar(locking.waitUs).putVar(locking.slots);
+            out.putVar(locking.attempts).putVar(locking.convoy);
+        }
     }
 }

@@ -4,21 +4,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Explanation;
 import dev.kvorum.core.request.Explanation.Asked;
+import dev.kvorum.core.request.Explanation.Locking;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestCodec;
+import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ExplanationsTest {
 
     private static final Operation READ = new Operation.Read();
     private static final Operation INCREMENT = new Operation.Add(1);
+    private static final Operation ON_THREE_SLOTS = new Operation.Program(
+            Stream.of("key", "a", "b")
+                    .map(name -> new Step(ThreeLanes.key(name), INCREMENT))
+                    .toList(),
+            List.of(),
+            Operation.Program.OnUnmet.GO_ON);
+    private static final BucketSettings CROSSING =
+            ThreeLanes.LED.with(BucketTraits.STANDARD.with(CrossSlot.ORDER_BY_CONNECTION));
 
     @Test
     void aReadShowsTheVersionsThatDifferedAndTheRepair() {
@@ -75,6 +89,59 @@ class ExplanationsTest {
         assertThat(failed.times().networkUs())
                 .isEqualTo(failed.times().totalUs())
                 .isBetween(2_000_000L, 2_020_000L);
+    }
+
+    @Test
+    void transactionsAcrossSlotsShowTheirConvoyAndAreCounted() {
+        var nodes = new ThreeLanes(CROSSING);
+        assertThat(explain(nodes, 1, INCREMENT).fields()).doesNotContainKeys("lockWaitUs", "slots");
+        nodes.submit(0, ThreeLanes.KEY, ON_THREE_SLOTS);
+        nodes.submit(1, ThreeLanes.KEY, ON_THREE_SLOTS);
+        assertThat(explain(nodes, 1, ON_THREE_SLOTS).fields())
+                .containsEntry("slots", 3L)
+                .containsEntry("attempts", 1L)
+                .containsEntry("convoy", 2L);
+        assertThat(nodes.leaders(0).transactionCounts())
+                .returns(4L, TransactionCounts::requests)
+                .returns(3L, TransactionCounts::crossing)
+                .returns(2L, TransactionCounts::convoys)
+                .returns(0L, TransactionCounts::restarts);
+    }
+
+    @Test
+    void aReadOfALockedKeyShowsItsWait() {
+        var nodes = new ThreeLanes(CROSSING);
+        TransactionCounts counts = nodes.leaders(0).transactionCounts();
+        nodes.lost = sent -> sent.message() instanceof LeaderMessage.Accepted;
+        nodes.submit(0, ThreeLanes.KEY, ON_THREE_SLOTS);
+        nodes.run(10);
+        long read =
+                nodes.submit(1, ThreeLanes.request(ThreeLanes.key("a"), READ).explained());
+        nodes.run(100);
+        assertThat(counts.intents()).isEqualTo(2);
+        nodes.lost = sent -> false;
+
+        Explanation waited = Objects.requireNonNull(nodes.reply(read).explanation());
+        assertThat(waited.locking().waitUs()).isBetween(100_000L, waited.times().totalUs());
+        assertThat(waited.fields())
+                .containsEntry("lockWaitUs", counts.lockWaitMs() * 1_000)
+                .doesNotContainKey("slots");
+        assertThat(counts).returns(1L, TransactionCounts::lockWaits).returns(0L, TransactionCounts::intents);
+    }
+
+    @Test
+    void withoutLocksTheBinaryFormIsThatOfEarlierReleases() {
+        var times = new Explanation.Times(1, 2, 3, 4);
+        var plain = new Explanation(List.of("n"), 16_383, Explanation.Source.DISK, List.of(), times, Locking.NONE);
+        ClientReply reply = ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, "busy");
+        WireWriter former = new WireWriter().putByte(8).putVar(1).putText("n").putVar(16_383);
+        former.putByte(2).putVar(0).putVar(1).putVar(2).putVar(3).putVar(4);
+        RequestCodec.write(reply, former);
+        WireWriter now = new WireWriter();
+        RequestCodec.write(reply.explainedBy(plain), now);
+        assertThat(now.toBytes()).isEqualTo(former.toBytes());
+        assertThat(RequestCodec.readReply(new WireReader(former.toBytes())).explanation())
+                .isEqualTo(plain);
     }
 
     private static Explanation explain(ThreeLanes nodes, int node, Operation operation) {
