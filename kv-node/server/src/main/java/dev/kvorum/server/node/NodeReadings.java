@@ -2,6 +2,7 @@ package dev.kvorum.server.node;
 
 import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.leader.TransactionCounts;
 import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.removal.Obstacle;
 import dev.kvorum.core.repair.RepairProgress;
@@ -47,6 +48,7 @@ final class NodeReadings {
                 founded == null ? 0 : founded.ring().epoch());
         all.addReplication(loops);
         all.addLeaders(loops);
+        all.addTransactions(loops);
         all.addClock(loops.getFirst().machines());
         all.addRepair(new Repairs(loops).progress());
         all.addHintsAndRemoval(
@@ -107,6 +109,45 @@ final class NodeReadings {
                         .flatMap(loop -> loop.machines().stream())
                         .mapToLong(machine -> machine.leaders().journalBytes())
                         .sum());
+    }
+
+    private void addTransactions(List<Loop> loops) {
+        add(
+                "cross_slot_requests_total",
+                "Requests that this node has led in buckets with crossSlot.",
+                counted(loops, TransactionCounts::requests));
+        add(
+                "cross_slot_transactions_total",
+                "Requests that this node has led and that needed several slots.",
+                counted(loops, TransactionCounts::crossing));
+        add(
+                "cross_slot_convoys_total",
+                "Groups of one or more requests across slots that shared their locks and their commit.",
+                counted(loops, TransactionCounts::convoys));
+        add(
+                "cross_slot_restarts_total",
+                "Convoys that began again, as after a conflict or a failover.",
+                counted(loops, TransactionCounts::restarts));
+        add(
+                "cross_slot_lock_waits_total",
+                "Times that a request found a key locked by a transaction across slots.",
+                counted(loops, TransactionCounts::lockWaits));
+        add(
+                "cross_slot_lock_wait_ms_total",
+                "Time that requests have waited for locked keys.",
+                counted(loops, TransactionCounts::lockWaitMs));
+        add(
+                "cross_slot_open_intents",
+                "Prepared changes, one for each transaction and slot, that wait for their outcome.",
+                counted(loops, TransactionCounts::intents));
+    }
+
+    private static long counted(List<Loop> loops, ToLongFunction<TransactionCounts> figure) {
+        return loops.stream()
+                .flatMap(loop -> loop.machines().stream())
+                .map(machine -> machine.leaders().transactionCounts())
+                .mapToLong(figure)
+                .sum();
     }
 
     private void addClock(List<LaneMachine> machines) {
