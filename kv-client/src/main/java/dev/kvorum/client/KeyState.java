@@ -5,7 +5,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A key of a leader bucket at one moment.
+ * A key of a leader bucket at one moment. A change by a transaction across slots gets its version only after the
+ * commit, so there it has an empty ETag and the revision 0.
  *
  * @param value empty if the key is absent; a large string is {@linkplain Value#isOmitted omitted}
  * @param etag for {@link WriteOptions#ifMatch}; empty if the key is absent

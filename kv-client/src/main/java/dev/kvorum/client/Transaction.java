@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Steps for {@link Bucket#commit}, on keys of one slot: give them the same tag, as in {@code {ann}:cash} and {@code
- * {ann}:savings}. Each step sees the earlier ones. Its options may hold a condition and a time to live. Immutable.
+ * {ann}:savings}, unless the bucket has {@code crossSlot} or {@code oneSlot}. Each step sees the earlier ones. Its
+ * options may hold a condition and a time to live. Immutable.
  */
 public final class Transaction {
 

@@ -4,6 +4,7 @@ import dev.kvorum.client.route.Slots;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
@@ -71,6 +72,8 @@ final class ThreeNodes {
                 BucketSettings.named("default"),
                 BucketSettings.named("orders"),
                 BucketSettings.led("locks"),
+                BucketSettings.led("cross")
+                        .with(new BucketTraits(false, false, 100_000, false).with(CrossSlot.ORDER_BY_KEY)),
                 BucketSettings.led("redis").with(new BucketTraits(true, false, 100_000, false)));
         var document = new Bootstrap(
                 "it", 1, SHARDS, 3, quorum, quorum, dev.kvorum.core.ring.Durability.FSYNC, nodes, ids, buckets);

@@ -47,6 +47,28 @@ class BlockedCommandTest {
     }
 
     @Test
+    void keysThatAreTriedTogetherKeepTheirPriorityWhicheverIsWoken() {
+        BlockedCommand command = blocked(SERIES, "BLPOP {t}a {t}b 0");
+        command.tryKeysTogether();
+        assertThat(run(command)).isEqualTo(new Join());
+        redis.call("RPUSH", "{t}a", "first");
+        redis.call("RPUSH", "{t}b", "second");
+        command.onWake(command.topics().get(1));
+        assertThat(run(command)).isEqualTo(new End(Answer.array(Answer.bulk("{t}a"), Answer.bulk("first"))));
+    }
+
+    @Test
+    void aValueOfAnotherKindHidesNoKeyThatIsTriedTogetherWithIt() {
+        BlockedCommand command = blocked(SERIES, "BLPOP {b}a b 0");
+        command.tryKeysTogether();
+        assertThat(run(command)).isEqualTo(new Join());
+        redis.call("SADD", "{b}a", "member");
+        redis.call("RPUSH", "b", "job");
+        command.onWake(command.topics().get(1));
+        assertThat(run(command)).isEqualTo(SERVED);
+    }
+
+    @Test
     void popAfterAnIgnoredErrorHasANewId() {
         BlockedCommand command = blocked(SERIES, "BLPOP b 0");
         assertThat(run(command)).isEqualTo(new Join());

@@ -4,6 +4,7 @@ import dev.kvorum.core.command.Edit;
 import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.command.Span;
 import dev.kvorum.core.command.WriteRules;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
@@ -36,6 +37,7 @@ public final class MapRequests implements Requests {
     private Function<ClientRequest, ClientReply.@Nullable Failed> failing = request -> null;
     private @Nullable ClientRequest last;
     private boolean holding;
+    private boolean crossesSlots;
     private long sequence;
     private long lastHlc;
     private long offsetMs;
@@ -68,6 +70,11 @@ public final class MapRequests implements Requests {
 
     public void releaseOldest() {
         heldBack.removeLast().run();
+    }
+
+    /** Lets programs use any slots. Their changes then have no revisions. */
+    public void crossSlots() {
+        crossesSlots = true;
     }
 
     public int held() {
@@ -124,10 +131,11 @@ public final class MapRequests implements Requests {
     /** Runs a program as a leader would. */
     private ClientReply ran(ClientRequest request, long nowMs) {
         lastHlc = Hlc.next(nowMs, lastHlc);
+        Span span = crossesSlots ? new Span(-lastHlc, lastHlc, _ -> 0) : null;
         var done = (Programs.Done) Programs.run(
                 request,
                 key -> objects.getOrDefault(key, KvObject.ABSENT),
-                new Programs.Times(lastHlc, 0, 0),
+                new Programs.Times(lastHlc, 0, 0, Long.MAX_VALUE, span),
                 Host.of(BucketSettings.led("default")),
                 new Effort((_, _) -> true));
         objects.putAll(done.changed());

@@ -9,6 +9,7 @@ import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.command.Span;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
@@ -16,6 +17,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
@@ -124,7 +126,7 @@ class CommandPathsPropertyIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"leader", "quorum"})
+    @ValueSource(strings = {"leader", "quorum", "crossSlot"})
     void plainCommandsDoTheSameOnEveryPath(String mode) throws IOException {
         use(mode);
         List<Map.Entry<String, KvObject>> states = List.copyOf(priorStates().entrySet());
@@ -139,9 +141,10 @@ class CommandPathsPropertyIT {
         assertNoDifferences();
     }
 
-    @Test
-    void commandsOfAllFamiliesDoTheSameOnEveryPath() throws IOException {
-        use("leader");
+    @ParameterizedTest
+    @ValueSource(strings = {"leader", "crossSlot"})
+    void commandsOfAllFamiliesDoTheSameOnEveryPath(String mode) throws IOException {
+        use(mode);
         FamilyCommands commands = new FamilyCommands((int) SEED, 100);
         talk.ask(commands.filling());
         var missing = new TreeSet<String>();
@@ -192,9 +195,10 @@ class CommandPathsPropertyIT {
     }
 
     private void use(String mode) {
-        boolean isLed = mode.equals("leader");
+        boolean isLed = !mode.equals("quorum");
+        CrossSlot crossSlot = mode.equals("crossSlot") ? CrossSlot.ORDER_BY_CONNECTION : CrossSlot.OFF;
         store.bucket = (isLed ? BucketSettings.led("default") : BucketSettings.named("default"))
-                .with(new BucketTraits(isLed, false, MAX_PAIR_BYTES, true));
+                .with(new BucketTraits(mode.equals("leader"), false, MAX_PAIR_BYTES, true).with(crossSlot));
         fixture.node.defaultBucket(store.bucket);
         fixture.node.raiseFeatureLevel();
     }
@@ -263,7 +267,7 @@ class CommandPathsPropertyIT {
         return switch (name) {
             case "key" ->
                 luck.nextInt(40) == 0
-                        ? one(store.bucket.oneSlot() ? "" : "a", "k".repeat(Key.MAX_BYTES + 1))
+                        ? one(store.bucket.isLed() ? "" : "a", "k".repeat(Key.MAX_BYTES + 1))
                         : one("a", word("b"));
             case "b" -> store.bucket.isLed() ? "b" : "a";
             case "value" -> luck.nextInt(20) == 0 ? "v".repeat(MAX_PAIR_BYTES) : one("", "1", "x\r\n\u00FF");
@@ -380,10 +384,11 @@ class CommandPathsPropertyIT {
         @Override
         public synchronized void submit(ClientRequest request, ReplySink sink) {
             long revision = hlc + 1;
+            Span span = bucket.crossSlot() ? new Span(-revision, revision, _ -> 0) : null;
             var done = (Programs.Done) Programs.run(
                     request,
                     key -> objects.getOrDefault(key, KvObject.ABSENT),
-                    new Programs.Times(revision, 0, 0),
+                    new Programs.Times(revision, 0, 0, Long.MAX_VALUE, span),
                     this,
                     new Effort((_, _) -> true));
             hlc = revision;

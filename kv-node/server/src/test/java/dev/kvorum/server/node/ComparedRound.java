@@ -34,6 +34,7 @@ final class ComparedRound {
     private final RedisTalk ours;
     private final RedisTalk theirs;
     private final boolean quorum;
+    private final boolean crossSlot;
     private final SplittableRandom luck;
     private final FamilyCommands commands;
     private final Function<FamilyCommands, List<String>> draw;
@@ -45,6 +46,7 @@ final class ComparedRound {
         this.ours = ours;
         this.theirs = theirs;
         this.quorum = seed % 5 == 0;
+        this.crossSlot = !quorum && seed % 3 == 1;
         this.luck = new SplittableRandom(~seed);
         this.commands = new FamilyCommands(seed, seed % 5 < 3 ? 5 : 300);
     }
@@ -53,13 +55,13 @@ final class ComparedRound {
     List<String> differences() throws IOException {
         List<String> hello = List.of("HELLO", seed % 2 == 0 ? "2" : "3");
         theirs.ask(List.of(hello));
-        List<String> bucket = List.of("KV.BUCKET", quorum ? "quorum" : "led");
+        List<String> bucket = List.of("KV.BUCKET", quorum ? "quorum" : crossSlot ? "cross" : "led");
         assertThat(ours.ask(List.of(hello, bucket, List.of("KV.LEVEL", "TIMEOUT", "30000"))))
                 .endsWith("+OK", "+OK");
         compare(List.of(List.of("FUNCTION", "LOAD", "REPLACE", LIBRARY)));
         compare(commands.filling());
         for (int turn = 0; turn < TURNS && differences.isEmpty(); turn++) {
-            compare(luck.nextInt(3) == 0 ? transaction() : List.of(next()));
+            compare(luck.nextInt(3) == 0 ? transaction() : pipeline());
         }
         for (int i = 0; i < FamilyCommands.KINDS.size() && differences.isEmpty(); i++) {
             compare(commands.keys(FamilyCommands.KINDS.get(i)).stream()
@@ -100,9 +102,16 @@ final class ComparedRound {
         }
         List<String> start =
                 luck.nextBoolean() ? List.of("EVAL", script) : List.of("FCALL", "resp" + luck.nextInt(2, 4));
-        return Stream.of(start, List.of("" + keys.size()), keys, command)
+        List<String> declared = crossSlot ? keys.subList(0, luck.nextInt(keys.size() + 1)) : keys;
+        return Stream.of(start, List.of("" + declared.size()), declared, command)
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Across slots, a few waiting commands run one after another, and more as one transaction. */
+    private List<List<String>> pipeline() {
+        int count = crossSlot && luck.nextInt(8) == 0 ? luck.nextInt(2, 12) : 1;
+        return Stream.generate(this::next).limit(count).toList();
     }
 
     private List<List<String>> transaction() {

@@ -7,6 +7,7 @@ import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.testkit.RedisTalk;
 import dev.kvorum.testkit.Shell;
 import java.io.IOException;
@@ -97,6 +98,7 @@ class SameAsRedisIT {
             List<String> differences = ofRounds(nodes, 20, FamilyCommands::next);
             differences.addAll(ofFile("functions.txt", nodes, "led", "2"));
             differences.addAll(ofFile("functions.txt", nodes, "quorum", "3"));
+            differences.addAll(ofFile("functions.txt", nodes, "cross", "2"));
             differences.addAll(ofFile("listings.txt", nodes, "led", "3"));
             differences.addAll(ofFile("databases.txt", nodes, "redis", "2"));
             assertThat(String.join("\n", differences)).isEmpty();
@@ -118,6 +120,8 @@ class SameAsRedisIT {
         int bytes = BucketTraits.MAX_PAIR_BYTES;
         nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, bytes, true)));
         nodes.buckets.add(BucketSettings.named("quorum").with(new BucketTraits(false, false, bytes, true)));
+        nodes.buckets.add(BucketSettings.led("cross")
+                .with(new BucketTraits(false, false, bytes, true).with(CrossSlot.ORDER_BY_CONNECTION)));
         nodes.buckets.add(BucketSettings.redis("redis"));
         nodes.foundAll();
         try (RedisTalk probe = new RedisTalk(node(nodes, 0))) {

@@ -32,7 +32,7 @@ public final class ListingCommands {
                         group.read(
                                 "DBSIZE",
                                 1,
-                                "Counts the keys of the slots that this node shows as its own.",
+                                "Counts the keys of the database, or of this node's slots.",
                                 ListingCommands::dbsize),
                         group.read("SCAN", -2, "Iterates over the keys of the whole cluster.", ListingCommands::scan),
                         group.read(
