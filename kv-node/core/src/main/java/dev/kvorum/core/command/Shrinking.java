@@ -1,6 +1,7 @@
 package dev.kvorum.core.command;
 
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.DiskUse;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
@@ -76,7 +77,7 @@ public final class Shrinking {
                 call.onlyReads() || REMOVING.contains(call.words().name());
             case Operation.Program program -> program.steps().stream().allMatch(step -> onlyRemoves(step.operation()));
             case Operation.Participate(var message) ->
-                !(message instanceof TransactionMessage.Prepare prepare) || prepare.shrinks();
+                !(message instanceof TransactionMessage.Prepare prepare) || prepare.use() != DiskUse.GROWS;
             case Operation.Put _, Operation.Modify _, Operation.WithPrevious _ -> false;
         };
     }

@@ -45,7 +45,7 @@ final class Polls {
         }
         switch (question) {
             case Flush _ ->
-                leading.flush(
+                leading.flushAfterIntents(
                         shard,
                         time -> door.accept(time.isEmpty() ? Unanswered.UNAVAILABLE : new Flushed(time.getAsLong())));
             case Poll poll -> onPoll(shard, poll, door);
@@ -77,7 +77,7 @@ final class Polls {
         if (feed == null) {
             door.accept(Unanswered.OVERLOADED);
         } else {
-            leading.flush(
+            leading.flushAfterIntents(
                     shard,
                     time -> door.accept(
                             time.isEmpty() || feed.isOver()

@@ -67,7 +67,7 @@ final class ReplicaCounts {
         } else if (isAfterWeakWrite(Math.max(tenure.sinceMs, storeFailedMs), question, here.nowMs())) {
             door.accept(Unanswered.FORGOTTEN);
         } else if (here.table().hasLeaderBucket()) {
-            leading.flush(shard, time -> {
+            leading.flushAfterIntents(shard, time -> {
                 if (time.isPresent()) {
                     compare(shard, question, door);
                 } else {

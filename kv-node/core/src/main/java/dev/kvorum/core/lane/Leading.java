@@ -137,6 +137,9 @@ public interface Leading {
      */
     void flush(int shard, Consumer<OptionalLong> done);
 
+    /** The same after the shard's present intents have ended, whose transactions may be acknowledged (rule T16). */
+    void flushAfterIntents(int shard, Consumer<OptionalLong> done);
+
     void listen(Listener listener);
 
     /** The highest term that this node has promised as a replica of the shard. */

@@ -13,6 +13,7 @@ import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.request.TransactionMessage.Abort;
 import dev.kvorum.core.ring.Key;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ final class Attempt {
 
     static final Failed CLOSED =
             Failed.notApplied(ErrorCode.OVERLOADED, "a backup has paused the transactions across slots: try again");
+
+    /** Another attempt would fail in the same way. */
+    private static final List<ErrorCode> LASTING = List.of(ErrorCode.STORAGE_FULL, ErrorCode.BUCKET_FULL, ErrorCode.POSSIBLE_LOSS, ErrorCode.VALUE_TOO_LARGE);
 
     private static final int ANSWER_MS = 2_000;
 
@@ -36,9 +40,8 @@ final class Attempt {
     private final LaneState here;
     private final Convoy convoy;
     private @Nullable ConvoyRun run;
-    private @Nullable Vote vote;
     private int runs;
-    private boolean isAborted;
+    boolean isAborted;
 
     Attempt(Leader leader, Convoy convoy, AttemptId id) {
         this.leader = leader;
@@ -68,11 +71,11 @@ final class Attempt {
             convoy.fail(tooLarge("read", maxBytes));
             return false;
         }
-        long bytes = keys.bytes + (run == null ? 0 : run.resultBytes);
-        if (bytes > LONG_BYTES || runs > LONG_RUNS || convoy.bounds.isWide()) {
+        long resultBytes = run == null ? 0 : run.resultBytes;
+        if (keys.bytes + resultBytes > LONG_BYTES || runs > LONG_RUNS || convoy.bounds.isWide()) {
             convoy.onLongProgress();
         }
-        return convoy.hold(bytes);
+        return convoy.hold(keys.bytes, resultBytes);
     }
 
     static Failed tooLarge(String verb, long maxBytes) {
@@ -109,7 +112,7 @@ final class Attempt {
 
     private void runOnWorker() {
         convoy.onLongProgress();
-        if (convoy.hold(keys.bytes + convoy.runBytes)) {
+        if (convoy.hold(keys.bytes, convoy.runBytes)) {
             ConvoyRun wide = newRun();
             here.trace(ReplicationEffect.Event.LONG_RUN, leader.shard);
             leader.shared.onWorker(wide, () -> onRun(wide));
@@ -141,14 +144,13 @@ final class Attempt {
             convoy.sharesLocks = false;
             convoy.restart();
         } else {
-            vote = new Vote(leader, convoy, this, last);
-            vote.begin();
+            new Vote(leader, convoy, this, last).begin();
         }
     }
 
     /** The reply is dropped if the attempt was aborted meanwhile. */
     void ask(LockedKeys.Part part, TransactionMessage message, Consumer<ClientReply> then) {
-        int timeoutMs = convoy.needsTime() ? Convoy.LONG_STEP_MS : ANSWER_MS;
+        int timeoutMs = convoy.needsTime() && message instanceof TransactionMessage.Prepare ? Convoy.LONG_STEP_MS : ANSWER_MS;
         leader.ask(convoy.first, part.slots.first(), message, timeoutMs, reply -> {
             if (!isAborted) {
                 then.accept(reply);
@@ -161,11 +163,13 @@ final class Attempt {
         if (reply instanceof Failed failed) {
             ErrorCode code = failed.code();
             Failed why = Failed.notApplied(code, failed.detail());
-            if (code == ErrorCode.STORAGE_FULL || code == ErrorCode.BUCKET_FULL || code == ErrorCode.POSSIBLE_LOSS) {
+            if (LASTING.contains(code)) {
                 convoy.fail(why);
-            } else {
-                convoy.pause(why);
-            }
+            } else if (code == ErrorCode.OVERLOADED) {
+ convoy.pause(why);
+ } else {
+ convoy.onUnavailable(why);
+ }
         } else if (reply instanceof ClientReply.Participated it && it.answer() == Status.CLOSED) {
             convoy.pause(CLOSED);
         } else {
@@ -173,13 +177,7 @@ final class Attempt {
         }
     }
 
-    void onTick() {
-        if (vote == null) {
-            keys.askMore();
-        } else {
-            vote.goOn();
-        }
-    }
+    
 
     /** A participant that misses the message asks. */
     void abort() {
@@ -187,6 +185,6 @@ final class Attempt {
         if (run != null) {
             run.kill();
         }
-        keys.parts.values().forEach(part -> ask(part, new Abort(id), _ -> {}));
+        keys.parts.values().stream().filter(part -> part.wasAsked).forEach(part -> ask(part, new Abort(id), _ -> {}));
     }
 }

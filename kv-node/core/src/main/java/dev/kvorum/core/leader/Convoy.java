@@ -5,8 +5,10 @@ import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.AttemptId;
 import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +31,15 @@ final class Convoy {
     private static final int MAX_LONG_MS = 60_000;
     private static final int BEHIND_LONG_MS = 1_000;
 
+    private static final Failed TOO_MANY = Failed.notApplied(
+            ErrorCode.OVERLOADED, "the request waited too long behind other requests across slots: send fewer at once");
+
     final List<LeaderRequest> members;
     final Key first;
-    final boolean onlyReads;
     final long ageMs;
+
+    /** Whether further writes with its first key wait for it. */
+    final boolean headsQueue;
 
     /** False once a read has found an expired value, which it must delete. */
     boolean sharesLocks;
@@ -41,29 +48,31 @@ final class Convoy {
     long runBytes = BRIEF_BYTES;
 
     /** What the members are told if their time runs out. */
-    Failed obstacle = KeyLocks.LOCKED;
+    private Failed obstacle = KeyLocks.LOCKED;
 
     private final Leader leader;
     private final LaneState here;
     private @Nullable Attempt attempt;
     private int attempts;
     private long beginsAtMs;
+
+    /** The most that an attempt has locked. The next reserves as much. */
+    private long lockedBytes;
+
     private long longUntilMs = Long.MIN_VALUE;
     private long behindLongUntilMs = Long.MIN_VALUE;
 
-    Convoy(Leader leader, List<LeaderRequest> members) {
+    Convoy(Leader leader, List<LeaderRequest> members, boolean headsQueue) {
         this.leader = leader;
         this.here = leader.here;
         this.members = members;
         this.first = members.getFirst().call.request().key();
-        this.onlyReads = members.getFirst().call.request().operation().onlyReads();
+        this.headsQueue = headsQueue;
         this.ageMs = members.getFirst().ageMs(here);
-        this.sharesLocks = onlyReads;
+        this.sharesLocks = members.getFirst().call.request().operation().onlyReads();
     }
 
-    boolean runs(AttemptId id) {
-        return attempt != null && attempt.id.equals(id);
-    }
+    
 
     /** Whether it is a long one, or waits for one. */
     boolean needsTime() {
@@ -85,10 +94,16 @@ final class Convoy {
             leader.convoys.onEnded(this);
         } else if (!sharesLocks && leader.closings.isClosed()) {
             obstacle = Attempt.CLOSED;
+        } else if (!leader.shared.convoyMemory.hold(this, lockedBytes)) {
+            obstacle = TOO_MANY;
+            if (leader.shared.convoyMemory.isOldestLong()) {
+                onBehindLong();
+            }
         } else {
             leader.shared.counts.restarts += attempts > 0 ? 1 : 0;
             attempts++;
             attempt = new Attempt(leader, this, new AttemptId(first.slot(), here.session(), here.nextId()));
+            leader.convoys.running.put(attempt.id, this);
             attempt.begin();
         }
     }
@@ -107,11 +122,22 @@ final class Convoy {
         }
     }
 
-    /** Begins again later, and holds no lock meanwhile. */
+    /** Begins again later, and holds neither locks nor memory meanwhile. */
     void pause(Failed why) {
         abort();
         obstacle = why;
-        beginsAtMs = here.nowMs() + Math.min(MAX_PAUSE_MS, PAUSE_MS * attempts);
+        members.forEach(job -> job.call.releaseMemory());
+        leader.shared.convoyMemory.release(this);
+        // Convoys that have hindered each other must not return together.
+        beginsAtMs = here.nowMs() + 1 + Math.floorMod(here.nextId(), Math.min(MAX_PAUSE_MS, PAUSE_MS * attempts) + 1);
+    }
+
+    /** If a shard stays away, the requests that do not need it must not wait behind those that do. */
+    void onUnavailable(Failed why) {
+        pause(why);
+        if (headsQueue && attempts > 2) {
+            leader.convoys.stepAside(this);
+        }
     }
 
     void fail(Failed why) {
@@ -126,13 +152,21 @@ final class Convoy {
 
     private void abort() {
         if (attempt != null) {
+            leader.convoys.running.remove(attempt.id);
             attempt.abort();
             attempt = null;
         }
     }
 
     /** Returns false if the attempt has ended, because the members must wait for memory. */
-    boolean hold(long bytes) {
+    boolean hold(long keyBytes, long moreBytes) {
+        lockedBytes = Math.max(lockedBytes, keyBytes);
+        if (!leader.shared.convoyMemory.hold(this, lockedBytes)) {
+            lockedBytes *= 2;
+            pause(TOO_MANY);
+            return false;
+        }
+        long bytes = keyBytes + moreBytes;
         LeaderRequest payer = members.getFirst();
         boolean fits = payer.call.hold(bytes, 2 * bytes);
         if (!fits) {
@@ -161,6 +195,7 @@ final class Convoy {
 
     /** Hands the results to the members, just before they are answered or journaled. */
     void onVoted(ConvoyRun run, int slots) {
+        leader.convoys.running.remove(Objects.requireNonNull(attempt).id);
         for (int at = 0; at < members.size(); at++) {
             LeaderRequest job = members.get(at);
             job.reply = run.results.get(at).reply();
@@ -182,15 +217,14 @@ final class Convoy {
             if (here.nowMs() >= beginsAtMs) {
                 begin();
             }
-        } else if (isWhole()) {
-            attempt.onTick();
-        } else {
+        } else if (!isWhole()) {
             restart();
         }
     }
 
     void onTermEnded() {
         abort();
+        leader.shared.convoyMemory.onEnded(this);
         members.forEach(job -> job.call.routeAnew());
     }
 }

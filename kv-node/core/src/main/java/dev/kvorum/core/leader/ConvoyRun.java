@@ -9,6 +9,7 @@ import dev.kvorum.core.command.Span;
 import dev.kvorum.core.lane.WorkerTask;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.DiskUse;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
@@ -43,8 +44,7 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     /** The keys that it has taken for absent, and the pages that it has lacked. */
     final Set<Key> missing = new LinkedHashSet<>();
 
-    /** Whether full disks may take the changes. */
-    boolean shrinks = true;
+    DiskUse use = DiskUse.READS;
 
     /** Whether it has stopped for lack of time on the event loop, or of memory. */
     boolean needsMore;
@@ -122,7 +122,9 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     }
 
     private void keep(Member member, Programs.Done done) {
-        shrinks = shrinks && (member.request.operation().onlyReads() || Shrinking.holds(member.request, done.changed(), this::known));
+        if (use != DiskUse.GROWS && !member.request.operation().onlyReads()) {
+            use = Shrinking.holds(member.request, done.changed(), this::known) ? DiskUse.SHRINKS : DiskUse.GROWS;
+        }
         List<Notice> expired = findsExpired ? ExpiryEvents.of(done, this::known, member.times.revision()) : List.of();
         results.add(new Result(done.reply(), expired));
         resultBytes += done.reply().heapBytes();

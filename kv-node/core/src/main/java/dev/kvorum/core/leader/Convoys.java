@@ -9,6 +9,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -30,6 +31,9 @@ final class Convoys {
 
     private record Committed(Convoy convoy, long round) {}
 
+    /** The attempts that have neither committed nor given up. */
+    final Map<AttemptId, Convoy> running = new HashMap<>(0);
+
     private final Leader leader;
     private final LaneState here;
 
@@ -38,6 +42,7 @@ final class Convoys {
 
     private final Set<Convoy> active = new LinkedHashSet<>(0);
     private final ArrayDeque<Committed> committed = new ArrayDeque<>(0);
+    private final ArrayDeque<Vote> waitingForRoom = new ArrayDeque<>(0);
 
     /** The first keys whose next convoy can begin. */
     private final ArrayDeque<Key> free = new ArrayDeque<>(0);
@@ -51,10 +56,12 @@ final class Convoys {
         return active.size() + queues.size();
     }
 
-    /** Null if the attempt has ended, or is another leader's. */
-    @Nullable
-    Convoy running(AttemptId attempt) {
-        return active.stream().filter(convoy -> convoy.runs(attempt)).findFirst().orElse(null);
+    boolean waitsForRoom() {
+        return !waitingForRoom.isEmpty();
+    }
+
+    void awaitRoom(Vote vote) {
+        waitingForRoom.add(vote);
     }
 
     /** Whether the request is known to need other slots before it runs, and may use them. */
@@ -85,8 +92,9 @@ final class Convoys {
         if (refusal != null) {
             job.call.answer(refusal);
         } else if (request.operation().onlyReads()) {
-            begin(new ArrayList<>(List.of(job)));
+            beginAlone(job);
         } else if (queues.containsKey(request.key())) {
+            job.call.releaseMemory();
             queues.get(request.key()).add(job);
         } else {
             queues.put(request.key(), new ArrayDeque<>(List.of(job)));
@@ -112,12 +120,15 @@ final class Convoys {
         if (members.isEmpty()) {
             queues.remove(first);
         } else {
-            begin(members);
+            begin(new Convoy(leader, members, true));
         }
     }
 
-    private void begin(List<LeaderRequest> members) {
-        var convoy = new Convoy(leader, members);
+    private void beginAlone(LeaderRequest job) {
+        begin(new Convoy(leader, new ArrayList<>(List.of(job)), false));
+    }
+
+    private void begin(Convoy convoy) {
         active.add(convoy);
         leader.shared.counts.convoys++;
         convoy.begin();
@@ -127,15 +138,23 @@ final class Convoys {
     void split(Convoy convoy) {
         for (LeaderRequest job : convoy.members.reversed()) {
             job.goesAlone = true;
+            job.call.releaseMemory();
             job.queuedMs = here.nowMs();
             Objects.requireNonNull(queues.get(convoy.first)).addFirst(job);
         }
         onEnded(convoy);
     }
 
+    /** Lets each member go on by itself, beside the queue. */
+    void stepAside(Convoy convoy) {
+        onEnded(convoy);
+        convoy.members.forEach(this::beginAlone);
+    }
+
     /** The next convoy could get no locks before this round is decided, and grows meanwhile. */
     void onCommitted(Convoy convoy, long round) {
         active.remove(convoy);
+        leader.shared.convoyMemory.onEnded(convoy);
         committed.add(new Committed(convoy, round));
     }
 
@@ -147,13 +166,17 @@ final class Convoys {
 
     void onEnded(Convoy convoy) {
         active.remove(convoy);
-        if (!convoy.onlyReads) {
+        leader.shared.convoyMemory.onEnded(convoy);
+        if (convoy.headsQueue) {
             free.add(convoy.first);
             leader.becomeDue();
         }
     }
 
     void resume() {
+        for (int left = waitingForRoom.size(); left > 0; left--) {
+ waitingForRoom.remove().goOn();
+ }
         while (!free.isEmpty()) {
             beginNext(free.remove());
         }
@@ -174,8 +197,8 @@ final class Convoys {
             queue.forEach(job -> waitInQueue(job, slow.contains(first)));
             queue.removeIf(LeaderRequest::isAnswered);
         });
-        if (!free.isEmpty()) {
-            leader.becomeDue();
+        if (!free.isEmpty() || waitsForRoom()) {
+ leader.becomeDue();
         }
     }
 

@@ -117,7 +117,7 @@ final class Decisions {
 
     /** Rule T10. */
     void onAsked(LeaderRequest job, AttemptId attempt) {
-        Convoy running = leader.convoys.running(attempt);
+        Convoy running = leader.convoys.running.get(attempt);
         Decision decision = open.get(attempt);
         if (running == null && decision == null) {
             leader.participant.confirm(job, 0, Status.ABORTED);

@@ -33,6 +33,9 @@ final class KeyLocks {
     /** For so long a woken request may load its keys and wait for the CPU, before others lock its key again. */
     private static final int TURN_MS = 100;
 
+    /** From this wait on it keeps that turn while it waits for another key, or two busy keys would starve it. */
+    private static final int KEEPS_PLACE_FROM = 3;
+
     /** The name of the key whose lock stands for a whole slot. */
     private static final byte[] SLOT = {};
 
@@ -44,7 +47,8 @@ final class KeyLocks {
         final LeaderRequest job;
         final long ageMs;
         final long number;
-        final long id = here.nextId();
+        final int ordinal;
+ final long id = here.nextId();
         final long sinceMs = here.nowMs();
         long wokenMs = Long.MAX_VALUE;
 
@@ -52,7 +56,7 @@ final class KeyLocks {
             this.job = job;
             this.ageMs = ageMs;
             this.number = number;
-            job.waitId = id;
+            this.ordinal = ++job.lockWaits;
         }
 
         boolean isWoken() {
@@ -60,7 +64,7 @@ final class KeyLocks {
         }
 
         boolean isOver() {
-            return job.isAnswered() || job.reply != null || job.waitId != id || wokenMs <= here.nowMs() - TURN_MS;
+            return job.isAnswered() || job.reply != null || (ordinal < job.lockWaits && ordinal < KEEPS_PLACE_FROM) || wokenMs <= here.nowMs() - TURN_MS;
         }
     }
 

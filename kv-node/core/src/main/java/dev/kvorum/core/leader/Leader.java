@@ -17,6 +17,7 @@ import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.DiskUse;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.TransactionMessage;
@@ -128,7 +129,7 @@ final class Leader {
     }
 
     boolean waitsForRoom() {
-        return !queued.isEmpty() || !adopted.isEmpty() || participant.waitsForRoom();
+        return !queued.isEmpty() || !adopted.isEmpty() || participant.waitsForRoom() || convoys.waitsForRoom();
     }
 
     void onElected(Journal journal) {
@@ -233,7 +234,7 @@ final class Leader {
 
     /** Returns true if the run is discarded, because it has met a lock or needs other slots. */
     private boolean leavesToTransactions(LeaderRequest job, Programs.Run run) {
-        if (job.waitId != 0) {
+        if (job.lockWaits > 0) {
             // Others wait behind its place in the queue.
             becomeDue();
         }
@@ -315,7 +316,11 @@ final class Leader {
         return fits;
     }
 
-    boolean hasDisk(BooleanSupplier shrinks) {
+    boolean hasDisk(DiskUse use) {
+ return use == DiskUse.READS || hasDisk(() -> use == DiskUse.SHRINKS);
+ }
+
+ private boolean hasDisk(BooleanSupplier shrinks) {
         return !majority.lacksRoom() || (!here.disks.isExhausted() && shrinks.getAsBoolean());
     }
 
@@ -427,10 +432,11 @@ final class Leader {
 
     void resume(Map<NodeId, List<ShardTerm>> questions) {
         if (serves()) {
-            runQueued();
-            longRuns.resume();
-            participant.resume();
-            convoys.resume();
+            // Transactions get the room first, because they hold locks in other shards.
+ participant.resume();
+ convoys.resume();
+ runQueued();
+ longRuns.resume();
             locks.resume();
             publishing.beginMore();
             adopted.loadMore();

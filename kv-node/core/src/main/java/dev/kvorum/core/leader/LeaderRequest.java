@@ -72,8 +72,7 @@ final class LeaderRequest {
     @Nullable
     Key lockedKey;
 
-    /** Names its last wait for a lock; 0 if it has had none. */
-    long waitId;
+    int lockWaits;
 
     /** For a coordinator's request for locks. */
     @Nullable

@@ -132,11 +132,20 @@ public final class Leaders implements Leading {
 
     @Override
     public void flush(int shard, Consumer<OptionalLong> done) {
+        flush(shard, false, done);
+    }
+
+    @Override
+    public void flushAfterIntents(int shard, Consumer<OptionalLong> done) {
+        flush(shard, true, done);
+    }
+
+    private void flush(int shard, boolean awaitsIntents, Consumer<OptionalLong> done) {
         Leader leader = byShard.get(shard);
         if (leader == null) {
             done.accept(OptionalLong.empty());
         } else {
-            leader.publishing.flush(done);
+            leader.publishing.flush(awaitsIntents ? leader.rounds.sent() + 1 : 0, done);
         }
     }
 

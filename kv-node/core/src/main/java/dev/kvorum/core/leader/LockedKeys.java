@@ -33,12 +33,13 @@ final class LockedKeys {
     private static final int KEY_BYTES = 128;
 
     private static final int SHARD_BYTES = 512;
-    private static final int OVERLOADED_MS = 50;
+    
 
     /** The attempt's part in one shard. */
     static final class Part {
         final SlotRange slots;
         long stamp;
+        boolean wasAsked;
 
         /** Whether it has keys in the coordinator's slot, and in any other. */
         boolean hasOwnSlot;
@@ -65,7 +66,6 @@ final class LockedKeys {
     private final Attempt attempt;
     private final ArrayDeque<Part> toAsk = new ArrayDeque<>();
     private int awaited;
-    private long restsUntilMs = Long.MIN_VALUE;
     private long begunMs;
 
     LockedKeys(Leader leader, Convoy convoy, Attempt attempt) {
@@ -110,12 +110,13 @@ final class LockedKeys {
         }
     }
 
-    void askMore() {
-        while (!toAsk.isEmpty() && awaited < MAX_REQUESTS && leader.here.nowMs() >= restsUntilMs) {
+    private void askMore() {
+        while (!toAsk.isEmpty() && awaited < MAX_REQUESTS ) {
             Part part = toAsk.remove();
             List<Key> keys = List.copyOf(part.wanted.subList(0, Math.min(part.wanted.size(), MAX_KEYS_OF_REQUEST)));
             var lock = new Lock(attempt.id, part.slots, part.stamp, convoy.ageMs, convoy.sharesLocks, keys);
             awaited++;
+            part.wasAsked = true;
             attempt.ask(part, lock, reply -> onReply(part, reply));
         }
     }
@@ -128,10 +129,7 @@ final class LockedKeys {
             goOn();
             return;
         }
-        if (reply instanceof Failed failed && failed.code() == ErrorCode.OVERLOADED) {
-            convoy.obstacle = Failed.notApplied(failed.code(), failed.detail());
-            restsUntilMs = leader.here.nowMs() + OVERLOADED_MS;
-        } else if (answer == Status.PENDING_LONG) {
+        if (answer == Status.PENDING_LONG) {
             convoy.onBehindLong();
         } else if (answer != Status.PENDING) {
             attempt.onRefused(reply);

@@ -34,7 +34,8 @@ final class Participant {
     /** An answer takes no further object beyond this size. The coordinator asks again for the rest. */
     static final int MAX_SHOWN_BYTES = 2 << 20;
 
-    private static final int MAX_PINNED_BYTES = 256 << 10;
+    /** In a lane. They are charged to nobody. */
+    private static final int MAX_PINNED_BYTES = 512 << 10;
 
     /** How long a coordinator may be silent before it is asked: if somebody waits, and otherwise. */
     private static final int ASK_SOON_MS = 150;
@@ -152,7 +153,8 @@ final class Participant {
             }
         }
         branch.shownRound = Math.max(branch.shownRound, job.round);
-        if (!branch.isShared && branch.pinnedBytes + job.keyBytes() <= MAX_PINNED_BYTES) {
+        if (!branch.isShared && leader.shared.pinnedBytes + job.keyBytes() <= MAX_PINNED_BYTES) {
+ leader.shared.pinnedBytes += job.keyBytes();
             branch.pinnedBytes += job.keyBytes();
             branch.pinned.addAll(job.keys);
             job.keys.clear();
@@ -312,9 +314,14 @@ final class Participant {
             leader.records.delete(intent.key());
             changedRound = leader.rounds.want();
         }
-        leader.shared.counts.intents -= branch.intents.size();
+ uncount(branch);
         leader.locks.release(branch, _ -> true);
         branch.pinned.forEach(leader.keys::unpin);
+    }
+
+    private void uncount(Branch branch) {
+        leader.shared.counts.intents -= branch.intents.size();
+        leader.shared.pinnedBytes -= branch.pinnedBytes;
     }
 
     // ---- time
@@ -358,6 +365,6 @@ final class Participant {
 
     void onTermEnded() {
         preparations.forEach(preparation -> preparation.job.call.routeAnew());
-        branches.values().forEach(branch -> leader.shared.counts.intents -= branch.intents.size());
+        branches.values().forEach(this::uncount);
     }
 }

@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.request.Changes;
 import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.DiskUse;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.TransactionAnswer.Status;
 import dev.kvorum.core.request.TransactionMessage.Prepare;
@@ -24,13 +25,17 @@ final class Preparation {
     /** Staging so little would not pay. */
     private static final int SMALL_BYTES = 4 << 10;
 
+    /** The most of such small changes in one round. */
+    private static final int MAX_UNSTAGED_BYTES = 4 << 20;
+
     private static final Failed TOO_MANY = Failed.notApplied(
             ErrorCode.OVERLOADED, "too many transactions across slots are waiting for their commit: send fewer at once");
 
     final LeaderRequest job;
     private final Leader leader;
     private final Branch branch;
-    private final boolean shrinks;
+    private final DiskUse use;
+    private long unstagedBytes;
     private final List<Intent> intents = new ArrayList<>(1);
     private final ArrayDeque<Map<Key, KvObject>> toStage = new ArrayDeque<>(0);
     private @Nullable Staging staging;
@@ -39,13 +44,13 @@ final class Preparation {
         this.leader = leader;
         this.job = job;
         this.branch = branch;
-        this.shrinks = prepare.shrinks();
+        this.use = prepare.use();
         long journalBytes = leader.rounds.room.recordBytes();
         for (Map<Key, KvObject> ofSlot : Changes.grouped(prepare.changes(), Key::slot).values()) {
             long bytes = Changes.sizeBytes(ofSlot);
-            if (bytes <= SMALL_BYTES || (journalBytes + bytes <= MAX_JOURNAL_BYTES && leader.rounds.room.hasFewRecords())) {
+            if (bytes <= SMALL_BYTES || (journalBytes + unstagedBytes + bytes <= MAX_JOURNAL_BYTES && leader.rounds.room.hasFewRecords())) {
                 intents.add(new Intent(branch.attempt, ofSlot, List.of()));
-                journalBytes += bytes;
+                unstagedBytes += bytes;
             } else {
                 toStage.add(ofSlot);
             }
@@ -56,9 +61,11 @@ final class Preparation {
     boolean goOn() {
         if (branch.hasEnded) {
             job.answerAtOnce(Status.ABORTED);
-        } else if (leader.closings.isClosed()) {
+        } else if (unstagedBytes > MAX_UNSTAGED_BYTES) {
+ job.call.answer(Attempt.tooLarge("change in the small values of each shard", MAX_UNSTAGED_BYTES));
+ } else if (leader.closings.isClosed()) {
             job.answerAtOnce(Status.CLOSED);
-        } else if (!leader.hasDisk(() -> shrinks)) {
+        } else if (!leader.hasDisk(use)) {
             job.call.answer(leader.storageFull());
         } else if (!leader.rounds.room.hasRoomForRecords()) {
             job.call.answer(TOO_MANY);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -219,12 +220,12 @@ final class Publishing implements Leading.Publisher {
 
     /** The decided round whose publication a flush awaits; otherwise 0. */
     long awaitedRound() {
-        return hasFlushes() && flushes.element().round <= leader.rounds.decided() ? flushes.element().round : 0;
+        return flushes.stream().mapToLong(flush -> flush.round).filter(round -> round <= leader.rounds.decided()).max().orElse(0);
     }
 
     /** Rule 10. */
-    void flush(Consumer<OptionalLong> done) {
-        Flush flush = new Flush(done, leader.here.nowMs() + FLUSH_MS, leader.rounds.sent() + 1);
+    void flush(long intentsUpTo, Consumer<OptionalLong> done) {
+        Flush flush = new Flush(done, leader.here.nowMs() + FLUSH_MS, intentsUpTo);
         flushes.add(flush);
         start(flush);
     }
@@ -254,10 +255,12 @@ final class Publishing implements Leading.Publisher {
     }
 
     void answerFlushes() {
-        startFlushes();
-        while (!flushes.isEmpty() && flushes.element().round <= leader.rounds.published()) {
-            Flush flush = flushes.remove();
-            flush.done.accept(OptionalLong.of(flush.time));
+        if (hasFlushes()) {
+            startFlushes();
+            Predicate<Flush> isDone = flush -> flush.round <= leader.rounds.published();
+            List<Flush> done = flushes.stream().filter(isDone).toList();
+            flushes.removeIf(isDone);
+            done.forEach(flush -> flush.done.accept(OptionalLong.of(flush.time)));
         }
     }
 

@@ -49,10 +49,12 @@ final class Shared {
     final ArrayDeque<Leader> due = new ArrayDeque<>();
 
     final JournalRoom room;
+    final ConvoyMemory convoyMemory;
     final SpilledAnswers answers = new SpilledAnswers(this);
 
     long publishingBytes;
     long completionBytes;
+    long pinnedBytes;
 
     Shared(
             LaneState here,
@@ -64,6 +66,7 @@ final class Shared {
         this.here = here;
         this.objects = objects;
         this.room = new JournalRoom(here, null);
+        this.convoyMemory = new ConvoyMemory(here);
         this.unacknowledged = unacknowledged;
         this.promises = new Promises(this, replica);
     }

@@ -4,6 +4,7 @@ import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Changes;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.DiskUse;
 import dev.kvorum.core.request.TransactionAnswer.Done;
 import dev.kvorum.core.request.TransactionMessage.Prepare;
 import dev.kvorum.core.ring.Key;
@@ -73,9 +74,9 @@ final class Vote {
     }
 
     private void ask(LockedKeys.Part part, Map<Key, KvObject> changes) {
-        boolean shrinks = run.shrinks || changes.isEmpty();
+        DiskUse use = changes.isEmpty() ? DiskUse.READS : run.use;
         awaited++;
-        attempt.ask(part, new Prepare(attempt.id, part.stamp, run.time(), shrinks, kept != null, changes), this::onReply);
+        attempt.ask(part, new Prepare(attempt.id, part.stamp, run.time(), use, kept != null, changes), this::onReply);
     }
 
     private void onReply(ClientReply reply) {
@@ -88,9 +89,9 @@ final class Vote {
         }
     }
 
-    /** Also called at each tick, because the decision may wait for room in the journal. */
+    /** Called after each vote, and again if the decision has waited for room in the journal. */
     void goOn() {
-        if (awaited > 0) {
+        if (awaited > 0 || attempt.isAborted) {
             return;
         }
         if (!needsRound) {
@@ -101,11 +102,13 @@ final class Vote {
             convoy.restart();
         } else if (leader.closings.isClosed()) {
             convoy.pause(Attempt.CLOSED);
-        } else if (!own.isEmpty() && !leader.hasDisk(() -> run.shrinks)) {
+        } else if (!own.isEmpty() && !leader.hasDisk(run.use)) {
             convoy.fail(leader.storageFull());
         } else if (leader.rounds.room.hasRoom() && leader.adopted.isEmpty()) {
             commit();
-        }
+ } else {
+ leader.convoys.awaitRoom(this);
+ }
     }
 
     /** Rule T4. */

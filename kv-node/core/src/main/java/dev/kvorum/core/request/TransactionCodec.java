@@ -41,7 +41,7 @@ final class TransactionCodec {
             }
             case Prepare prepare -> {
                 out.putByte(PREPARE).putLong(prepare.stamp()).putLong(prepare.time());
-                out.putByte(prepare.shrinks() ? 1 : 0).putByte(prepare.keepsOwnSlot() ? 1 : 0);
+                out.putEnum(prepare.use()).putByte(prepare.keepsOwnSlot() ? 1 : 0);
                 Changes.write(prepare.changes(), out);
             }
             case Commit _ -> out.putByte(COMMIT);
@@ -57,7 +57,7 @@ final class TransactionCodec {
             case LOCK ->
                 new Lock(attempt, SlotRange.read(in), in.getLong(), in.getLong(), in.getByte() != 0, Bootstrap.readList(in, 2, Key::read));
             case PREPARE ->
-                new Prepare(attempt, in.getLong(), in.getLong(), in.getByte() != 0, in.getByte() != 0, Changes.read(in));
+                new Prepare(attempt, in.getLong(), in.getLong(), in.getEnum(DiskUse.values()), in.getByte() != 0, Changes.read(in));
             case COMMIT -> new Commit(attempt);
             case ABORT -> new Abort(attempt);
             case ASK -> new Ask(attempt);

@@ -30,18 +30,26 @@ public sealed interface TransactionMessage {
      * @param slots those of the shard, as the coordinator knows it
      * @param stamp that of the attempt's earlier locks in this shard; 0 if there are none
      */
-    record Lock(AttemptId attempt, SlotRange slots, long stamp, long ageMs, boolean isShared, List<Key> keys)
-            implements TransactionMessage {}
+    record Lock(AttemptId attempt, SlotRange slots, long stamp, long ageMs, boolean isShared, List<Key> keys) implements TransactionMessage {
+
+        @Override
+        public long sizeBytes() {
+            long bytes = 0;
+            for (Key key : keys) {
+                bytes += key.bytes().length;
+            }
+            return bytes;
+        }
+    }
 
     /**
      * Asks for the participant's vote.
      *
      * @param time the coordinator's time after the run
-     * @param shrinks whether a full disk may take the changes
      * @param keepsOwnSlot whether the locks in the coordinator's slot stay until the decision
      */
     record Prepare(
-            AttemptId attempt, long stamp, long time, boolean shrinks, boolean keepsOwnSlot, Map<Key, KvObject> changes)
+            AttemptId attempt, long stamp, long time, DiskUse use, boolean keepsOwnSlot, Map<Key, KvObject> changes)
             implements TransactionMessage {
 
         @Override

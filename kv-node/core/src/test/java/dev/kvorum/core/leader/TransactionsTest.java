@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.TransactionMessage;
@@ -10,9 +11,9 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CrossSlot;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -161,6 +162,51 @@ class TransactionsTest {
         call("RPUSH a" + repeated(3_000, " #"));
         call("MSET" + repeated(3_000, " weight# -#"));
         assertThat(call("SORT a BY weight* LIMIT 0 2 GET weight*")).isEqualTo("-2999 -2998");
+    }
+
+    @Test
+    void onlyAFlushForClientsWaitsForIntents() {
+        nodes.withholds = TransactionMessage.Commit.class::isInstance;
+        call("MSET a 1 b 2");
+        List<String> flushed = new ArrayList<>();
+        nodes.beforeLoad = () -> {
+            nodes.beforeLoad = () -> {};
+            nodes.leaders(0).flushAfterIntents(SHARD_OF_B, time -> time.ifPresent(_ -> flushed.add("listing")));
+            nodes.leaders(0).flush(SHARD_OF_B, time -> time.ifPresent(_ -> flushed.add("sweep")));
+        };
+        call("GET c");
+        nodes.run(500);
+        assertThat(flushed).containsExactly("sweep");
+        deliver();
+        nodes.run(20);
+        assertThat(flushed).containsExactly("sweep", "listing");
+    }
+
+    @Test
+    void manyLargeReadsLeaveMemoryForTheirParticipants() {
+        call("MSET" + repeated(20, " key# " + "x".repeat(10_000)));
+        nodes.machine(0).chargeTo(new NodeMemory() {
+            private long free = 6 << 20;
+
+            @Override
+            public boolean grow(long fromBytes, long toBytes) {
+                boolean fits = toBytes - fromBytes <= free;
+                free -= fits ? toBytes - fromBytes : 0;
+                return fits;
+            }
+
+            @Override
+            public void release(long bytes) {
+                free += bytes;
+            }
+
+            @Override
+            public boolean takeOverdraft() {
+                return false;
+            }
+        });
+        List<Long> reads = IntStream.range(0, 100).mapToObj(_ -> submit("EXISTS" + repeated(20, " key#"))).toList();
+        assertThat(reads).map(this::answer).containsOnly("20");
     }
 
     @Test

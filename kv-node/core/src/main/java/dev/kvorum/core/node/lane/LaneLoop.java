@@ -285,10 +285,14 @@ public final class LaneLoop {
     }
 
     private void onReply(long requestId, ClientReply reply) {
-        if (requestId < 0) {
-            take(nowMs, new ReplicationInput.Replied(Objects.requireNonNull(ofLanes.remove(requestId)), reply));
-        } else {
+        if (requestId >= 0) {
             reads.onReply(nowMs, requestId, reply);
+            return;
+        }
+        // At a split, another loop may hand a request back, which then gets both its reply and a timeout.
+        Long id = ofLanes.remove(requestId);
+        if (id != null) {
+            take(nowMs, new ReplicationInput.Replied(id, reply));
         }
     }
 
