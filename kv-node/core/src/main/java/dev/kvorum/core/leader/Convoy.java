@@ -56,7 +56,7 @@ final class Convoy {
     private int attempts;
     private long beginsAtMs;
 
-    /** The most that an attempt has locked. The next reserves as much. */
+    /** The most that an attempt has locked, also before a wait for memory. The next reserves as much. */
     private long lockedBytes;
 
     private long longUntilMs = Long.MIN_VALUE;
@@ -68,6 +68,7 @@ final class Convoy {
         this.members = members;
         this.first = members.getFirst().call.request().key();
         this.headsQueue = headsQueue;
+        this.lockedBytes = members.getFirst().call.wantedBytes();
         this.ageMs = members.getFirst().ageMs(here);
         this.sharesLocks = members.getFirst().call.request().operation().onlyReads();
     }
@@ -96,6 +97,7 @@ final class Convoy {
             obstacle = Attempt.CLOSED;
         } else if (!leader.shared.convoyMemory.hold(this, lockedBytes)) {
             obstacle = TOO_MANY;
+            members.forEach(job -> job.call.releaseMemory());
             if (leader.shared.convoyMemory.isOldestLong()) {
                 onBehindLong();
             }
