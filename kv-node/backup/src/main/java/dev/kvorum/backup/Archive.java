@@ -228,6 +228,14 @@ public final class Archive implements AutoCloseable {
         refs.forEach(ref -> deleteFiles(sizes(ref).keySet()));
     }
 
+    /** Deletes the files of attempts that no manifest names. */
+    public void deleteRanges(BackupRef ref, List<StoredRange> ranges) {
+        Set<String> names = new HashSet<>();
+        new ChainIndex.Part(ref, ranges).files().forEach(file -> names.add(file.name()));
+        ranges.forEach(range -> names.add(RangeWriting.note(ref, range.slots(), range.attempt())));
+        deleteFiles(names);
+    }
+
     private void deleteFiles(Set<String> names) {
         var _ = each(names, name -> {
             store.delete(name);

@@ -56,7 +56,7 @@ public final class Chain implements AutoCloseable {
     /**
      * Uploads what the export holds and this chain does not, as a range of {@code child}.
      *
-     * @param export of these slots, unread; the caller closes it
+     * @param export of these slots; the caller closes it
      * @param wallMs keys that are dead at this time of the cluster's clock are left out
      */
     public Written write(BackupRef child, SlotRange slots, SlotExport export, long wallMs, Pacing pacing) {

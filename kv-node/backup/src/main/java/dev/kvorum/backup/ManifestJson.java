@@ -10,6 +10,7 @@ import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
@@ -89,6 +90,11 @@ final class ManifestJson {
         out.writeNumberField("maxPairBytes", bucket.maxPairBytes());
         out.writeBooleanField("scripts", bucket.scripts());
         out.writeBooleanField("redis", bucket.isRedis());
+        out.writeBooleanField("crossSlot", bucket.crossSlot());
+        if (bucket.crossSlot()) {
+            boolean isByKey = bucket.traits().crossSlot() == CrossSlot.ORDER_BY_KEY;
+            out.writeStringField("pipelineOrder", isByKey ? "key" : "connection");
+        }
         CacheLimit limit = bucket.cacheLimit();
         if (limit != null) {
             out.writeStringField("evictionPolicy", limit.policy().toString());
@@ -105,14 +111,21 @@ final class ManifestJson {
                 Level.parse(in.text("write")),
                 in.at("sloppy").getBooleanValue(),
                 in.at("database").getIntValue(),
-                new BucketTraits(
-                        in.at("oneSlot").getBooleanValue(),
-                        in.at("splitTransactions").getBooleanValue(),
-                        in.at("maxPairBytes").getIntValue(),
-                        in.at("scripts").getBooleanValue(),
-                        featureLevel >= Feature.DATABASES.level()
-                                && in.at("redis").getBooleanValue(),
-                        readCacheLimit(in)));
+                readTraits(in, featureLevel));
+    }
+
+    private static BucketTraits readTraits(SealedJson in, int featureLevel) throws IOException {
+        boolean oneSlot = in.at("oneSlot").getBooleanValue();
+        boolean splitTransactions = in.at("splitTransactions").getBooleanValue();
+        int maxPairBytes = in.at("maxPairBytes").getIntValue();
+        boolean scripts = in.at("scripts").getBooleanValue();
+        boolean redis =
+                featureLevel >= Feature.DATABASES.level() && in.at("redis").getBooleanValue();
+        CrossSlot order =
+                featureLevel >= Feature.CROSS_SLOT.level() && in.at("crossSlot").getBooleanValue()
+                        ? CrossSlot.ofOrder(in.text("pipelineOrder"))
+                        : CrossSlot.OFF;
+        return new BucketTraits(oneSlot, splitTransactions, maxPairBytes, scripts, redis, readCacheLimit(in), order);
     }
 
     private static @Nullable CacheLimit readCacheLimit(SealedJson in) throws IOException {

@@ -103,6 +103,25 @@ class ArchiveIT {
     }
 
     @Test
+    void aSnapshotIsUploadedAgainUnchangedAfterItsFirstAttemptIsDeleted() throws IOException {
+        Heading heading = replica.heading(null);
+        try (Chain chain = plain.chain(null);
+                SlotExport export = replica.storage.transfers().export(SlotRange.ALL)) {
+            replica.put(IntStream.range(0, 100), 0);
+            var first = chain.write(heading.ref(), SlotRange.ALL, export, 0, Replica.FREELY);
+            plain.deleteRanges(heading.ref(), List.of(first.range()));
+            assertThat(files(store)).isEmpty();
+
+            var second = chain.write(heading.ref(), SlotRange.ALL, export, 0, Replica.FREELY);
+            var _ = plain.complete(heading, Replica.BUCKETS, Map.of(SlotRange.ALL, second.range().attempt()));
+        }
+        replica.put(IntStream.range(0, 100), 100);
+
+        replica.assertIsIn(plain, heading.ref(), 1);
+        assertThat(plain.manifest(heading.ref()).buckets()).isEqualTo(Replica.BUCKETS);
+    }
+
+    @Test
     void smallerShardsShareOneDownload() {
         BackupRef backup = replica.backUp(plain, null, 1);
         long keys = 0;

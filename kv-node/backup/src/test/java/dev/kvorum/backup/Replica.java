@@ -8,6 +8,7 @@ import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Feature;
@@ -48,7 +49,9 @@ final class Replica implements AutoCloseable {
             BucketSettings.led("led")
                     .withDatabase(3)
                     .with(new BucketTraits(
-                            true, false, 20_000, true, false, new CacheLimit(1L << 40, EvictionPolicy.VOLATILE_LRU))));
+                            true, false, 20_000, true, false, new CacheLimit(1L << 40, EvictionPolicy.VOLATILE_LRU))),
+            spread("ordered", CrossSlot.ORDER_BY_CONNECTION),
+            spread("by-key", CrossSlot.ORDER_BY_KEY));
 
     final NodeStorage storage;
     final SortedMap<Key, KvObject> held = new TreeMap<>(Key.STORE_ORDER);
@@ -58,6 +61,11 @@ final class Replica implements AutoCloseable {
     Replica(Path directory) throws IOException {
         StorageConfig config = StorageConfig.of(directory, "n").with(new StorageConfig.Reserve(0, 0));
         storage = ((Recovery.Fresh) NodeStorage.open(config)).storage();
+    }
+
+    private static BucketSettings spread(String name, CrossSlot order) {
+        BucketSettings led = BucketSettings.led(name);
+        return led.with(led.traits().with(order));
     }
 
     static SortedMap<String, EncryptionKey> keys(String name, String digit) {
@@ -99,7 +107,7 @@ final class Replica implements AutoCloseable {
                 beganMs,
                 parent == null ? null : parent.id(),
                 List.of("old"),
-                Feature.BACKUPS.level(),
+                Feature.KNOWN_LEVEL,
                 false);
     }
 

@@ -40,6 +40,10 @@ final class ReportPace {
         if (durable.index() < answerIndex) {
             return false;
         }
+        // The new epochs that follow a report would make a backup cut all shards again.
+        if (durable.state().jobs().cut().holdsMoves()) {
+            return false;
+        }
         return durable.state().history().yielding().isEmpty()
                 ? nowMs - sentMs >= GATHER_MS || isUrgent(report, durable.state())
                 : hasTurn || slowsDown(report, durable.state());

@@ -128,6 +128,9 @@ public sealed interface ReplicationEffect {
      */
     record Pin(long id, int shard, SlotRange slots) implements OfCut {}
 
+    /** A part of a joint cut waits twice: when it has caught up, and when its shard is closed and without intents. */
+    record CutWaits(long id) implements OfCut {}
+
     /** A refusal may come while the snapshot is still being taken. */
     record CutEnded(long id, CutResult result) implements OfCut {}
 

@@ -109,6 +109,12 @@ public sealed interface ReplicationInput {
         }
     }
 
+    /** The answer to {@link ReplicationEffect.CutWaits}: all other shards have come as far. */
+    record CutResumed(long id, int shard) implements OfCut {}
+
+    /** Interrupts the cut, unless it has ended. */
+    record CutDropped(long id, int shard) implements OfCut {}
+
     /** The answer to {@link ReplicationEffect.Pin}. */
     record Pinned(long id, int shard) implements OfCut {}
 

@@ -8,6 +8,7 @@ import dev.kvorum.core.lane.cut.CutOrder.Extent;
 import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.lane.cut.CutResult.Refused;
 import dev.kvorum.core.lane.state.LaneState;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * with a leader bucket the leader therefore cuts, within one term. It catches up with what earlier terms have
  * published, pauses publication between two rounds, and pins. A round that is decided afterwards proves that no later
  * term has written into the snapshot.
+ *
+ * <p>A part of a joint cut also closes its shard before the pause (rule T14), and waits for the other shards before and
+ * after that. The pause fixes which rounds the snapshot holds, so the shard reopens as soon as the pause begins.
  */
 final class Cut {
     /** The longest pause of publication. Writes wait once it has filled the journal. */
@@ -26,6 +30,9 @@ final class Cut {
 
     private enum Stage {
         CATCHING_UP,
+        CAUGHT_UP,
+        DRAINING,
+        DRAINED,
         PAUSING,
         PINNING,
         CONFIRMING,
@@ -39,6 +46,7 @@ final class Cut {
     private final Leading leading;
     private final CutOrder order;
     private final Leading.@Nullable Publisher publisher;
+    private Leading.@Nullable Closing closing;
     private Stage stage = Stage.CATCHING_UP;
     private Extent extent = Extent.WHOLE;
     private long deadlineMs = Long.MAX_VALUE;
@@ -58,7 +66,7 @@ final class Cut {
     }
 
     void begin() {
-        boolean lacksLeader = here.table().hasLeaderBucket() && publisher == null;
+        boolean lacksLeader = (order.isJoint() || here.table().hasLeaderBucket()) && publisher == null;
         if (lacksLeader || !here.votes() || here.hasStopped(order.shard())) {
             onLack();
         }
@@ -83,7 +91,17 @@ final class Cut {
             onLack();
         }
         if (stage == Stage.CATCHING_UP && catchUp.isOver()) {
-            pause();
+            if (order.isJoint()) {
+                await(Stage.CAUGHT_UP);
+            } else {
+                pause();
+            }
+        }
+        if (closing != null && !closing.holds()) {
+            end(Refused.REOPENED);
+        }
+        if (stage == Stage.DRAINING && Objects.requireNonNull(closing).isDrained()) {
+            await(Stage.DRAINED);
         }
         if (stage == Stage.PAUSING && (publisher == null || publisher.isIdle())) {
             stage = Stage.PINNING;
@@ -96,9 +114,38 @@ final class Cut {
         return !here.serves() || (publisher != null && !publisher.equals(leading.publisher(order.shard())));
     }
 
+    private void await(Stage reached) {
+        stage = reached;
+        here.emit(new ReplicationEffect.CutWaits(id));
+    }
+
+    void onResumed() {
+        // Rule T15: the term or the closing may have ended since the last tick.
+        goOn();
+        if (stage == Stage.CAUGHT_UP) {
+            stage = Stage.DRAINING;
+            closing = Objects.requireNonNull(publisher).close(order.closedMs());
+        } else if (stage == Stage.DRAINED) {
+            pause();
+            reopen();
+        }
+        goOn();
+    }
+
+    void onDropped() {
+        end(Refused.INTERRUPTED);
+    }
+
+    private void reopen() {
+        if (closing != null) {
+            closing.reopen();
+            closing = null;
+        }
+    }
+
     private void pause() {
         stage = Stage.PAUSING;
-        deadlineMs = here.nowMs() + (publisher == null ? PIN_MS : PAUSE_MS);
+        deadlineMs = here.nowMs() + (publisher == null ? PIN_MS : Math.max(PAUSE_MS, order.closedMs()));
         if (publisher != null) {
             publisher.pause();
         }
@@ -122,6 +169,7 @@ final class Cut {
     void end(CutResult result) {
         if (!hasEnded()) {
             stage = Stage.ENDED;
+            reopen();
             if (publisher != null) {
                 publisher.resume();
             }

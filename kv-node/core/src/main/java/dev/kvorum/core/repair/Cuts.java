@@ -63,10 +63,11 @@ final class Cuts {
         }
     }
 
-    void onPinned(long id, int shard) {
+    /** Passes an input to one cut, unless that has ended. */
+    void tell(long id, int shard, Consumer<Cut> input) {
         Cut cut = byShard.get(shard);
         if (cut != null && cut.id == id && !cut.hasEnded()) {
-            cut.onPinned();
+            input.accept(cut);
         }
     }
 

@@ -118,7 +118,9 @@ public final class Repair implements Fetching {
         switch (work) {
             case ReplicationInput.CheckAsked() -> onCheckAsked();
             case ReplicationInput.CutAsked asked -> cuts.onAsked(asked);
-            case ReplicationInput.Pinned(long id, int shard) -> cuts.onPinned(id, shard);
+            case ReplicationInput.Pinned(long id, int shard) -> cuts.tell(id, shard, Cut::onPinned);
+            case ReplicationInput.CutResumed(long id, int shard) -> cuts.tell(id, shard, Cut::onResumed);
+            case ReplicationInput.CutDropped(long id, int shard) -> cuts.tell(id, shard, Cut::onDropped);
         }
     }
 

@@ -30,6 +30,7 @@ class CutsTest {
     private final List<ReplicationEffect.Pin> pins = new ArrayList<>();
     private final List<CutResult> results = new ArrayList<>();
     private long lastId;
+    private int waits;
 
     @Test
     void sourceFetchesWhatTheOtherTwoHaveAcknowledgedAlsoWhileTheSlotNeverAgrees() {
@@ -149,12 +150,49 @@ class CutsTest {
         assertThat(results).containsExactly(Refused.NOT_SOURCE, Refused.INTERRUPTED);
     }
 
+    @Test
+    void partOfAJointCutPinsWhenItIsToldAndOutlastsItsClosing() {
+        ThreeLanes nodes = drained();
+        resume(nodes);
+        nodes.run(1_500);
+
+        assertThat(extentAfterPin(nodes, 0)).isEqualTo(Extent.WHOLE);
+    }
+
+    @Test
+    void partOfAJointCutDoesNotPinAfterItsShardHasReopened() {
+        ThreeLanes nodes = drained();
+        nodes.run(1_000);
+        resume(nodes);
+
+        assertThat(pins).isEmpty();
+        assertThat(results).containsExactly(Refused.REOPENED);
+    }
+
+    private ThreeLanes drained() {
+        ThreeLanes nodes = cluster(BucketSettings.led("default"));
+        var order = new CutOrder(SHARD, SlotRange.of(RING, SHARD), 1, 2, Extent.WHOLE, 1_000);
+        nodes.tell(0, new ReplicationInput.CutAsked(++lastId, order));
+        nodes.run(3_000);
+        assertThat(waits).isOne();
+        resume(nodes);
+        assertThat(waits).isEqualTo(2);
+        assertThat(pins).isEmpty();
+        return nodes;
+    }
+
+    private void resume(ThreeLanes nodes) {
+        nodes.tell(0, new ReplicationInput.CutResumed(lastId, SHARD));
+        nodes.run(50);
+    }
+
     private ThreeLanes cluster(BucketSettings bucket) {
         ThreeLanes nodes = new ThreeLanes(bucket);
         nodes.others = (node, effect) -> {
             switch (effect) {
                 case ReplicationEffect.Pin pin -> pins.add(pin);
                 case ReplicationEffect.CutEnded ended -> results.add(ended.result());
+                case ReplicationEffect.CutWaits _ -> waits++;
                 case ReplicationEffect.Scan scan -> nodes.answer(node, scan);
                 default -> {}
             }

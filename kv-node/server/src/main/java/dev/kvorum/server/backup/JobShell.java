@@ -38,13 +38,18 @@ public final class JobShell implements BackupView {
     private static final Logger LOG = LoggerFactory.getLogger(JobShell.class);
     private static final int TICK_MS = 100;
 
+    /** Transactions wait while the shards are closed, so the next stage must not wait for a tick. */
+    private static final int CLOSING_POLL_MS = 2;
+
     private final Context context;
     private final NodeView node;
     private final OwnCluster cluster;
     private final StoreThreads threads;
     private final Surveys surveys;
+    private final HeldCuts held;
     private @Nullable JobRunner machine;
     private Jobs seen = Jobs.NONE;
+    private boolean isPolling;
 
     public JobShell(Context context, Keyring keyring, OwnCluster cluster, StoreWork work) {
         this.context = context;
@@ -52,6 +57,7 @@ public final class JobShell implements BackupView {
         this.cluster = cluster;
         this.threads = new StoreThreads(context, keyring, work);
         this.surveys = new Surveys(keyring, threads, work);
+        this.held = new HeldCuts(context, work.cuts(), threads);
     }
 
     /** Called once the node has a ring. */
@@ -95,6 +101,27 @@ public final class JobShell implements BackupView {
         JobInput.Policy policy = threads.policy(origin());
         step(new JobInput.Observed(
                 view.state(), view.role() == Role.LEADER, alive(), node::home, node.clusterMs(), policy));
+        if (seen.cut().number() > Math.max(1, before.cut().number())) {
+            seen.current().filter(job -> !job.setback().isNone()).ifPresent(JobShell::logRetake);
+        }
+        pollSoon();
+    }
+
+    private void pollSoon() {
+        if (!isPolling && machine != null && seen.cut().holdsMoves()) {
+            isPolling = true;
+            context.owner().setTimer(CLOSING_POLL_MS, _ -> {
+                isPolling = false;
+                if (cluster.authority().state().jobs().cut().stage() != seen.cut().stage()) {
+                    observe();
+                }
+                pollSoon();
+            });
+        }
+    }
+
+    private static void logRetake(Job job) {
+        LOG.info("backup {} begins again: {}", job.id(), job.setback().message());
     }
 
     private static void log(Job job) {
@@ -125,6 +152,7 @@ public final class JobShell implements BackupView {
         } catch (RuntimeException bug) {
             LOG.error("internal error: this node runs no backup or restore jobs until you restart it", bug);
             machine = null;
+            held.releaseAll();
         }
     }
 
@@ -133,11 +161,17 @@ public final class JobShell implements BackupView {
             case JobEffect.Abandon(long task) -> threads.abandon(task);
             case JobEffect.Submit(long task, var command) ->
                 cluster.decide(0, command).onComplete(decided -> onDecided(task, decided.result()));
-            case JobEffect.Task task ->
-                threads.run(task)
-                        .otherwise(failure -> new JobInput.Failed(task.task(), (BackupFailure) failure))
-                        .onSuccess(result -> context.runOnContext(later -> step(result)));
+            case JobEffect.HoldCut task -> await(task, held.hold(task, () -> step(new JobInput.CutWaits(task.task()))));
+            case JobEffect.ResumeCut(long cut) -> held.resume(cut);
+            case JobEffect.UploadCut task -> await(task, held.upload(task));
+            case JobEffect.ReleaseCut(long cut) -> held.release(cut);
+            case JobEffect.Task task -> await(task, threads.run(task));
         }
+    }
+
+    private void await(JobEffect.Task task, Future<JobInput.Result> end) {
+        end.otherwise(failure -> new JobInput.Failed(task.task(), (BackupFailure) failure))
+                .onSuccess(result -> context.runOnContext(later -> step(result)));
     }
 
     private void onDecided(long task, @Nullable Decision decision) {
@@ -173,6 +207,7 @@ public final class JobShell implements BackupView {
     /** Ends this node's tasks, which other nodes then repeat. Takes at most a second. */
     public Future<Void> close() {
         machine = null;
+        held.releaseAll();
         return threads.close().mapEmpty();
     }
 }

@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,6 +91,10 @@ final class StoreThreads {
 
     /** Fails with a {@link BackupFailure}. */
     Future<JobInput.Result> run(JobEffect.Task task) {
+        return run(task, (shared, errand) -> work.run(task, shared, errand));
+    }
+
+    Future<JobInput.Result> run(JobEffect.Task task, BiFunction<SharedArchive, Errand, JobInput.Result> blocking) {
         if (errands.size() >= MAX_TASKS) {
             return Future.failedFuture(new BackupFailure(Code.STORE_SLOW, "earlier requests to the store still hang"));
         }
@@ -102,7 +107,7 @@ final class StoreThreads {
         errands.put(task.task(), errand);
         return call(() -> {
                     try (shared) {
-                        return work.run(task, shared, errand);
+                        return blocking.apply(shared, errand);
                     }
                 })
                 .andThen(ended -> errands.remove(task.task()));

@@ -74,15 +74,31 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
                 store.archive().delete(backups);
                 yield new JobInput.Done(id);
             }
+            case JobEffect.DeleteRanges(long id, var backup, var ranges) -> {
+                store.archive().deleteRanges(backup, ranges);
+                yield new JobInput.Done(id);
+            }
             case JobEffect.TakeRange take ->
                 store.withChain(take.backup().parentRef().orElse(null), parent -> take(take, parent, errand));
             case JobEffect.ReadRange read -> store.withChain(read.backup(), chain -> read(read, store, chain, errand));
-            case JobEffect.Submit _ -> throw new IllegalArgumentException("a command is no work for the store");
+            case JobEffect.Submit _, JobEffect.HoldCut _, JobEffect.UploadCut _ ->
+                throw new IllegalArgumentException(task + " needs more than the store");
         };
     }
 
+    /** Uploads a cut that was taken, and leaves its snapshot open. Throws {@link BackupFailure}. */
+    static JobInput.Result upload(JobEffect.UploadCut task, Cuts.Asked cut, SharedArchive store, Errand errand) {
+        var taken = (CutResult.Taken) cut.end().join().result();
+        SlotExport export = Objects.requireNonNull(cut.end().join().export());
+        Chain.Written written = store.withChain(
+                task.backup().parentRef().orElse(null),
+                parent -> parent.write(task.backup().ref(), cut.order().slots(), export, taken.wallMs(), errand));
+        return new JobInput.Taken(task.task(), written.range(), written.clientKeys(), taken.extent());
+    }
+
     private JobInput.Result take(JobEffect.TakeRange task, Chain parent, Errand errand) {
-        CompletableFuture<Cuts.Cut> cut = cuts.take(task.cut());
+        CompletableFuture<Cuts.Cut> cut =
+                cuts.take(task.task(), task.cut(), () -> {}).end();
         if (!errand.await(cut)) {
             var _ = cut.thenAccept(late -> Optional.ofNullable(late.export()).ifPresent(SlotExport::close));
             return new JobInput.NotCut(task.task(), CutResult.Refused.INTERRUPTED);

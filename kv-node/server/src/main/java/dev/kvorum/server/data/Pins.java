@@ -2,7 +2,6 @@ package dev.kvorum.server.data;
 
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
-import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.server.thread.Workers;
 import dev.kvorum.storage.NodeStorage;
@@ -11,7 +10,6 @@ import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the snapshots of one event loop's cuts until their lanes have confirmed or refused them. */
@@ -19,9 +17,8 @@ final class Pins {
     private final Vertx vertx;
     private final NodeStorage storage;
     private final Loop loop;
-    private final Map<Long, CompletableFuture<Cuts.Cut>> askers = new HashMap<>();
+    private final Map<Long, Cuts.Asked> askers = new HashMap<>();
     private final Map<Long, SlotExport> pinned = new HashMap<>();
-    private long lastId;
 
     Pins(Vertx vertx, NodeStorage storage, Loop loop) {
         this.vertx = vertx;
@@ -29,9 +26,9 @@ final class Pins {
         this.loop = loop;
     }
 
-    void ask(CutOrder order, CompletableFuture<Cuts.Cut> asker) {
-        askers.put(++lastId, asker);
-        loop.take(new ReplicationInput.CutAsked(lastId, order));
+    void ask(Cuts.Asked asked) {
+        askers.put(asked.id(), asked);
+        loop.take(new ReplicationInput.CutAsked(asked.id(), asked.order()));
     }
 
     void perform(ReplicationEffect.OfCut effect) {
@@ -40,6 +37,8 @@ final class Pins {
             case ReplicationEffect.Pin pin ->
                 Workers.call(vertx, () -> storage.transfers().export(pin.slots()))
                         .onSuccess(export -> onPinned(pin, export));
+            case ReplicationEffect.CutWaits(long id) ->
+                Objects.requireNonNull(askers.get(id)).onWaits().run();
             case ReplicationEffect.CutEnded(long id, CutResult result) -> end(id, result);
         }
     }
@@ -57,7 +56,7 @@ final class Pins {
         SlotExport export = pinned.remove(id);
         boolean isTaken = result instanceof CutResult.Taken;
         var cut = new Cuts.Cut(result, isTaken ? export : null);
-        if (!Objects.requireNonNull(askers.remove(id)).complete(cut) || !isTaken) {
+        if (!Objects.requireNonNull(askers.remove(id)).end().complete(cut) || !isTaken) {
             release(export);
         }
     }

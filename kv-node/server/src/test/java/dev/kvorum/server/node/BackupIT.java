@@ -1,14 +1,28 @@
 package dev.kvorum.server.node;
 
+import static dev.kvorum.server.node.LoopbackNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.backup.job.JointCut;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.CrossSlot;
+import dev.kvorum.core.ring.Feature;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +30,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A running cluster with a chain of two backups, against harmed files and stores that refuse. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BackupIT {
+    private static final int BANK = 2;
+    private static final int ACCOUNTS = 32;
+
 
     private BackupSite site;
     private String full;
@@ -102,6 +120,58 @@ class BackupIT {
         assertThat(site.admin.get(0, "node").getJsonObject("keys").getMap())
                 .containsEntry("hash", keys.getString("hash"))
                 .doesNotContainKey("backupProblem");
+    }
+
+    /** Comes last, because its bucket changes how all later backups are taken. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void transfersAcrossSlotsStayWholeThroughAnOutageOfTheStoreAndALostPin() throws Exception {
+        openBank();
+        var isOver = new AtomicBoolean();
+        var transfers = CompletableFuture.runAsync(() -> transferUntil(isOver));
+        JsonObject order = JsonObject.of("name", "transfers");
+        String id;
+        try (var s3 = new RefusingS3(site.store, "PUT", 503, "ServiceUnavailable")) {
+            site.use(s3.settings());
+            site.await("backups", order, seen -> seen.encode().contains("store_unavailable"));
+            JointCut first = jointCut();
+            site.nodes.restart(first.sources().containsValue(site.nodes.id(1)) ? 1 : 2);
+            awaitTrue("all shards are cut again", () -> jointCut().number() > first.number());
+            site.useDirectory();
+            id = site.job("backups", order, "completed").getString("id");
+        } finally {
+            isOver.set(true);
+            transfers.join();
+        }
+
+        String accounts = IntStream.range(0, ACCOUNTS).mapToObj(n -> " a" + n).collect(Collectors.joining());
+        assertThat(site.ask(BANK, "DEL" + accounts)).startsWith(":");
+        site.job("restores", JsonObject.of("name", "transfers", "backup", id, "bucket", "bank"), "completed");
+        var balances = IntStream.range(0, ACCOUNTS)
+                .map(n -> Integer.parseInt(site.ask(BANK, "INCRBY a" + n + " 0").substring(1)))
+                .summaryStatistics();
+        assertThat(balances.getSum()).isZero();
+        assertThat(balances.getMax()).isPositive();
+    }
+
+    private void openBank() throws Exception {
+        BucketSettings led = BucketSettings.led("bank").withDatabase(BANK);
+        var declare = new Command.DeclareBucket(led.with(led.traits().with(CrossSlot.ORDER_BY_CONNECTION)));
+        site.nodes.awaitFeature(Feature.CROSS_SLOT);
+        LoopbackNodes.await(site.nodes.server(0).process().ownCluster().decide(0, declare));
+        awaitTrue("the bucket serves", () -> site.ask(0, "KV.BUCKET bank MSET a0 -1 a1 1").equals("+OK"));
+    }
+
+    /** A transfer may fail while a node restarts, which keeps the sum too. */
+    private void transferUntil(AtomicBoolean isOver) {
+        var random = new SplittableRandom(1);
+        while (!isOver.get()) {
+            site.ask(BANK, "MULTI;DECR a" + random.nextInt(ACCOUNTS) + ";INCR a" + random.nextInt(ACCOUNTS) + ";EXEC");
+        }
+    }
+
+    private JointCut jointCut() {
+        return site.nodes.server(0).process().ownCluster().authority().state().jobs().cut();
     }
 
     private JsonObject rehearse(String name, String phase) {

@@ -7,6 +7,7 @@ import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.json.BootstrapJson;
@@ -39,6 +40,8 @@ class RestoreIT {
     private static final BucketSettings WIDE =
             BucketSettings.named("wide").withDatabase(2).with(new BucketTraits(false, false, 100_000, false));
     private static final BucketSettings REDIS = BucketSettings.redis("redis");
+    private static final BucketSettings SPREAD =
+            BucketSettings.led("spread").withDatabase(3).with(CARTS.traits().with(CrossSlot.ORDER_BY_KEY));
     private static final String READS =
             "SELECT 1;LRANGE list 0 -1;ZRANGE scores 0 -1 WITHSCORES;PEXPIRETIME scores;GET word";
     private static final String CHUNKED = each(700_000, "#,");
@@ -63,6 +66,7 @@ class RestoreIT {
         declare(source, REDIS);
         awaitLeaders(source);
         redis(source, "KV.BUCKET redis;SET k zero;SELECT 9;RPUSH k" + each(5_000, " element#"));
+        redis(source, "KV.BUCKET redis;RPUSH moved" + each(5_000, " element#"));
         redis(
                 source,
                 each(KEYS, "SET k# #;") + "SELECT 1;SET word w;ZADD scores" + each(1_000, " # m#")
@@ -70,6 +74,9 @@ class RestoreIT {
         source.http(0, "PUT", "default/keys/typed", "Content-Type", "text/csv");
         source.awaitFeature(Feature.CHUNKED_STRINGS);
         assertThat(redis(source, "SELECT 1;SET {word}chunked " + CHUNKED)).containsOnly("+OK");
+        source.awaitFeature(Feature.CROSS_SLOT);
+        declare(source, SPREAD);
+        redis(source, "SELECT 3;MULTI;SET first 1;RPUSH paged" + each(5_000, " element#") + ";EXEC");
         collections = redis(source, READS);
         assertThat(collections).noneMatch(reply -> reply.startsWith("-") || reply.equals("*0"));
         assertThat(job(source, "backups", "{}").getString("phase")).isEqualTo("completed");
@@ -105,7 +112,7 @@ class RestoreIT {
         String laterContext = later.firstValue("Kvorum-Context").orElseThrow();
         try (var nodes = new LoopbackNodes(directory.resolve("restored"), variables);
                 var admin = new Administrator(nodes)) {
-            nodes.buckets.addAll(List.of(CARTS, WIDE, REDIS));
+            nodes.buckets.addAll(List.of(CARTS, WIDE, REDIS, SPREAD));
             JsonObject origin =
                     await(admin, 0, "search", new JsonObject(), "found").getJsonObject("origin");
             JsonObject document =
@@ -131,6 +138,22 @@ class RestoreIT {
             backUpBesideTheSource(admin);
             loseAVolume(nodes, admin, document);
         }
+    }
+
+    @Test
+    void aBucketWithCrossSlotTakesItsOwnPagesAndThoseOfOneSlot() {
+        assertThat(redis(source, "SELECT 3;DEL first paged")).endsWith(":2");
+
+        restore("'bucket':'spread'");
+        restore("'bucket':'redis','prefix':'moved','into':'spread'");
+
+        assertPagesOfTheTransaction(source);
+        assertThat(redis(source, "SELECT 3;LINDEX moved 2500")).endsWith("$11 element2500");
+    }
+
+    private static void assertPagesOfTheTransaction(LoopbackNodes nodes) {
+        assertThat(redis(nodes, "SELECT 3;MULTI;GET first;LINDEX paged 2500;EXEC"))
+                .endsWith("*2 $1 1 $11 element2500");
     }
 
     @Test
@@ -231,6 +254,7 @@ class RestoreIT {
         awaitLeaders(nodes);
         assertThat(redis(nodes, READS)).isEqualTo(collections);
         assertChunkedStringIsWhole(nodes);
+        assertPagesOfTheTransaction(nodes);
         assertThat(redis(nodes, "KV.BUCKET redis GET k;KV.BUCKET redis:9 LINDEX k 2500"))
                 .containsExactly("$4 zero", "$11 element2500");
         assertThat(redis(nodes, "SELECT 1;APPEND word x;STRLEN word").getLast()).isEqualTo(":2");

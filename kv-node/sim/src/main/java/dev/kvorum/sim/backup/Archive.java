@@ -8,6 +8,7 @@ import dev.kvorum.core.backup.catalogue.LiveHashes;
 import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.catalogue.Merge;
 import dev.kvorum.core.backup.catalogue.StoredRange;
+import dev.kvorum.core.backup.job.Subject;
 import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.node.backup.JobEffect;
 import dev.kvorum.core.ring.Key;
@@ -76,11 +77,10 @@ final class Archive {
         return live;
     }
 
-    StoredRange write(JobEffect.TakeRange order, long attempt, CutResult.Taken cut, Map<Key, KvObject> snapshot) {
-        SlotRange slots = order.cut().slots();
+    StoredRange write(Subject backup, SlotRange slots, long attempt, CutResult.Taken cut, Map<Key, KvObject> snapshot) {
         List<Upload.Change> list = new ArrayList<>();
         var increment = new Increment(
-                hashes(order.backup().parentRef().map(this::chain).orElse(List.of()), slots),
+                hashes(backup.parentRef().map(this::chain).orElse(List.of()), slots),
                 cut.wallMs(),
                 (slot, hash, by) -> list.add(new Upload.Change(slot, hash, by)));
         Map<Key, KvObject> pieces = new TreeMap<>(Key.STORE_ORDER);
@@ -90,7 +90,7 @@ final class Archive {
             }
         });
         var range = new StoredRange(slots, attempt, increment.finish(), "", List.of());
-        files.computeIfAbsent(order.backup().ref(), _ -> new TreeMap<>())
+        files.computeIfAbsent(backup.ref(), _ -> new TreeMap<>())
                 .put(attempt, new Upload(range, list, pieces, cut, snapshot));
         return range;
     }
@@ -116,6 +116,11 @@ final class Archive {
         files.getOrDefault(ref, new TreeMap<>())
                 .keySet()
                 .retainAll(order.attempts().values());
+    }
+
+    void deleteRanges(BackupRef ref, List<StoredRange> ranges) {
+        Map<Long, Upload> attempts = files.getOrDefault(ref, new TreeMap<>());
+        ranges.forEach(range -> attempts.remove(range.attempt()));
     }
 
     void deleteManifest(BackupRef ref) {

@@ -11,6 +11,7 @@ import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
 import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.backup.job.Setback;
+import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.node.backup.JobConfig;
 import dev.kvorum.core.node.backup.JobEffect;
 import dev.kvorum.core.node.backup.JobInput;
@@ -51,7 +52,14 @@ public final class Backups {
         this.dice = dice;
         checker = new BackupChecker(archive, cuts);
         config = new JobConfig(
-                dice.of(1, 3, 8), 20, dice.of(200, 1_000), 1_000, dice.of(300, 2_000), dice.of(3_000, 8_000));
+                dice.of(1, 3, 8),
+                20,
+                dice.of(200, 1_000),
+                1_000,
+                dice.of(300, 2_000),
+                dice.of(3_000, 8_000),
+                JobConfig.STANDARD.closedMs(),
+                2_000);
         policy = new JobInput.Policy(dice.of(1_000, 4_000, 1 << 30), dice.of(0, 2_000, 1 << 30), "", null);
         failurePerMille = dice.of(0, 0, 10, 50);
         slowPerMille = dice.of(0, 0, 5, 30);
@@ -75,6 +83,10 @@ public final class Backups {
                 "all jobs have ended, and condemned backups are deleted (B6)",
                 STEP_US,
                 () -> jobs().unended().isEmpty() && jobs().condemned().isEmpty());
+        patience.until(
+                "all snapshots are released (B6)",
+                STEP_US,
+                () -> shells.values().stream().noneMatch(JobShell::holdsCuts));
         isOver = true;
     }
 
@@ -152,6 +164,19 @@ public final class Backups {
     long pinUs() {
         return dice.between(
                 20L, isHealed() ? 500 : dice.of(500, 500, 5_000, 20_000, dice.of(100_000, 100_000, 1_500_000)));
+    }
+
+    /** At times a shard reopens early, as under a clock that runs fast. */
+    CutOrder hurried(CutOrder order) {
+        return isHealed() || !dice.chance(300 / world.authority().latest().shards().size())
+                ? order
+                : new CutOrder(
+                        order.shard(),
+                        order.slots(),
+                        order.epoch(),
+                        order.weakestWrite(),
+                        order.least(),
+                        dice.between(1, 100));
     }
 
     /** Runs the action after the way to the store or back. */

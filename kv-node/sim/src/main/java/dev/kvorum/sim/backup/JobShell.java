@@ -3,7 +3,9 @@ package dev.kvorum.sim.backup;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.job.Subject;
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutResult;
@@ -12,6 +14,7 @@ import dev.kvorum.core.node.backup.JobInput;
 import dev.kvorum.core.node.backup.JobRunner;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -36,6 +40,32 @@ final class JobShell implements Leading.Listener {
     private final Dice dice;
     private final JobRunner runner;
     private final Set<Long> abandoned = new HashSet<>();
+    private final Map<Long, Held> held = new TreeMap<>();
+
+    /** A part of a joint cut. */
+    private final class Held implements Pins.Asker {
+        final long task;
+        final CutOrder order;
+        final Map<Key, byte[]> stored = new TreeMap<>(Key.STORE_ORDER);
+        CutResult result = CutResult.Refused.INTERRUPTED;
+
+        Held(long task, CutOrder order) {
+            this.task = task;
+            this.order = order;
+        }
+
+        @Override
+        public void onWaits() {
+            step(new JobInput.CutWaits(task));
+        }
+
+        @Override
+        public void onCut(CutResult ended, SortedMap<Key, byte[]> snapshot) {
+            result = ended;
+            stored.putAll(snapshot);
+            step(ended instanceof CutResult.Refused why ? new JobInput.NotCut(task, why) : new JobInput.Done(task));
+        }
+    }
 
     JobShell(Backups backups, Node node, Dice dice) {
         this.backups = backups;
@@ -50,6 +80,10 @@ final class JobShell implements Leading.Listener {
 
     boolean isRunning() {
         return node.life() == life;
+    }
+
+    boolean holdsCuts() {
+        return isRunning() && !held.isEmpty();
     }
 
     @Override
@@ -105,10 +139,33 @@ final class JobShell implements Leading.Listener {
             case JobEffect.WriteManifest order -> ask(order.task(), () -> complete(order));
             case JobEffect.Delete order -> delete(order, 0);
             case JobEffect.TakeRange order ->
-                Pins.ask(node, order.cut(), backups.pinUs(), (result, snapshot) -> onCut(order, result, snapshot));
+                Pins.ask(node, order.task(), order.cut(), backups.pinUs(), (end, stored) -> onCut(order, end, stored));
+            case JobEffect.HoldCut(long task, CutOrder order) -> {
+                held.put(task, new Held(task, order));
+                Pins.ask(node, task, backups.hurried(order), backups.pinUs(), held(task));
+            }
+            case JobEffect.ResumeCut(long cut) ->
+                Pins.tell(node, new ReplicationInput.CutResumed(cut, held(cut).order.shard()));
+            case JobEffect.UploadCut(long task, var backup, long cut) ->
+                upload(task, backup, held(cut).order.slots(), (CutResult.Taken) held(cut).result, held(cut).stored);
+            case JobEffect.ReleaseCut(long cut) -> {
+                Pins.tell(node, new ReplicationInput.CutDropped(cut, held(cut).order.shard()));
+                held.remove(cut);
+            }
+            case JobEffect.DeleteRanges order -> ask(order.task(), () -> deleteRanges(order));
             case JobEffect.ReadRange order -> ask(order.task(), () -> read(order));
             case JobEffect.Abandon(long task) -> abandoned.add(task);
         }
+    }
+
+    private Held held(long cut) {
+        return Objects.requireNonNull(held.get(cut), "a cut is used after its release");
+    }
+
+    private JobInput deleteRanges(JobEffect.DeleteRanges order) {
+        archive.deleteRanges(order.backup(), order.ranges());
+        checker.onDeleted();
+        return new JobInput.Done(order.task());
     }
 
     private JobInput check(long task, BackupRef ref) {
@@ -144,20 +201,19 @@ final class JobShell implements Leading.Listener {
     private void onCut(JobEffect.TakeRange order, CutResult result, Map<Key, byte[]> stored) {
         switch (result) {
             case CutResult.Refused why -> step(new JobInput.NotCut(order.task(), why));
-            case CutResult.Taken cut -> upload(order, cut, stored);
+            case CutResult.Taken cut -> upload(order.task(), order.backup(), order.cut().slots(), cut, stored);
         }
     }
 
-    private void upload(JobEffect.TakeRange order, CutResult.Taken cut, Map<Key, byte[]> stored) {
+    private void upload(long task, Subject backup, SlotRange slots, CutResult.Taken cut, Map<Key, byte[]> stored) {
         Map<Key, KvObject> snapshot = new TreeMap<>(Key.STORE_ORDER);
         stored.forEach((key, bytes) -> snapshot.put(key, KvObject.decode(bytes)));
         if (cut.extent() == CutOrder.Extent.WHOLE) {
-            checker.cuts.onCut(
-                    checker.beginning(order.backup().ref()), order.cut().slots(), snapshot);
+            checker.cuts.onCut(checker.beginning(backup.ref()), slots, snapshot);
         }
-        ask(order.task(), () -> {
-            var range = archive.write(order, dice.any(), cut, snapshot);
-            return new JobInput.Taken(order.task(), range, range.contents().keys(), cut.extent());
+        ask(task, () -> {
+            var range = archive.write(backup, slots, dice.any(), cut, snapshot);
+            return new JobInput.Taken(task, range, range.contents().keys(), cut.extent());
         });
     }
 

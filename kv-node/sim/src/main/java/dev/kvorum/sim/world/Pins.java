@@ -15,6 +15,9 @@ public final class Pins {
     /** Hears how a cut has ended, unless the process ends first. */
     public interface Asker {
         void onCut(CutResult result, SortedMap<Key, byte[]> snapshot);
+
+        /** A part of a joint cut waits for the others. */
+        default void onWaits() {}
     }
 
     private record Asked(Asker asker, int shard, long pinUs, SortedMap<Key, byte[]> snapshot) {}
@@ -22,7 +25,6 @@ public final class Pins {
     private final Node node;
     private final Loop loop;
     private final TreeMap<Long, Asked> cuts = new TreeMap<>();
-    private long lastId;
 
     Pins(Node node, Loop loop) {
         this.node = node;
@@ -30,18 +32,25 @@ public final class Pins {
     }
 
     /** Passes the order to its lane. The snapshot will take {@code pinUs}. */
-    public static void ask(Node node, CutOrder order, long pinUs, Asker asker) {
+    public static void ask(Node node, long id, CutOrder order, long pinUs, Asker asker) {
         node.later(node.handUs(), () -> {
             Pins pins = node.loop(0).ofShard(order.shard()).pins;
-            pins.cuts.put(++pins.lastId, new Asked(asker, order.shard(), pinUs, new TreeMap<>(Key.STORE_ORDER)));
-            pins.loop.step(new ReplicationInput.CutAsked(pins.lastId, order));
+            pins.cuts.put(id, new Asked(asker, order.shard(), pinUs, new TreeMap<>(Key.STORE_ORDER)));
+            pins.loop.step(new ReplicationInput.CutAsked(id, order));
         });
+    }
+
+    /** Passes an input for a cut to its lane. */
+    public static void tell(Node node, ReplicationInput.OfCut input) {
+        node.later(node.handUs(), () -> node.loop(0).ofShard(input.shard()).step(input));
     }
 
     void perform(ReplicationEffect.OfCut effect) {
         node.world().tell(node, () -> "-> " + effect);
         switch (effect) {
             case ReplicationEffect.Pin pin -> pin(pin, Objects.requireNonNull(cuts.get(pin.id())));
+            case ReplicationEffect.CutWaits(long id) ->
+                node.later(node.handUs(), Objects.requireNonNull(cuts.get(id)).asker::onWaits);
             case ReplicationEffect.CutEnded(long id, CutResult result) -> {
                 Asked asked = Objects.requireNonNull(cuts.remove(id), "a cut ends twice");
                 if (result instanceof CutResult.Taken && !node.decided().isComplete(asked.shard, node.id())) {

@@ -12,6 +12,7 @@ import dev.kvorum.storage.rocks.StoredKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +34,19 @@ public final class SlotExport implements AutoCloseable {
     private final StoreParts parts;
     private final Consumer<SlotExport> onClosed;
     private final NativeHandles handles = new NativeHandles();
-    private final byte[] key = new byte[StoredKey.MAX_BYTES];
     private final CRC32C keysChecksum = new CRC32C();
 
     /** What is left of the record that is being copied into chunks. */
-    private ByteBuffer record =
-            ByteBuffer.allocate(USUAL_RECORD_BYTES).put(StreamForm.FORM).flip();
+    private ByteBuffer record = ByteBuffer.allocate(0);
+
+    private byte[] key = {};
+    private int firstSlot;
+
+    /** Holds the snapshot. Until it is read, it needs little memory, because a backup may keep one of each shard. */
+    private @Nullable RocksIterator snapshot;
+
+    private boolean hasBegun;
+    private boolean isRepeatable;
 
     /** At the next object; null when the last one was read. */
     private @Nullable RocksIterator at;
@@ -57,11 +65,27 @@ public final class SlotExport implements AutoCloseable {
         RocksStore store = parts.store();
         Slice end = handles.own(new Slice(StoredKey.firstOf(slots.end())));
         ReadOptions range = handles.own(new ReadOptions());
-        at = handles.own(store.database()
+        snapshot = handles.own(store.database()
                 .newIterator(
                         store.family(Family.DATA),
                         range.setIterateUpperBound(end).setFillCache(false)));
-        at.seek(StoredKey.firstOf(slots.first()));
+        firstSlot = slots.first();
+    }
+
+    private void seekFirst(RocksIterator objects) {
+        hasBegun = true;
+        key = new byte[StoredKey.MAX_BYTES];
+        record = ByteBuffer.allocate(USUAL_RECORD_BYTES).put(StreamForm.FORM).flip();
+        keysChecksum.reset();
+        keys = 0;
+        bytes = 0;
+        at = objects;
+        objects.seek(StoredKey.firstOf(firstSlot));
+    }
+
+    private synchronized void rewind() {
+        hasBegun = false;
+        isRepeatable = true;
     }
 
     /**
@@ -70,6 +94,9 @@ public final class SlotExport implements AutoCloseable {
      * @param chunk direct or not, with room for at least one byte
      */
     public synchronized ExportStep next(ByteBuffer chunk) {
+        if (failure == null && !hasBegun) {
+            seekFirst(Objects.requireNonNull(snapshot));
+        }
         if (failure == null && at == null && !record.hasRemaining()) {
             return new ExportStep.End(keys, bytes);
         }
@@ -81,8 +108,12 @@ public final class SlotExport implements AutoCloseable {
         return failure == null ? new ExportStep.Chunk() : failure;
     }
 
-    /** Gives all objects instead of the stream, and returns how that ended. A slow visitor does not hold up a close. */
+    /**
+     * Gives all objects instead of the stream, and returns how that ended. Each call begins with the first object. A
+     * slow visitor does not hold up a close.
+     */
     public ExportStep visit(ObjectVisitor visitor) throws IOException {
+        rewind();
         var reader = new StreamReader((stored, object) ->
                 visitor.visit(new Key(StoredKey.bucket(stored), StoredKey.key(stored)), KvObject.decode(object)));
         ByteBuffer chunk = ByteBuffer.allocate(USUAL_RECORD_BYTES);
@@ -145,7 +176,9 @@ public final class SlotExport implements AutoCloseable {
                 .putInt((int) keysChecksum.getValue())
                 .flip();
         at = null;
-        handles.close();
+        if (!isRepeatable) {
+            handles.close();
+        }
     }
 
     @Override

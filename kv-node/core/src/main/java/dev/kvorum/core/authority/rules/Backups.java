@@ -31,6 +31,14 @@ final class Backups {
         return draft.done();
     }
 
+    /** Called after each command, because a bucket may be declared while a backup runs. */
+    static void requireJointCut(StateDraft draft) {
+        if (!draft.jobs.ranges().isEmpty()
+                && draft.buckets.stream().anyMatch(bucket -> bucket.crossSlot() && !bucket.isDeleted())) {
+            draft.jobs = draft.jobs.withJointCut();
+        }
+    }
+
     private static @Nullable CommandResult refusal(StateDraft draft, JobChange.Ask ask) {
         if (draft.jobs.find(ask.order()).isPresent()) {
             return null;

@@ -129,6 +129,7 @@ public final class Rules {
         boolean refused = answer instanceof Refused;
         if (!refused) {
             Moves.advance(draft);
+            Backups.requireJointCut(draft);
         }
         return new Applied(refused ? state : draft.toState(), index, answer);
     }

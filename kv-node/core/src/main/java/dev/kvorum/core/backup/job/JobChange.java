@@ -1,11 +1,15 @@
 package dev.kvorum.core.backup.job;
 
 import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** A change of {@link Jobs}. One that comes twice or too late changes nothing that matters. */
 public sealed interface JobChange {
@@ -24,12 +28,29 @@ public sealed interface JobChange {
         }
     }
 
-    /** These ranges are done; the first report of each counts. Without any, it says that a node is advancing. */
-    record Report(String id, List<RangeReport> ranges) implements JobChange {
+    /**
+     * These ranges are done; the first report of each counts. Without any, it says that a node is advancing.
+     *
+     * @param cut the {@link JointCut#number} under which they were begun
+     */
+    record Report(String id, int cut, List<RangeReport> ranges) implements JobChange {
         public Report {
             ranges = List.copyOf(ranges);
         }
     }
+
+    /** This node's cuts of these shards have passed a stage of the joint cut with this number. */
+    record Pass(String id, int cut, JointCut.Stage stage, NodeId node, SortedSet<Integer> shards) implements JobChange {
+        public Pass {
+            shards = Collections.unmodifiableSortedSet(new TreeSet<>(shards));
+        }
+    }
+
+    /** Gives up all cuts because of this shard, unless the stage has ended, or the shard's range is done. */
+    record Retake(String id, int cut, JointCut.Stage stage, int shard, String why, long atMs) implements JobChange {}
+
+    /** Settles for a partial backup, if this joint cut is still catching up. */
+    record Waive(String id, int cut) implements JobChange {}
 
     /** Names what holds the job up. */
     record Complain(String id, Setback setback) implements JobChange {}
@@ -61,8 +82,10 @@ public sealed interface JobChange {
                 subject.write(out.putByte(1).putText(id).putVar(basis));
                 Jobs.write(ranges, SlotRange::write, out).putVar(atMs);
             }
-            case Report(var id, var done) ->
-                Jobs.write(done, RangeReport::write, out.putByte(2).putText(id));
+            case Report(var id, int cut, var done) -> {
+                out.putByte(cut == 0 ? 2 : 7).putText(id);
+                Jobs.write(done, RangeReport::write, cut == 0 ? out : out.putInt(cut));
+            }
             case Complain(var id, var why) -> why.write(out.putByte(3).putText(id));
             case Close(var id, var expired, long atMs) ->
                 Jobs.writeIds(expired, out.putByte(4).putText(id)).putVar(atMs);
@@ -71,6 +94,15 @@ public sealed interface JobChange {
                 out.putVar(atMs);
             }
             case Forget(var ids) -> Jobs.writeIds(ids, out.putByte(6));
+            case Pass(var id, int cut, var stage, var node, var shards) -> {
+                node.write(out.putByte(8).putText(id).putInt(cut).putEnum(stage));
+                JointCut.writeShards(shards, out);
+            }
+            case Retake(var id, int cut, var stage, int shard, var why, long atMs) -> {
+                out.putByte(9).putText(id).putInt(cut).putEnum(stage);
+                out.putShort(shard).putText(why).putVar(atMs);
+            }
+            case Waive(var id, int cut) -> out.putByte(10).putText(id).putInt(cut);
         }
     }
 
@@ -85,12 +117,20 @@ public sealed interface JobChange {
                         Subject.read(in),
                         Bootstrap.readList(in, 4, SlotRange::read),
                         in.getVar());
-            case 2 -> new Report(in.getText(), Bootstrap.readList(in, 6, RangeReport::read));
+            case 2 -> new Report(in.getText(), 0, Bootstrap.readList(in, 6, RangeReport::read));
             case 3 -> new Complain(in.getText(), Setback.read(in));
             case 4 -> new Close(in.getText(), Jobs.readIds(in), in.getVar());
             case 5 -> new Fail(in.getText(), Setback.read(in), in.getVar());
             case 6 -> new Forget(Jobs.readIds(in));
+            case 7 -> new Report(in.getText(), in.getInt(), Bootstrap.readList(in, 6, RangeReport::read));
+            case 8 -> new Pass(in.getText(), in.getInt(), readStage(in), NodeId.read(in), JointCut.readShards(in));
+            case 9 -> new Retake(in.getText(), in.getInt(), readStage(in), in.getShort(), in.getText(), in.getVar());
+            case 10 -> new Waive(in.getText(), in.getInt());
             default -> throw new MalformedException("unknown change of jobs " + kind);
         };
+    }
+
+    private static JointCut.Stage readStage(WireReader in) {
+        return in.getEnum(JointCut.Stage.values());
     }
 }

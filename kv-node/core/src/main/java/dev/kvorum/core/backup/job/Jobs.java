@@ -25,6 +25,7 @@ import java.util.function.Predicate;
  *     listed here, and no job uses it afterwards, so a deposed leader that still deletes does no harm
  * @param needsFull whether the next backup must be full, because the present chain is in doubt
  * @param ended how many jobs have ended
+ * @param cut of the running backup
  */
 public record Jobs(
         List<Job> all,
@@ -32,8 +33,10 @@ public record Jobs(
         SortedMap<Integer, RangeReport> reports,
         List<String> condemned,
         boolean needsFull,
-        long ended) {
-    public static final Jobs NONE = new Jobs(List.of(), List.of(), new TreeMap<>(), List.of(), false, 0);
+        long ended,
+        JointCut cut) {
+    public static final Jobs NONE =
+            new Jobs(List.of(), List.of(), new TreeMap<>(), List.of(), false, 0, JointCut.NONE);
 
     public static final int MAX_UNENDED = 16;
 
@@ -61,12 +64,25 @@ public record Jobs(
         for (Job job : unended()) {
             next = next.after(new JobChange.Fail(job.id(), why, Math.max(job.askedAtMs(), job.beganAtMs())));
         }
-        return new Jobs(next.all, List.of(), next.reports, condemned, !all.isEmpty(), next.ended);
+        return new Jobs(next.all, List.of(), next.reports, condemned, !all.isEmpty(), next.ended, JointCut.NONE);
     }
 
     /** The sum of the running job's {@link RangeReport#flaws}. */
     public long flaws() {
         return reports.values().stream().mapToLong(RangeReport::flaws).sum();
+    }
+
+    /** Whether the running job cannot end as completed. */
+    public boolean isPartial() {
+        return flaws() > 0 || cut.stage() == JointCut.Stage.WAIVED;
+    }
+
+    /** Lets the running backup begin again with a joint cut, unless it has one, or all its ranges are done. */
+    public Jobs withJointCut() {
+        return runningBackup()
+                .filter(job -> cut.equals(JointCut.NONE) && !job.tally().isWhole())
+                .map(job -> new JobsDraft(this).beginJointCut(job))
+                .orElse(this);
     }
 
     /** Whether no node has anything to do. */
@@ -126,7 +142,12 @@ public record Jobs(
         write(reports.values(), RangeReport::write, out);
         write(all, Job::write, out);
         write(ranges, SlotRange::write, out);
-        return writeIds(condemned, out).putByte(needsFull ? 1 : 0).putVar(ended).toBytes();
+        writeIds(condemned, out).putByte(needsFull ? 1 : 0).putVar(ended);
+        // Builds below feature level 16 expect the end here.
+        if (!cut.equals(JointCut.NONE)) {
+            cut.write(out);
+        }
+        return out.toBytes();
     }
 
     public static Jobs read(WireReader in) {
@@ -138,7 +159,8 @@ public record Jobs(
                 reports,
                 readIds(in),
                 in.getByte() != 0,
-                in.getVar());
+                in.getVar(),
+                in.remaining() == 0 ? JointCut.NONE : JointCut.read(in));
     }
 
     static <T> WireWriter write(Collection<T> elements, BiConsumer<T, WireWriter> form, WireWriter out) {

@@ -14,6 +14,9 @@ import java.util.TreeMap;
 final class JobsDraft {
     private static final int MAX_ENDED = 32;
 
+    /** Uploads count as progress, so a backup that always loses a pin would never stall. */
+    private static final int MAX_RESTARTS = 16;
+
     private final Jobs before;
     private final List<Job> all;
     private final TreeMap<Integer, RangeReport> reports;
@@ -21,6 +24,7 @@ final class JobsDraft {
     private List<SlotRange> ranges;
     private boolean needsFull;
     private long ended;
+    private JointCut cut;
 
     JobsDraft(Jobs before) {
         this.before = before;
@@ -30,14 +34,21 @@ final class JobsDraft {
         ranges = before.ranges();
         needsFull = before.needsFull();
         ended = before.ended();
+        cut = before.cut();
     }
 
     Jobs apply(JobChange change) {
         switch (change) {
             case JobChange.Ask ask -> add(ask);
             case JobChange.Open open -> current(open.id(), Phase.WAITING).ifPresent(job -> open(job, open));
-            case JobChange.Report(var id, var done) ->
-                current(id, Phase.RUNNING).ifPresent(job -> count(job, done));
+            case JobChange.Report(var id, int number, var done) ->
+                current(id, Phase.RUNNING).filter(_ -> number == cut.number()).ifPresent(job -> count(job, done));
+            case JobChange.Pass pass -> current(pass.id(), Phase.RUNNING).ifPresent(job -> pass(job, pass));
+            case JobChange.Retake retake -> current(retake.id(), Phase.RUNNING).ifPresent(job -> retake(job, retake));
+            case JobChange.Waive(var id, int number) ->
+                current(id, Phase.RUNNING)
+                        .filter(_ -> cut.isAt(number, JointCut.Stage.CATCHING_UP))
+                        .ifPresent(_ -> cut = cut.waived());
             case JobChange.Complain(var id, var why) -> unended(id).ifPresent(job -> put(job.with(job.tally(), why)));
             case JobChange.Close close ->
                 current(close.id(), Phase.RUNNING)
@@ -46,7 +57,16 @@ final class JobsDraft {
             case JobChange.Fail(var id, var why, long atMs) -> unended(id).ifPresent(job -> fail(job, why, atMs));
             case JobChange.Forget(var ids) -> ids.forEach(condemned::remove);
         }
-        return new Jobs(all, ranges, reports, new ArrayList<>(condemned), needsFull, ended);
+        return toJobs();
+    }
+
+    Jobs beginJointCut(Job job) {
+        beginAgain(job, job.setback());
+        return toJobs();
+    }
+
+    private Jobs toJobs() {
+        return new Jobs(all, ranges, reports, new ArrayList<>(condemned), needsFull, ended, cut);
     }
 
     private Optional<Job> current(String id, Phase phase) {
@@ -97,10 +117,38 @@ final class JobsDraft {
                 Setback.NONE));
     }
 
+    /** Only the first catch-up counts as progress, or a backup whose closings all fail would never stall. */
+    private void pass(Job job, JobChange.Pass pass) {
+        cut = cut.after(pass, ranges.size());
+        if (cut.stage() == JointCut.Stage.CATCHING_UP
+                && cut.failures() == 0
+                && cut.passed().size() > before.cut().passed().size()) {
+            count(job, List.of());
+        }
+    }
+
+    private void retake(Job job, JobChange.Retake retake) {
+        if (!cut.isAt(retake.cut(), retake.stage()) || reports.containsKey(retake.shard())) {
+            return;
+        }
+        var why = new Setback(Setback.INTERRUPTED, "shard " + retake.shard() + " " + retake.why());
+        if (cut.next().restarts() > MAX_RESTARTS) {
+            fail(job, why, retake.atMs());
+        } else {
+            beginAgain(job, why);
+        }
+    }
+
+    /** Rule T15. */
+    private void beginAgain(Job job, Setback why) {
+        cut = cut.next();
+        reports.clear();
+        put(job.with(new Job.Tally(ranges.size(), 0, 0, 0, job.tally().reports()), why));
+    }
+
     private void close(Job job, JobChange.Close close) {
-        long flaws = before.flaws();
-        if (flaws > 0) {
-            end(job, job.ended(Phase.PARTIAL, whyPartial(job, flaws), close.atMs()));
+        if (before.isPartial()) {
+            end(job, job.ended(Phase.PARTIAL, whyPartial(job, before.flaws()), close.atMs()));
         } else {
             needsFull &= job.kind() != Kind.BACKUP || !job.subject().parent().isEmpty();
             end(job, job.ended(Phase.COMPLETED, whyUnwritten(job), close.atMs()));
@@ -133,7 +181,12 @@ final class JobsDraft {
                         "the backup has no key" + prefix + " in bucket " + keys.bucket() + ", or all have expired");
     }
 
-    private static Setback whyPartial(Job job, long flaws) {
+    private Setback whyPartial(Job job, long flaws) {
+        if (cut.stage() == JointCut.Stage.WAIVED) {
+            return new Setback(
+                    Setback.REPLICAS_MISSING,
+                    "a shard lacked replicas, so writes and parts of transactions across slots may be missing");
+        }
         return job.kind() == Kind.BACKUP
                 ? new Setback(Setback.REPLICAS_MISSING, flaws + " ranges were taken from too few replicas")
                 : new Setback(Setback.KEYS_UNFIT, flaws + " keys do not fit the bucket; the nodes' logs name some");
@@ -157,6 +210,7 @@ final class JobsDraft {
     private void end(Job job, Job last) {
         if (job.phase() == Phase.RUNNING) {
             ranges = List.of();
+            cut = JointCut.NONE;
             reports.clear();
         }
         ended++;

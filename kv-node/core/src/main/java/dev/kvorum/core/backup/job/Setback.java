@@ -16,6 +16,7 @@ public record Setback(String code, String message) {
 
     public static final String REPLICAS_MISSING = "replicas_missing";
     public static final String STALLED = "stalled";
+    public static final String INTERRUPTED = "interrupted";
     public static final String BACKUP_NEEDED = "backup_needed";
     public static final String BUCKET_UNKNOWN = "bucket_unknown";
     public static final String KEYS_UNFIT = "keys_unfit";
@@ -28,6 +29,10 @@ public record Setback(String code, String message) {
 
     public static Setback cancelled(String why) {
         return new Setback(Code.CANCELLED.word(), why);
+    }
+
+    public static Setback replicasMissing(int shard) {
+        return new Setback(REPLICAS_MISSING, "too few replicas of shard " + shard + " answer");
     }
 
     public boolean isNone() {

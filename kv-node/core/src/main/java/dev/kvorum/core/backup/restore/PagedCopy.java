@@ -55,7 +55,7 @@ public final class PagedCopy {
         this.root = new Put(put.kind(), put.contentType(), value, put.expiry(), put.condition());
     }
 
-    /** No request has a negative revision. */
+    /** No request has a negative revision, and the negative numbers of transactions across slots are random too. */
     private static PageId renamed(PageId id, long random) {
         return new PageId((id.revision() ^ random) | Long.MIN_VALUE, id.number());
     }

@@ -10,8 +10,18 @@ import dev.kvorum.core.ring.SlotRange;
  * @param epoch the shard's epoch; the lane needs this one or a later one
  * @param weakestWrite the smallest write quorum that any bucket ever had
  * @param least {@link Extent#PARTIAL} to make do with the replicas that answer, if they are too few
+ * @param closedMs for how long the shard may stay closed, if this is a part of a joint cut; otherwise 0
  */
-public record CutOrder(int shard, SlotRange slots, long epoch, int weakestWrite, Extent least) {
+public record CutOrder(int shard, SlotRange slots, long epoch, int weakestWrite, Extent least, int closedMs) {
+
+    /** A cut that waits for no other. */
+    public CutOrder(int shard, SlotRange slots, long epoch, int weakestWrite, Extent least) {
+        this(shard, slots, epoch, weakestWrite, least, 0);
+    }
+
+    public boolean isJoint() {
+        return closedMs > 0;
+    }
 
     /** What a cut is sure to hold. */
     public enum Extent {

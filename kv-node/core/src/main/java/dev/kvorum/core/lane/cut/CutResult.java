@@ -16,6 +16,8 @@ public sealed interface CutResult {
         NOT_SOURCE,
         /** Too few replicas answer, or the shard has stopped for a possible loss. A partial cut may succeed. */
         LACKS_REPLICAS,
+        /** The shard was closed for as long as the order allows, and has reopened. */
+        REOPENED,
         /** The epoch or the term has changed, or this node's store has failed. Another attempt may succeed. */
         INTERRUPTED
     }

@@ -1,6 +1,5 @@
 package dev.kvorum.core.node.backup;
 
-import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
@@ -63,9 +62,7 @@ final class Assignment {
         if (desk.nowMs() >= complainAtMs
                 && !desk.isRunning(complaint)
                 && !why.code().equals(job.setback().code())) {
-            NodeEntry own = desk.state().node(desk.self);
-            var signed = new Setback(
-                    why.code(), (own == null ? desk.self : own.node().name()) + ": " + why.message());
+            var signed = new Setback(why.code(), desk.nameOf(desk.self) + ": " + why.message());
             complainAtMs = desk.nowMs() + desk.config.helpAfterMs() / 4;
             complaint = desk.submit(new JobChange.Complain(job.id(), signed), any -> {});
         }

@@ -2,6 +2,7 @@ package dev.kvorum.core.node.backup;
 
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.Jobs;
@@ -55,6 +56,11 @@ final class Desk {
         return state().jobs();
     }
 
+    String nameOf(NodeId node) {
+        NodeEntry entry = state().node(node);
+        return entry == null ? node.toString() : entry.node().name();
+    }
+
     BackupRef own(String id) {
         return new BackupRef(state().charter().clusterId(), id);
     }
@@ -73,6 +79,10 @@ final class Desk {
 
     long submit(JobChange change, Consumer<JobInput.Result> then) {
         return start(task -> new JobEffect.Submit(task, new Command.ChangeJobs(change)), then);
+    }
+
+    void emit(JobEffect effect) {
+        out.accept(effect);
     }
 
     boolean isRunning(long task) {

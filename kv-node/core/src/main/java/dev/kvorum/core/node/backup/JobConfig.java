@@ -9,8 +9,17 @@ package dev.kvorum.core.node.backup;
  * @param refusedAfterMs a job fails that has been quiet for so long because the store refuses it
  * @param partialAfterMs a range that has lacked replicas for so long is taken from those that answer
  * @param stalledAfterMs any job fails that has been quiet for so long
+ * @param closedMs for how long a shard stays closed at most; up to four times this after many failures
+ * @param awaitMs for how long a joint cut waits for a stage that holds moves, or for a source that is not alive
  */
 public record JobConfig(
-        int atOnce, long retryMs, long helpAfterMs, long refusedAfterMs, long partialAfterMs, long stalledAfterMs) {
-    public static final JobConfig STANDARD = new JobConfig(3, 200, 20_000, 120_000, 600_000, 900_000);
+        int atOnce,
+        long retryMs,
+        long helpAfterMs,
+        long refusedAfterMs,
+        long partialAfterMs,
+        long stalledAfterMs,
+        int closedMs,
+        long awaitMs) {
+    public static final JobConfig STANDARD = new JobConfig(3, 200, 20_000, 120_000, 600_000, 900_000, 1_000, 10_000);
 }

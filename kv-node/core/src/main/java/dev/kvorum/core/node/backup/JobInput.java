@@ -43,12 +43,15 @@ public sealed interface JobInput {
     /** The task of a range still runs, and has handled so many bytes. */
     record Advanced(long task, long bytes) implements JobInput {}
 
+    /** The cut of a {@link JobEffect.HoldCut} has caught up or, the second time, has drained its shard. */
+    record CutWaits(long task) implements JobInput {}
+
     /** The end of a task. */
     sealed interface Result extends JobInput {
         long task();
     }
 
-    /** The command was answered, the manifest is written, or the backups are deleted. */
+    /** The command was answered, the snapshot is pinned, the manifest is written, or the files are deleted. */
     record Done(long task) implements Result {}
 
     /** The store holds this. */

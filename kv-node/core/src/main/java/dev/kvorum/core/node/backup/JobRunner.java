@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One node's share of the jobs. It stores nothing: after a restart the authority's state tells what is left to do.
- * Nodes do not agree on who takes a range, because doing one twice only wastes work.
+ * Nodes do not agree on who takes a range, because doing one twice only wastes work. The exception is a joint cut.
  */
 public final class JobRunner implements Machine<JobInput, JobEffect> {
     private final Desk desk;
@@ -16,7 +16,7 @@ public final class JobRunner implements Machine<JobInput, JobEffect> {
     private @Nullable Run run;
 
     /** What this process does for the current job in its present phase. */
-    private record Run(Assignment assignment, Ranges ranges, Lead lead) {}
+    private record Run(Assignment assignment, OwnCuts cuts, Ranges ranges, Lead lead) {}
 
     public JobRunner(NodeId self, JobConfig config) {
         desk = new Desk(self, config);
@@ -29,12 +29,14 @@ public final class JobRunner implements Machine<JobInput, JobEffect> {
         switch (input) {
             case JobInput.Observed seen -> onObserved(seen);
             case JobInput.Advanced(long task, long bytes) -> onAdvanced(task, bytes);
+            case JobInput.CutWaits(long task) -> onCutWaits(task);
             case JobInput.Result result -> desk.onResult(result);
         }
         if (run == null || (!run.lead().isBusy() && run.assignment().job().phase() == Job.Phase.WAITING)) {
             purge.advance();
         }
         if (run != null) {
+            run.cuts().advance();
             run.ranges().advance();
             run.lead().advance();
         }
@@ -45,12 +47,29 @@ public final class JobRunner implements Machine<JobInput, JobEffect> {
         Job job = desk.jobs().current().orElse(null);
         if (run != null && (job == null || !run.assignment().follow(job))) {
             run.ranges().abandon();
+            run.cuts().releaseAll();
             run.lead().abandon();
             run = null;
         }
         if (run == null && job != null) {
             var assignment = new Assignment(desk, job);
-            run = new Run(assignment, new Ranges(desk, assignment), new Lead(desk, assignment, purge));
+            run = begin(assignment, new Lead(desk, assignment, purge));
+        } else if (run != null && run.cuts().number != desk.jobs().cut().number()) {
+            run.ranges().abandon();
+            run.ranges().deleteUploads();
+            run.cuts().releaseAll();
+            run = begin(run.assignment(), run.lead());
+        }
+    }
+
+    private Run begin(Assignment assignment, Lead lead) {
+        var cuts = new OwnCuts(desk, assignment);
+        return new Run(assignment, cuts, new Ranges(desk, assignment, cuts), lead);
+    }
+
+    private void onCutWaits(long task) {
+        if (run != null) {
+            run.cuts().onWaits(task);
         }
     }
 

@@ -203,7 +203,7 @@ final class Lead {
                 backup.parent().isEmpty() ? null : backup.parent(),
                 lineage().ancestors(),
                 desk.state().featureLevel(),
-                desk.jobs().flaws() > 0);
+                desk.jobs().isPartial());
         return new JobEffect.WriteManifest(number, heading, desk.state().buckets(), attempts);
     }
 

@@ -1,9 +1,12 @@
 package dev.kvorum.core.node.backup;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.backup.job.JointCut;
 import dev.kvorum.core.backup.job.RangeReport;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.lane.cut.CutOrder;
@@ -33,10 +36,12 @@ final class Ranges {
 
     private final Desk desk;
     private final Assignment assignment;
+    private final OwnCuts cuts;
     private final Map<Integer, Tries> tries = new TreeMap<>();
     private final Map<Long, Integer> rangeByTask = new TreeMap<>();
     private final ArrayDeque<Integer> queue = new ArrayDeque<>();
     private final List<RangeReport> unreported = new ArrayList<>();
+    private final List<StoredRange> uploads = new ArrayList<>();
 
     /** This node takes the ranges among whose sources it has at most this place. */
     private long lastPlace;
@@ -49,13 +54,17 @@ final class Ranges {
     private boolean wasReportLost;
     private boolean hasAdvanced;
 
-    Ranges(Desk desk, Assignment assignment) {
+    Ranges(Desk desk, Assignment assignment, OwnCuts cuts) {
         this.desk = desk;
         this.assignment = assignment;
+        this.cuts = cuts;
         reportedAtMs = desk.nowMs();
     }
 
     void advance() {
+        if (joint().applies() && joint().stage() != JointCut.Stage.UPLOADING) {
+            return;
+        }
         for (long task : List.copyOf(rangeByTask.keySet())) {
             if (desk.jobs().reports().containsKey(rangeByTask.get(task))) {
                 rangeByTask.remove(task);
@@ -79,6 +88,18 @@ final class Ranges {
 
     void abandon() {
         rangeByTask.keySet().forEach(desk::abandon);
+    }
+
+    /** Called when the backup has begun again. What this misses is deleted when the backup ends. */
+    void deleteUploads() {
+        if (!uploads.isEmpty()) {
+            BackupRef backup = assignment.job().subject().ref();
+            var _ = desk.start(task -> new JobEffect.DeleteRanges(task, backup, List.copyOf(uploads)), _ -> {});
+        }
+    }
+
+    private JointCut joint() {
+        return desk.jobs().cut();
     }
 
     /** Only bytes beyond those of earlier tries count, or a range that always fails halfway would never stall. */
@@ -111,6 +132,9 @@ final class Ranges {
                 || (past != null && (past.isDone || desk.nowMs() < past.nextAtMs))) {
             return -1;
         }
+        if (joint().applies()) {
+            return cuts.hasPinned(range) ? 0 : -1;
+        }
         int place = Sources.of(desk.seen(), assignment.job().kind(), range).indexOf(desk.self);
         return place <= lastPlace ? place : -1;
     }
@@ -130,6 +154,9 @@ final class Ranges {
             return new JobEffect.ReadRange(
                     task, job.subject().ref(), slots, job.order().selection());
         }
+        if (joint().applies()) {
+            return new JobEffect.UploadCut(task, job.subject(), cuts.taskOf(range));
+        }
         Extent least = mayBePartial(triesOf(range)) ? Extent.PARTIAL : Extent.WHOLE;
         long epoch = desk.state().shards().get(range).epoch();
         var cut = new CutOrder(range, slots, epoch, desk.state().weakestWrite(), least);
@@ -137,15 +164,19 @@ final class Ranges {
     }
 
     private boolean mayBePartial(Tries past) {
-        return past.lacksReplicas && desk.nowMs() - past.lacksSinceMs >= desk.config.partialAfterMs();
+        return joint().stage() == JointCut.Stage.WAIVED
+                || (past.lacksReplicas && desk.nowMs() - past.lacksSinceMs >= desk.config.partialAfterMs());
     }
 
     private void onResult(int range, JobInput.Result result) {
         rangeByTask.remove(result.task());
         switch (result) {
-            case JobInput.Taken(var _, var stored, long clientKeys, var extent) ->
+            case JobInput.Taken(var _, var stored, long clientKeys, var extent) -> {
+                uploads.add(stored);
+                cuts.onUploaded(range);
                 onDone(new RangeReport(
                         range, clientKeys, stored.storedBytes(), extent == Extent.WHOLE ? 0 : 1, stored.attempt()));
+            }
             case JobInput.RangeRead(var _, long keys, long bytes, long unfit, long kept) ->
                 onDone(new RangeReport(
                         range,
@@ -176,8 +207,7 @@ final class Ranges {
             past.lacksReplicas = true;
             past.lacksSinceMs = desk.nowMs();
         } else if (desk.nowMs() - past.lacksSinceMs >= desk.config.helpAfterMs() / 4) {
-            assignment.complain(
-                    new Setback(Setback.REPLICAS_MISSING, "too few replicas of shard " + range + " answer"));
+            assignment.complain(Setback.replicasMissing(range));
         }
     }
 
@@ -191,6 +221,9 @@ final class Ranges {
         // An outage of the store must not count as time without replicas.
         past.lacksReplicas = mayBePartial(past);
         assignment.onFailed(failure, ++past.failures);
+        if (failure.code() == BackupFailure.Code.NODE_DISK) {
+            cuts.onDiskFailed(range);
+        }
     }
 
     private boolean isReportDue() {
@@ -201,8 +234,7 @@ final class Ranges {
     }
 
     private void report() {
-
-        var sent = new JobChange.Report(assignment.job().id(), unreported);
+        var sent = new JobChange.Report(assignment.job().id(), cuts.number, unreported);
         hasAdvanced = false;
         reportedAtMs = desk.nowMs();
         report = desk.submit(sent, result -> {

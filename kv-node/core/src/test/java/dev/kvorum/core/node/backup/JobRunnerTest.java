@@ -72,7 +72,8 @@ class JobRunnerTest {
     void onlyTheFirstReportCountsAndNoJobClosesEarly() {
         String id = stuckAtShardZero();
         var first = nodes.jobs().reports();
-        nodes.change(new JobChange.Report(id, List.of(new RangeReport(1, 9, 9, 0, 9), new RangeReport(8, 9, 9, 0, 9))));
+        nodes.change(
+                new JobChange.Report(id, 0, List.of(new RangeReport(1, 9, 9, 0, 9), new RangeReport(8, 9, 9, 0, 9))));
         nodes.change(new JobChange.Close(id, List.of(), 1));
         assertThat(nodes.jobs().reports()).hasSize(7).isEqualTo(first);
     }

@@ -18,10 +18,14 @@ import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +45,16 @@ final class Runners {
     /** By shard, the node that has uploaded it last. */
     final Map<Integer, NodeId> sources = new TreeMap<>();
 
+    /** The parts of joint cuts that are not released, by node and task. */
+    final Map<Map.Entry<NodeId, Long>, Held> held = new HashMap<>();
+
+    /** What has happened to those parts, in order. */
+    final List<String> steps = new ArrayList<>();
+
+    /** The shards whose intents stay. */
+    final Set<Integer> undrained = new TreeSet<>();
+
+    int deletedRanges;
     Fault fault = Fault.NONE;
     int faults;
     long keepMs = Long.MAX_VALUE;
@@ -48,6 +62,8 @@ final class Runners {
     private final Map<NodeId, JobRunner> machines = new TreeMap<>();
     private final ArrayDeque<Runnable> due = new ArrayDeque<>();
     private int asked;
+
+    record Held(CutOrder order, boolean isClosed) {}
 
     /** Gives what a node hears in place of a task's result, or null. */
     interface Fault {
@@ -64,7 +80,12 @@ final class Runners {
     }
 
     void restartAll() {
-        alive.forEach(node -> machines.put(node, new JobRunner(node, JobConfig.STANDARD)));
+        alive.forEach(this::restart);
+    }
+
+    void restart(NodeId node) {
+        machines.put(node, new JobRunner(node, JobConfig.STANDARD));
+        held.keySet().removeIf(cut -> cut.getKey().equals(node));
     }
 
     void fail(Class<?> tasks, Code code) {
@@ -106,7 +127,10 @@ final class Runners {
     }
 
     NodeId home(int shard) {
-        return cluster.state.shards().get(shard).row().replicas().getFirst();
+        return cluster.state.shards().get(shard).row().replicas().stream()
+                .filter(alive::contains)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Each second has one tick. The first node that is alive leads. */
@@ -132,8 +156,22 @@ final class Runners {
                 JobInput struck = fault.strike(node, task);
                 faults += struck == null ? 0 : 1;
                 due.add(() -> step(node, struck == null ? carryOut(node, task) : struck));
+            } else if (effect instanceof JobEffect.ResumeCut(long cut)) {
+                due.add(() -> step(node, resume(node, cut)));
+            } else if (effect instanceof JobEffect.ReleaseCut(long cut)) {
+                due.add(() -> held.remove(Map.entry(node, cut)));
             }
         });
+    }
+
+    private JobInput resume(NodeId node, long task) {
+        Held cut = Objects.requireNonNull(held.get(Map.entry(node, task)));
+        held.put(Map.entry(node, task), new Held(cut.order(), true));
+        steps.add(cut.isClosed() ? "pin" : "close " + cut.order().closedMs());
+        if (undrained.contains(cut.order().shard())) {
+            return new JobInput.NotCut(task, CutResult.Refused.REOPENED);
+        }
+        return cut.isClosed() ? new JobInput.Done(task) : new JobInput.CutWaits(task);
     }
 
     private JobInput carryOut(NodeId node, JobEffect.Task task) {
@@ -147,6 +185,17 @@ final class Runners {
                 manifests.put(write.heading().ref().id(), manifest(write));
             case JobEffect.Delete(var _, var refs) -> refs.forEach(this::delete);
             case JobEffect.ReadRange read -> result = new JobInput.RangeRead(read.task(), 1, 1, 0, 0);
+            case JobEffect.DeleteRanges order -> deletedRanges += order.ranges().size();
+            case JobEffect.HoldCut(long id, var order) -> {
+                steps.add("catch up");
+                held.put(Map.entry(node, id), new Held(order, false));
+                result = new JobInput.CutWaits(id);
+            }
+            case JobEffect.UploadCut(long id, var backup, long cut) -> {
+                steps.add("upload");
+                Held pinned = Objects.requireNonNull(held.get(Map.entry(node, cut)));
+                result = carryOut(node, new JobEffect.TakeRange(id, backup, pinned.order()));
+            }
             case JobEffect.TakeRange(long id, var backup, var cut) -> {
                 sources.put(cut.shard(), node);
                 directories.add(backup.ref().id());
@@ -181,7 +230,7 @@ final class Runners {
                 write.attempts().keySet().stream().map(Runners::range).toList());
     }
 
-    private static StoredRange range(SlotRange slots) {
+    static StoredRange range(SlotRange slots) {
         return new StoredRange(slots, 7, new Contents(1, 0, 1, 0), "", List.of());
     }
 }
