@@ -49,7 +49,7 @@ public final class ManyKeysReply extends PendingReply {
     private final Operation[] operations;
     private final @Nullable Answer[] values;
     private final long startNs;
-    private final String command;
+    private final String commandName;
     private final String user;
     private final Holding holding;
     private final Options options;
@@ -89,7 +89,7 @@ public final class ManyKeysReply extends PendingReply {
         this.operations = operations;
         this.values = new @Nullable Answer[total == Total.VALUES ? keys.length : 0];
         this.startNs = connection.turnNs();
-        this.command = connection.client().command();
+        this.commandName = connection.client().command();
         this.user = connection.admission().userName();
         this.holding = new Holding(connection.loop().budget().clients());
         for (int place = 0; place < keys.length; place++) {
@@ -333,7 +333,7 @@ public final class ManyKeysReply extends PendingReply {
     private void take(int place, Key inSlot, ClientReply answer) {
         if (++ended == keys.length) {
             holding.release();
-            connection.session().noteIfSlow(user, command, null, startNs, System.nanoTime());
+            connection.session().noteIfSlow(user, commandName, null, startNs, System.nanoTime());
         }
         boolean fits = total != Total.VALUES || mayKeep(bytes(shown(answer)));
         ClientReply reply = fits ? answer : RespOutput.noRoomFor(READ);
