@@ -267,13 +267,22 @@ final class LoopbackNodes implements AutoCloseable {
         IntStream.range(0, servers.size()).forEach(node -> AuthorityIT.awaitRegistered(this, node));
     }
 
-    /** Nodes serve keys before the authority has its first leader, and before it knows their builds. */
+    /**
+     * Nodes serve keys before the authority has its first leader, and before it knows their builds. Each node then
+     * adopts the raised feature level at its own time.
+     */
     void awaitFeature(Feature feature) {
         awaitTrue("the authority knows all nodes, and has " + feature, () -> {
             var state = AuthorityIT.view(this, 0).state();
             return state.features().contains(feature)
                     && state.nodes().values().stream().allMatch(node -> node.registered() != null);
         });
+        for (NodeServer server : servers) {
+            NodeProcess node = server.process();
+            awaitTrue(
+                    "each node has adopted the level of " + feature,
+                    () -> Objects.requireNonNull(node.founded()).has(feature));
+        }
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
@@ -24,6 +25,7 @@ class PubSubIT extends OnRealNodes {
         nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, 10_240, false)));
         nodes.foundAll();
         nodes.awaitLinked();
+        nodes.awaitFeature(Feature.INQUIRIES);
         nodes.awaitFirstHomes();
         for (String bucket : List.of("default", "led")) {
             try (RedisTalk writer = open(0, bucket)) {
