@@ -17,6 +17,9 @@ final class JobsDraft {
     /** Uploads count as progress, so a backup that always loses a pin would never stall. */
     private static final int MAX_RESTARTS = 16;
 
+    /** Catching up counts as progress for so many failures in a row. Then a backup whose closings all fail stalls. */
+    private static final int MAX_PATIENT_FAILURES = 8;
+
     private final Jobs before;
     private final List<Job> all;
     private final TreeMap<Integer, RangeReport> reports;
@@ -117,13 +120,14 @@ final class JobsDraft {
                 Setback.NONE));
     }
 
-    /** Only the first catch-up counts as progress, or a backup whose closings all fail would never stall. */
+    /** Catching up yields to clients, so on a busy cluster each try may take longer than a job may be quiet. */
     private void pass(Job job, JobChange.Pass pass) {
         cut = cut.after(pass, ranges.size());
         if (cut.stage() == JointCut.Stage.CATCHING_UP
-                && cut.failures() == 0
+                && cut.failures() <= MAX_PATIENT_FAILURES
                 && cut.passed().size() > before.cut().passed().size()) {
-            count(job, List.of());
+            var tally = new Job.Tally(ranges.size(), 0, 0, 0, job.tally().reports() + 1);
+            put(job.with(tally, cut.failures() == 0 ? Setback.NONE : job.setback()));
         }
     }
 

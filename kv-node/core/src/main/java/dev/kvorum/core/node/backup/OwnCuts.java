@@ -250,6 +250,9 @@ final class OwnCuts {
             unreported.add(part.shard);
             return;
         }
+        if (why == CutResult.Refused.REOPENED && stage == Stage.CLOSING) {
+            retakeForLateShard();
+        }
         lose(
                 part,
                 why == CutResult.Refused.REOPENED
@@ -262,6 +265,21 @@ final class OwnCuts {
         } else if (stage == Stage.CATCHING_UP && why == CutResult.Refused.LACKS_REPLICAS) {
             onLack(part);
         }
+    }
+
+    /** The first shard to reopen has usually only waited for others, so its name would mislead. */
+    private void retakeForLateShard() {
+        if (desk.isRunning(givingUp)) {
+            return;
+        }
+        joint().sources().forEach((shard, source) -> {
+            boolean isLate = source.equals(desk.self)
+                    ? part(shard).step == Step.DRAINING
+                    : busy == 0 && !joint().passed().contains(shard);
+            if (isLate) {
+                retake(shard, "or another on " + desk.nameOf(source) + " was not ready within " + closedMs() + " ms");
+            }
+        });
     }
 
     private void onLack(Part part) {

@@ -18,6 +18,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -105,12 +106,53 @@ class JointCutTest {
         declareBucket();
         nodes.undrained.add(3);
         String id = nodes.run(backup("a")).id();
-        nodes.pass(910);
+        nodes.pass(1_060);
 
         assertInterrupted(id, "shard 3");
         assertThat(nodes.steps.stream().distinct())
                 .containsExactly("catch up", "close 1000", "close 2000", "close 4000");
-        assertThat(Collections.frequency(nodes.steps, "close 4000")).isLessThan(30 * SHARDS);
+        assertThat(Collections.frequency(nodes.steps, "close 4000")).isLessThan(35 * SHARDS);
+    }
+
+    @Test
+    void aSlowCatchUpAfterAFailedClosingIsNoStall() {
+        declareBucket();
+        String id = nodes.ask(backup("a"));
+        nodes.pass(3);
+        nodes.change(new JobChange.Retake(id, 1, Stage.CLOSING, 0, "was late", 1));
+        var catchUps = new ArrayDeque<Runnable>();
+        nodes.fault = (node, task) -> {
+            if (!(task instanceof JobEffect.HoldCut(long cut, var order))) {
+                return null;
+            }
+            nodes.held.put(Map.entry(node, cut), new Runners.Held(order, false));
+            catchUps.add(() -> nodes.step(node, new JobInput.CutWaits(cut)));
+            return new JobInput.Advanced(cut, 0);
+        };
+        for (int shard = 0; shard < SHARDS; shard++) {
+            nodes.pass(200);
+            catchUps.remove().run();
+        }
+        nodes.pass(10);
+
+        assertThat(nodes.job(id).phase()).isEqualTo(Phase.COMPLETED);
+    }
+
+    @Test
+    void aFailedClosingNamesAShardOfTheLateNode() {
+        declareBucket();
+        String id = nodes.ask(backup("a"));
+        nodes.pass(3);
+        nodes.alive.remove(nodes.home(0));
+        nodes.pass(2);
+        var drained = nodes.held.keySet().stream()
+                .filter(cut -> nodes.alive.contains(cut.getKey()))
+                .findAny()
+                .orElseThrow();
+        nodes.step(drained.getKey(), new JobInput.NotCut(drained.getValue(), CutResult.Refused.REOPENED));
+        nodes.pass(1);
+
+        assertThat(nodes.job(id).setback().message()).startsWith("shard 0 ");
     }
 
     @Test
