@@ -43,7 +43,7 @@ public final class Programs {
     public static final Failed CROSS_SLOT = Failed.notApplied(
             ErrorCode.CROSS_SLOT,
             "a transaction on several keys needs one leader bucket, and the same {hash tag} in all keys"
-                    + " or oneSlot: true");
+                    + " or crossSlot: true or oneSlot: true");
 
     /** About what a patch takes in a journal beside its edits. */
     private static final int PATCH_BYTES = 40;
